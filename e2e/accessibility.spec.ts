@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
-import { steps } from '../src/wizard/steps/index.ts'
+import { wizardStepOutlines } from '../src/wizard/steps/index.ts'
 import { faultsIn } from './looks.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test, type Wizard } from './page.ts'
 
 /** Every step and view, and settings of each kind. */
 const views = [
-  ...steps.map(({ id }) => id),
+  ...wizardStepOutlines.map(({ id }) => id),
   'broken',
   'findings',
   'what-if',

@@ -1,10 +1,10 @@
-import { steps } from '../src/wizard/steps/index.ts'
+import { wizardStepOutlines } from '../src/wizard/steps/index.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test } from './page.ts'
 
 test.use({ locale: 'de-DE' })
 
-const views = [...steps.map(({ id }) => id), 'findings', 'settings']
+const views = [...wizardStepOutlines.map(({ id }) => id), 'findings', 'settings']
 
 test('the editor is in German, and changing the language keeps the user’s work', async ({ wizard, page }) => {
   await wizard.openSmall()

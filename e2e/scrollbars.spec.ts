@@ -1,4 +1,4 @@
-import { steps } from '../src/wizard/steps/index.ts'
+import { wizardStepOutlines } from '../src/wizard/steps/index.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test } from './page.ts'
 
@@ -14,7 +14,7 @@ for (const locale of ['en-GB', 'de-DE'])
 
     test('with visible scrollbars, no step is cut off', async ({ wizard, page }) => {
       await wizard.open('start')
-      for (const { id } of steps) {
+      for (const { id } of wizardStepOutlines) {
         await page.evaluate((hash) => void (location.hash = hash), id)
         await wizard.whole()
         for (const width of [1024, 1280, 1366, 1440]) {

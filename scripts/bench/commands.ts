@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node'
 import { defaultConfig } from '../../src/core/index.ts'
 import { allPresets } from '../../src/wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../../src/wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../src/wizard/steps/start/write.ts'
 import { percentile } from './core.ts'
 
 const program = resolve('release/vcluster-wizard.js')
@@ -14,7 +14,7 @@ const files = 300
 
 /** The values of a starting point, with a name of its own. */
 const valuesFile = (index: number): string =>
-  writeStartingPoint(
+  generateStartingPointFile(
     { presetId: allPresets[index % allPresets.length]?.id ?? null, presetOptions: [] },
     { ...defaultConfig, release: { ...defaultConfig.release, name: `team-${index}` } },
   ).text

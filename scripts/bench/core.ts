@@ -10,25 +10,25 @@ import type { Chart } from '../../src/core/chart/render/chart.ts'
 import { createContext } from '../../src/core/chart/render/context.ts'
 import { parseKubeVersion, type TemplatesInput } from '../../src/core/chart/render/render.ts'
 import { type Config, defaultConfig } from '../../src/core/config.ts'
-import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../src/core/chart/corpus/compare-case.ts'
 import { derive } from '../../src/core/derive.ts'
 import {
   buildFailureTable,
-  modelInstallation,
+  buildInstallationModel,
   summariseResilience,
 } from '../../src/core/cluster/failures/index.ts'
 import { formatChartTitle, parseMinorNumber } from '../../src/core/text/formats/minor.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
-import { loadTemplates, loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadTemplates, loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import type { DerivedView } from '../../src/core/derive-values.ts'
 import { buildRuleInput } from '../../src/core/checks/rule-input.ts'
 import { runRules } from '../../src/core/checks/engine/findings.ts'
-import { coalesceValues } from '../../src/core/text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../src/core/text/values/coalesce.ts'
 import { readValues } from '../../src/core/text/values/yaml.ts'
 import { corpusFolder, readCases } from '../test/read-cases.ts'
 
 /** The recorded case with the longest values file that Helm renders. */
-function largestCase(minor: string): CorpusCase {
+function largestCase(minor: string): RecordedHelmCase {
   // Release candidates have no recorded cases, so those of the newest final chart are used.
   const recorded = releaseCandidateMinors.includes(minor) ? chartMinorsNewestStableFirst[0] : minor
   return readCases(join(corpusFolder, `${recorded}.jsonl.gz`))
@@ -87,13 +87,13 @@ export async function benchCore(packages: readonly string[]): Promise<void> {
   )
   // Neighbouring versions share almost all of their templates.
   for (const minor of chartMinorsNewestFirst.filter((_, index) => index % 6 === 0)) {
-    const [version, own] = await Promise.all([loadVersion(minor), loadTemplates(minor)])
+    const [version, own] = await Promise.all([loadChartOfMinor(minor), loadTemplates(minor)])
     if (!version || !own) continue
     const record = largestCase(minor)
     const read = readValues(record.values)
     if (!read.ok) throw new Error(read.message)
     const config: Config = { ...defaultConfig, chart: minor, overrides: read.values }
-    const values = coalesceValues(version.catalog.defaults, read.values)
+    const values = computeEffectiveValues(version.catalog.defaults, read.values)
     const input = {
       chart: own,
       chartVersion: version.catalog.chartVersion,
@@ -131,7 +131,7 @@ export async function benchCore(packages: readonly string[]): Promise<void> {
 async function benchPackage(path: string): Promise<void> {
   const { catalog, chart } = await openChart(path)
   const minor = `0.${parseMinorNumber(catalog.minor)}`
-  const own = await loadVersion(minor)
+  const own = await loadChartOfMinor(minor)
   const read = own && readValues(largestCase(minor).values)
   const overrides = read?.ok ? read.values : {}
   console.log(
@@ -150,7 +150,7 @@ function medianOf(chart: Chart, overrides: JsonObject): string {
 /** Computes every failure scenario shown for an installation, on 6 nodes in 3 zones. */
 function whatFails(config: Config, view: DerivedView): void {
   const cluster = { ...config.cluster, nodes: 6, zones: 3 }
-  const installation = modelInstallation({ ...config, cluster }, view)
+  const installation = buildInstallationModel({ ...config, cluster }, view)
   if (!installation) return
   summariseResilience(installation)
   buildFailureTable(installation)

@@ -1,11 +1,11 @@
 import { defaultConfig } from '../../src/core/config.ts'
 import { derive } from '../../src/core/derive.ts'
 import { diagnoseInput, loadDiagnosisReferenceData } from '../../src/diagnosis/index.ts'
-import { readInput } from '../../src/core/exchange/import/index.ts'
+import { importFileText } from '../../src/core/exchange/import/index.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
 import { listCompletions, findHover, findValuesTextProblems } from '../../src/core/checks/language/index.ts'
 import { languageOf } from '../../src/core/checks/language/language.fixture.ts'
-import { loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import { patchValuesText } from '../../src/core/text/values/patch-text.ts'
 import { setAtPath } from '../../src/core/text/values/tree.ts'
 import { readValues } from '../../src/core/text/values/yaml.ts'
@@ -37,11 +37,11 @@ const withValues =
 
 async function works(): Promise<Readonly<Record<string, Work>>> {
   const { chart } = defaultConfig
-  const [language, version] = [await languageOf(chart), await loadVersion(chart)]
+  const [language, version] = [await languageOf(chart), await loadChartOfMinor(chart)]
   const errors = await loadDiagnosisReferenceData()
   if (!version) throw new Error(`no facts for ${chart}`)
   return {
-    read: (text) => readInput(text),
+    read: (text) => importFileText(text),
     diagnose: (text) => diagnoseInput({ text, values: null }, errors),
     edit: withValues((values, text) =>
       patchValuesText(text, setAtPath(values, ['controlPlane', 'statefulSet', 'image', 'tag'], 'a')),

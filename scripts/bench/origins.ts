@@ -1,5 +1,5 @@
 import { openChart } from '../../src/cli/system/open-chart.ts'
-import { loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import { traceSettings } from '../../src/core/chart/origins/index.ts'
 import { derive } from '../../src/core/derive.ts'
 import { type LoadedChart, setAtPath } from '../../src/core/index.ts'
@@ -53,7 +53,7 @@ function report(title: string, start: Config, version: LoadedChart): void {
  */
 export async function benchOrigins(packages: readonly string[]): Promise<void> {
   const config = firstVisit()
-  const version = await loadVersion(config.chart)
+  const version = await loadChartOfMinor(config.chart)
   if (!version) return
   const variables = Array.from({ length: 580 }, (_, index) => ({
     name: `NAME_${index}`,

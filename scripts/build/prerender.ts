@@ -69,7 +69,7 @@ export function prerender(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle }) {
-        const { html: page, data, until } = await render(config)
+        const { html: page, embeddedData, resultsExpiryDate } = await render(config)
         const file = /<link rel="stylesheet"[^>]*href="[^"]*\/([\w-]+\.css)"/.exec(html)?.[1] ?? ''
         const sheets = Object.values(bundle ?? {})
           .filter((part) => part.type === 'asset')
@@ -81,11 +81,11 @@ export function prerender(): Plugin {
           sheets.map(({ source }) => String(source)),
         )
         // The first script decides whether this is a first visit.
-        const guarded = html.replace('</script>', (end) => `${end}\n    ${verdictGuard(until)}`)
+        const guarded = html.replace('</script>', (end) => `${end}\n    ${verdictGuard(resultsExpiryDate)}`)
         return inlineStyles(guarded, styles).replace(
           '<div id="root">',
           () =>
-            `<script type="application/json" id="${data.id}">${data.json}</script>\n    <div id="root" data-prerendered>${page}`,
+            `<script type="application/json" id="${embeddedData.id}">${embeddedData.json}</script>\n    <div id="root" data-prerendered>${page}`,
         )
       },
     },

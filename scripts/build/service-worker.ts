@@ -81,7 +81,7 @@ function precacheOf(bundle: Bundle, extra: ReadonlyMap<string, Uint8Array>): Pre
   const isShell = (file: string): boolean => first.has(file) || extra.has(file)
   return {
     version: hash.digest('hex').slice(0, 16),
-    shell: ['./', ...files.filter((file) => file !== 'index.html' && isShell(file))],
-    rest: files.filter((file) => file !== 'index.html' && !isShell(file)),
+    firstScreenFiles: ['./', ...files.filter((file) => file !== 'index.html' && isShell(file))],
+    otherFiles: files.filter((file) => file !== 'index.html' && !isShell(file)),
   }
 }

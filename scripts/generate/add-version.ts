@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { openChart, readChartFiles } from '../../src/cli/system/open-chart.ts'
+import { openChart, readChartFolderOrArchive } from '../../src/cli/system/open-chart.ts'
 import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
 import { readTgz } from '../../src/core/chart/package/archive.ts'
 import { compareMinors } from '../../src/core/text/formats/minor.ts'
@@ -65,7 +65,7 @@ const kubernetesVersionSupport = options.kubernetes
   : before.kubernetesVersionSupport
 const facts = factsOf(opened.catalog, { minor, chartVersion, kubernetesVersionSupport })
 
-const chartFiles = await readChartFiles(path)
+const chartFiles = await readChartFolderOrArchive(path)
 const digests = computeDigests(chartFiles instanceof Uint8Array ? readTgz(chartFiles) : chartFiles)
 const inputs = [...recorded(opened), ...generated(opened, Number(options.runs), 7)]
 

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { openChart } from '../../src/cli/system/open-chart.ts'
 import { chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
-import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
-import { isAtLeast } from '../../src/core/text/formats/minor.ts'
+import type { RecordedHelmCase } from '../../src/core/chart/corpus/compare-case.ts'
+import { isMinorAtLeast } from '../../src/core/text/formats/minor.ts'
 import type { Json, JsonObject } from '../../src/core/text/json.ts'
 import { setAtPath, splitDottedPath } from '../../src/core/text/values/tree.ts'
 import { recordOf, renderWithHelm } from '../test/helm-check/renderings.ts'
@@ -103,7 +103,7 @@ function listBoundaryReleases(minor: string): string[] {
   return tags.filter((_, index) => isBoundary(index)).map((tag) => tag.slice(1))
 }
 
-async function recordRelease(minor: string, version: string): Promise<CorpusCase[]> {
+async function recordRelease(minor: string, version: string): Promise<RecordedHelmCase[]> {
   const folder = mkdtempSync(join(tmpdir(), 'chart-'))
   try {
     execFileSync('tar', ['-x', '-C', folder], { input: runGit('archive', `v${version}:chart`) })
@@ -112,7 +112,9 @@ async function recordRelease(minor: string, version: string): Promise<CorpusCase
     writeFileSync(chartFile, readFileSync(chartFile, 'utf8').replace(/^version: .*/m, `version: ${version}`))
     const opened = await openChart(folder)
     return probes
-      .filter(({ minors: range }) => !range || (isAtLeast(minor, range[0]) && isAtLeast(range[1], minor)))
+      .filter(
+        ({ minors: range }) => !range || (isMinorAtLeast(minor, range[0]) && isMinorAtLeast(range[1], minor)),
+      )
       .map(({ id, settings }) => {
         const values = Object.entries(settings).reduce<JsonObject>(
           (tree, [path, value]) => setAtPath(tree, splitDottedPath(path), value),
@@ -131,7 +133,7 @@ async function recordRelease(minor: string, version: string): Promise<CorpusCase
   }
 }
 
-const records: CorpusCase[] = []
+const records: RecordedHelmCase[] = []
 for (const minor of chartMinorsNewestFirst.toReversed())
   for (const version of listBoundaryReleases(minor)) records.push(...(await recordRelease(minor, version)))
 // The records are nearly equal, which Brotli finds over longer distances than gzip.

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../src/core/chart/corpus/compare-case.ts'
 import type { Json } from '../../src/core/text/json.ts'
 import { read } from '../../src/core/text/values/tree.ts'
 
@@ -32,7 +32,7 @@ function collect(value: Json | undefined, at: string, features: Set<string>): vo
   else features.add(`${at}=${typeof value}:${at.endsWith('image') ? '' : String(value).slice(0, 24)}`)
 }
 
-function featuresOf(record: CorpusCase): Set<string> {
+function featuresOf(record: RecordedHelmCase): Set<string> {
   const features = new Set<string>()
   if (record.expect.errorKind)
     features.add(`error ${record.expect.errorKind} ${record.expect.error?.slice(0, 120)}`)
@@ -59,7 +59,7 @@ const omissions = [
  * Whole RBAC rules, and fields without their values. A case that adds only one of them loses against cases
  * with many new strings.
  */
-function essentialsOf(record: CorpusCase): readonly string[] {
+function essentialsOf(record: RecordedHelmCase): readonly string[] {
   const rules = (record.expect.docs ?? []).flatMap(({ source, object }) =>
     read.list(object, ['rules']).map((rule) => `${source} ${JSON.stringify(rule)}`),
   )
@@ -67,9 +67,9 @@ function essentialsOf(record: CorpusCase): readonly string[] {
   return [...rules, ...fields, ...omissions.filter((id) => id === record.id)]
 }
 
-function select(records: readonly CorpusCase[], featuresIn = featuresOf): CorpusCase[] {
+function select(records: readonly RecordedHelmCase[], featuresIn = featuresOf): RecordedHelmCase[] {
   const open = new Map(records.map((record) => [record, featuresIn(record)]))
-  const chosen: CorpusCase[] = []
+  const chosen: RecordedHelmCase[] = []
   while (chosen.length < Number(most) && open.size > 0) {
     const [best, features] = [...open].reduce((a, b) => (b[1].size > a[1].size ? b : a))
     if (features.size === 0) break
@@ -92,7 +92,7 @@ for (const file of files.toSorted()) {
     .split('\n')
     .filter(Boolean)
   const records = lines
-    .map((line) => JSON.parse(line) as CorpusCase)
+    .map((line) => JSON.parse(line) as RecordedHelmCase)
     .filter(({ source }) => source === 'guided' || source === 'coverage')
   const rendered = records.filter(({ expect }) => !expect.errorKind)
   const richest = select(rendered)

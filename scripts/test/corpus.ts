@@ -4,12 +4,12 @@ import { parseArgs } from 'node:util'
 import { openChart } from '../../src/cli/system/open-chart.ts'
 import { releaseCandidateMinors, chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
 import {
-  compareCase,
-  type CorpusCase,
+  compareWithRecordedCase,
+  type RecordedHelmCase,
   type CaseDifference,
 } from '../../src/core/chart/corpus/compare-case.ts'
 import type { LoadedChart } from '../../src/core/derive.ts'
-import { loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import { corpusFolder, findCorpusFiles, readCases } from './read-cases.ts'
 
 interface Row {
@@ -76,7 +76,7 @@ const folder = options.folder ?? corpusFolder
 const wanted = (list: string | undefined, value: string): boolean => !list || list.split(',').includes(value)
 
 /** The templates in a case, in the core's output or Helm's, and whether each matches. */
-function placesOf(record: CorpusCase, differences: readonly CaseDifference[]): Map<string, boolean> {
+function placesOf(record: RecordedHelmCase, differences: readonly CaseDifference[]): Map<string, boolean> {
   const places = new Map<string, boolean>()
   const add = (where: string): unknown => places.set(where, true)
   if (record.expect.docs) {
@@ -84,25 +84,30 @@ function placesOf(record: CorpusCase, differences: readonly CaseDifference[]): M
       if (!options.template || source === `templates/${options.template}`) add(source)
     if (!options.template) ['config', 'hash', 'order'].forEach(add)
   } else add('error')
-  for (const { where } of differences) places.set(where, false)
+  for (const { location } of differences) places.set(location, false)
   return places
 }
 
 /** The built-in version or, with --charts, the packaged one. */
 async function versionOf(minor: string): Promise<LoadedChart | null> {
   const { charts } = options
-  if (charts === undefined) return loadVersion(minor)
+  if (charts === undefined) return loadChartOfMinor(minor)
   const name = readdirSync(charts).find((entry) =>
     new RegExp(`(^|[-v])${minor}\\.\\d+(\\.tgz)?$`).test(entry),
   )
   return name ? openChart(join(charts, name)) : null
 }
 
-function compare(version: LoadedChart, record: CorpusCase): readonly CaseDifference[] {
+function compare(version: LoadedChart, record: RecordedHelmCase): readonly CaseDifference[] {
   try {
-    return compareCase(version, record, options.template)
+    return compareWithRecordedCase(version, record, options.template)
   } catch (error) {
-    return [{ where: 'crash', what: error instanceof Error ? (error.stack ?? error.message) : String(error) }]
+    return [
+      {
+        location: 'crash',
+        description: error instanceof Error ? (error.stack ?? error.message) : String(error),
+      },
+    ]
   }
 }
 
@@ -133,7 +138,9 @@ for (const { minor, path } of files) {
     byVersion.count(minor, differences.length === 0)
     for (const [where, equal] of placesOf(record, differences)) byPlace.count(where, equal)
     if (differences.length === 0) continue
-    const reasons = differences.map(({ where, what }) => `    ${where}: ${what.slice(0, 400)}`)
+    const reasons = differences.map(
+      ({ location, description }) => `    ${location}: ${description.slice(0, 400)}`,
+    )
     failures.push([`${minor} ${record.id}`, ...reasons].join('\n'))
   }
 }

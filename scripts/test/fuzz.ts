@@ -11,13 +11,13 @@ import { importText } from '../../src/core/exchange/import/index.ts'
 import {
   decodeLink,
   defaultConfig,
-  buildHelmCommand,
+  buildHelmInstallOrUpgrade,
   readConfig,
   toStoredConfig,
   readValues,
   writeOverridesIntoText,
 } from '../../src/core/index.ts'
-import { loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import { redact } from '../../src/core/exchange/share/index.ts'
 import { buildBundleFiles, type DownloadInput } from '../../src/core/exchange/installers/index.ts'
 import { setAtPath } from '../../src/core/text/values/tree.ts'
@@ -119,7 +119,7 @@ const links = ['codec-1', 'codec-2'].flatMap((name) =>
 const typed = <Input>(suite: Suite<Input>): Suite => suite as Suite
 
 const errors = await loadDiagnosisReferenceData()
-const newest = await loadVersion(defaultConfig.chart)
+const newest = await loadChartOfMinor(defaultConfig.chart)
 if (!newest) throw new Error('The newest chart is missing')
 const version = newest
 const isNumber = ({ type, path }: ReturnType<typeof listChartSettings>[number]): boolean =>
@@ -262,8 +262,10 @@ const suites: readonly Suite[] = [
       const script = clean
         .map(
           (text) =>
-            buildHelmCommand({ name: text, namespace: text, isUpgrade: false }, version.catalog.chartVersion)
-              .text,
+            buildHelmInstallOrUpgrade(
+              { name: text, namespace: text, isUpgrade: false },
+              version.catalog.chartVersion,
+            ).text,
         )
         .join('\n')
       const print = `helm() { for argument in "$@"; do printf '%s\\0' "$argument"; done; printf 'END\\0'; }\n`

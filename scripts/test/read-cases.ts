@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../src/core/chart/corpus/compare-case.ts'
 
 /** The recorded cases: the folder in `CORPUS_DIR`, or else the selection in the repository. */
 export const corpusFolder =
@@ -28,13 +28,13 @@ export function findCorpusFiles(folder: string): { files: readonly CorpusFile[];
 }
 
 /** @throws if a line is not valid JSON, because a damaged corpus must not lead to fewer tests */
-export function readCases(path: string): CorpusCase[] {
+export function readCases(path: string): RecordedHelmCase[] {
   const bytes = readFileSync(path)
   const text = path.endsWith('.gz') ? gunzipSync(bytes).toString('utf8') : bytes.toString('utf8')
   return text
     .split('\n')
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as CorpusCase)
+    .map((line) => JSON.parse(line) as RecordedHelmCase)
 }
 
 /** Rules that correctly report errors in values that Helm renders, and what rejects these values later. */

@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util'
 import { type Config, defaultConfig } from '../../src/core/config.ts'
-import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../src/core/chart/corpus/compare-case.ts'
 import { derive, type LoadedChart } from '../../src/core/derive.ts'
-import { loadVersion } from '../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import type { Finding } from '../../src/core/checks/engine/rule.ts'
 import { readValues } from '../../src/core/text/values/yaml.ts'
 import { corpusFolder, explained, findCorpusFiles, readCases } from './read-cases.ts'
@@ -35,7 +35,7 @@ const folder = options.folder ?? corpusFolder
  * The case as a visitor's config; null if the values text is unreadable, which is reported before any rule
  * runs.
  */
-function configOf({ values, release, kubeVersion }: CorpusCase, chart: string): Config | null {
+function configOf({ values, release, kubeVersion }: RecordedHelmCase, chart: string): Config | null {
   const read = readValues(values)
   if (!read.ok) return null
   const cluster = { ...defaultConfig.cluster, kubeVersion }
@@ -49,7 +49,7 @@ const byRule = new Map<string, string[]>()
 const silent: string[] = []
 const counts = { rendered: 0, rejected: 0, unreadable: 0 }
 
-function checkCase(record: CorpusCase, minor: string, version: LoadedChart): void {
+function checkCase(record: RecordedHelmCase, minor: string, version: LoadedChart): void {
   const config = configOf(record, minor)
   if (!config) {
     counts.unreadable++
@@ -70,7 +70,7 @@ function checkCase(record: CorpusCase, minor: string, version: LoadedChart): voi
 
 for (const { minor, path } of findCorpusFiles(folder).files) {
   if (options.chart && !options.chart.split(',').includes(minor)) continue
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   if (!version) continue
   for (const record of readCases(path)) checkCase(record, minor, version)
 }

@@ -157,7 +157,7 @@ async function play(
     'Client ID': 'shop',
     'Group of administrators': 'platform team',
   })
-  const { effective } = viewOf(config)
+  const { effectiveValues } = viewOf(config)
   const port = await freePort()
   // Outside a container, process 1 belongs to the machine.
   const flags = mountFiles(config).map((flag) => flag.replace('/proc/1/', '/proc/self/'))
@@ -174,7 +174,7 @@ async function play(
   check('without the binding, the group has no rights', await until(mayAll(ada), 'no'), 'no')
   writeFileSync(
     at('binding.yaml'),
-    read.string(effective, splitDottedPath('experimental.deploy.vcluster.manifests')),
+    read.string(effectiveValues, splitDottedPath('experimental.deploy.vcluster.manifests')),
   )
   await sh('kubectl apply -f binding.yaml')
   check('with it, the group has all', await until(mayAll(ada), 'yes'), 'yes')
@@ -220,7 +220,7 @@ async function play(
   writeFileSync(at('kubectl-oidc_login'), `#!/bin/sh\necho '${JSON.stringify(credential)}'\n`, {
     mode: 0o700,
   })
-  const commands = buildOidcKubeconfigSteps(effective, config).flatMap((step) => step.commands)
+  const commands = buildOidcKubeconfigSteps(effectiveValues, config).flatMap((step) => step.commands)
   await sh(commands.join('\n').replace('ADDRESS', `127.0.0.1:${port}`))
   check(
     'the kubeconfig for users works',

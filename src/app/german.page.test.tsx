@@ -2,14 +2,14 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { defaultConfig } from '../core/index.ts'
 import { loadDiagnosisBundle, firstPaintBundle, loadRemainingBundle } from '../i18n/de/index.ts'
-import { waitForLocale } from '../i18n/languages.ts'
+import { waitForRemainingTranslations } from '../i18n/languages.ts'
 import { openPage } from './page.fixture.tsx'
-import { startLanguage } from './base/state/preferences.ts'
+import { loadPreferredLanguage } from './base/state/preferences.ts'
 
 beforeAll(async () => {
   vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['fr', 'de-AT', 'en'])
-  await startLanguage()
-  await waitForLocale()
+  await loadPreferredLanguage()
+  await waitForRemainingTranslations()
 })
 
 /** Elements with user input, code or tool output, which are not translated. */

@@ -1,18 +1,18 @@
 import { StrictMode, startTransition } from 'react'
-import { waitForLocale } from '../i18n/languages.ts'
+import { waitForRemainingTranslations } from '../i18n/languages.ts'
 import '../ui/base.css'
 import '../ui/tokens.css'
 import { replayPrehydrationInput } from './start/replay-prehydration-input.ts'
-import { FormStep } from './form/form-engine.ts'
+import { LazyStepPage } from './form/form-engine.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
-import { startLanguage, startTheme } from './base/state/preferences.ts'
+import { loadPreferredLanguage, initialiseTheme } from './base/state/preferences.ts'
 import { startSession } from './session.ts'
 import { preloadDiagram } from './diagram/LazyDiagram.tsx'
 import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
 import { waitForFormChunks, waitForRulesAndTemplates } from './base/loading/first-paint.ts'
 import { loadRulesAndTemplates } from './base/state/store.ts'
-import { startTeam } from './base/loading/start-team.ts'
+import { loadTeamRules } from './base/loading/start-team.ts'
 import { loadActionsModule } from './base/state/dispatch.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 
@@ -26,7 +26,7 @@ const webFontNames = ['Inter', 'JetBrains Mono']
 
 /** Starts the page. No top-level `await`: with one, the bundler would no longer merge small files. */
 function startPage(): void {
-  startTheme()
+  initialiseTheme()
   const root = document.getElementById('root')
   if (!root) throw new Error('index.html has no #root')
   void showFirstView(root)
@@ -34,7 +34,7 @@ function startPage(): void {
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
   const checksStarted = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
-  void waitForFormChunks().then(FormStep.preload).catch(reportLoadFailure)
+  void waitForFormChunks().then(LazyStepPage.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void waitForFormChunks().then(enableOffline)
 
   // The fonts come last, or they would compete with the rules for bandwidth and CPU.
@@ -43,12 +43,12 @@ function startPage(): void {
 
 /** Loads the language and the session, then hydrates or renders the page. */
 async function showFirstView(root: HTMLElement): Promise<void> {
-  await startLanguage()
+  await loadPreferredLanguage()
   // Without a hash, the page opens at its first step. A deep link needs all translations and the form at
   // once.
   const hasDeepLink = location.hash !== ''
-  if (hasDeepLink) await waitForLocale().catch(reportLoadFailure)
-  await Promise.all([startSession(), hasDeepLink ? FormStep.preload() : null])
+  if (hasDeepLink) await waitForRemainingTranslations().catch(reportLoadFailure)
+  await Promise.all([startSession(), hasDeepLink ? LazyStepPage.preload() : null])
   await renderApp(root)
 }
 
@@ -84,8 +84,8 @@ async function renderApp(root: HTMLElement): Promise<void> {
 async function loadAndStartChecks(): Promise<void> {
   const prerequisites = [
     waitForRulesAndTemplates,
-    waitForLocale,
-    startTeam,
+    waitForRemainingTranslations,
+    loadTeamRules,
     preloadDiagram,
     preloadStepStatus,
   ]

@@ -1,32 +1,39 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { loadVersion } from '../core/chart/load-version.ts'
-import { modelInstallation, judgeWorstCaseSurvival } from '../core/cluster/failures/index.ts'
+import { loadChartOfMinor } from '../core/chart/load-version.ts'
+import { buildInstallationModel, judgeWorstCaseSurvival } from '../core/cluster/failures/index.ts'
 import { affinityListKeys, buildOnePodPerNodeTerm } from '../core/cluster/topology/anti-affinity.ts'
 import { derive } from '../core/derive.ts'
-import { apply, defaultConfig, type Json, listActionableFindings, assessReadiness } from '../core/index.ts'
+import {
+  applyPatch,
+  defaultConfig,
+  type Json,
+  listActionableFindings,
+  assessReadiness,
+  type Edit,
+  type Config,
+} from '../core/index.ts'
 import { allPresets } from '../wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../wizard/steps/start/write.ts'
 import type { WizardState } from './base/state/store.ts'
 import { combineSafeFixes } from './findings/fix-several.ts'
 import { openPage } from './page.fixture.tsx'
 import { chooseDiagramHeadline, isUnableToRun } from './diagram/headline.ts'
 import { computeStepStatuses } from './shell/step-status.ts'
 import { runsOf } from '../testing/test-depth.setup.ts'
-import type { Edit, Config } from '../core/config.ts'
 import type { Platform } from '../core/chart/facts/platform.ts'
 
 beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./diagram/WhatIf.tsx')]))
 
-const version = await loadVersion(defaultConfig.chart)
+const version = await loadChartOfMinor(defaultConfig.chart)
 if (!version) throw new Error('No chart')
 const viewAt = (config: Config) => derive(config, version)
 
 function startingPoint(presetId: string, cluster: Partial<Config['cluster']> = {}): Config {
-  const config = apply(defaultConfig, { cluster })
-  const { text, values } = writeStartingPoint({ presetId, presetOptions: [] }, config)
-  return apply(config, { text, overrides: values, start: { presetId, presetOptions: [], text } })
+  const config = applyPatch(defaultConfig, { cluster })
+  const { text, values } = generateStartingPointFile({ presetId, presetOptions: [] }, config)
+  return applyPatch(config, { text, overrides: values, start: { presetId, presetOptions: [], text } })
 }
 
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
@@ -41,7 +48,7 @@ const noAffinity = unset(`${pods}.scheduling.affinity`)
 const claim = set(`${pods}.persistence.dataVolume`, [
   { name: 'data', persistentVolumeClaim: { claimName: 'a' } },
 ])
-const edited = (...edits: readonly Edit[]): Config => apply(startingPoint('ha'), { edits })
+const edited = (...edits: readonly Edit[]): Config => applyPatch(startingPoint('ha'), { edits })
 
 test.each<[string, Edit, string, readonly string[]]>([
   ['4 members', members(4), 'warning: Even number of etcd members', ['Use 3', 'Use 5']],
@@ -121,7 +128,7 @@ const anyConfig = fc.tuple(
 
 test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ id }) => {
   const agree = fc.property(anyConfig, ([cluster, edits]) => {
-    const config = apply(startingPoint(id, cluster), { edits })
+    const config = applyPatch(startingPoint(id, cluster), { edits })
     const view = viewAt(config)
     const status = assessReadiness(view, config)
     const steps = computeStepStatuses({ view, config, catalog: version.catalog } as WizardState)
@@ -143,12 +150,12 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     expect(status.state).not.toBe('ready')
     expect(status.state === 'unchecked' && status.errorCount + status.warningCount > 0).toBe(false)
     const several = combineSafeFixes(config, view, { deriveView: viewAt })
-    const after = several ? assessReadiness(viewAt(apply(config, several.patch)), config) : status
+    const after = several ? assessReadiness(viewAt(applyPatch(config, several.patch)), config) : status
     expect(after.errorCount + after.warningCount).toBe(
       status.errorCount + status.warningCount - (several?.fixedCount ?? 0),
     )
     if (status.errorCount === 0) return
-    const installation = modelInstallation(config, view)
+    const installation = buildInstallationModel(config, view)
     expect(status.tone).toBe('error')
     const { tone, title } = installation
       ? chooseDiagramHeadline(status, judgeWorstCaseSurvival(installation))
@@ -199,13 +206,13 @@ const anyScheduling = fc
       fc.constant([set(store, { etcd: { embedded: { enabled: true } } })]),
     ),
   )
-  .map(([cluster, ...edits]) => apply(startingPoint('ha', cluster), { edits: edits.flat() }))
+  .map(([cluster, ...edits]) => applyPatch(startingPoint('ha', cluster), { edits: edits.flat() }))
 
 test('an amber diagram has a warning with a fix, and crowded pods have one about anti-affinity', () => {
   const tones = new Set<string>()
   const agree = fc.property(anyScheduling, (config) => {
     const view = viewAt(config)
-    const installation = modelInstallation(config, view)
+    const installation = buildInstallationModel(config, view)
     if (!installation || isUnableToRun(assessReadiness(view, config))) return
     const { tone, crowdedPodNames } = judgeWorstCaseSurvival(installation)
     tones.add(tone)

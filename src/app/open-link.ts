@@ -1,18 +1,29 @@
-import { formatChartTitle, decodeLink, defaultConfig, isPackageId, markMissing } from '../core/index.ts'
-import { recogniseStart } from '../wizard/steps/start/recognise.ts'
-import { loadAnyChart } from './base/loading/chart-version.ts'
+import {
+  formatChartTitle,
+  decodeLink,
+  defaultConfig,
+  isUploadedChartId,
+  recordOmittedContent,
+  type Config,
+} from '../core/index.ts'
+import { withDetectedPreset } from '../wizard/steps/start/recognise.ts'
+import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
 import { listRecentDrafts } from './base/state/drafts.ts'
 import { type Notice, notify } from './base/state/notices.ts'
-import { messages } from './base/loading/offered-charts.ts'
+import { chartPackageMessages } from './base/loading/offered-charts.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import { setReceivedLink, findUneditedLink } from './base/routing/received-link.ts'
-import { readHistoryEntry, type RoutePlace, replaceAddress, resolveLinkView } from './base/routing/route.ts'
+import {
+  readOwnHistoryEntry,
+  type LinkDestination,
+  replaceUrlFragment,
+  resolveLinkView,
+} from './base/routing/route.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState } from './base/state/store.ts'
 import './base/loading/zod-config.ts'
-import { beginDraft } from './drafts/keep-drafts.ts'
-import type { Config } from '../core/config.ts'
+import { saveDraftAndStartNew } from './drafts/keep-drafts.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration. The module is loaded
@@ -39,21 +50,21 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   const { senderNote = '', missingContent: omittedValues } = link
-  const configWithStartingPoint = recogniseStart(link.config)
+  const configWithStartingPoint = withDetectedPreset(link.config)
   const linkConfig = omittedValues
-    ? markMissing(configWithStartingPoint, omittedValues)
+    ? recordOmittedContent(configWithStartingPoint, omittedValues)
     : configWithStartingPoint
   const { config, notice } = await ensureChartAvailable(linkConfig, link.warnings)
 
   const { undoStack } = getWizardState()
   const userConfig = findUserConfig()
   const draftOfSameRelease = findConfigOfSameRelease(config, userConfig)
-  beginDraft()
+  saveDraftAndStartNew()
   setReceivedLink({
     fragment,
     config,
-    yours: draftOfSameRelease,
-    note: senderNote,
+    userDraftOfSameRelease: draftOfSameRelease,
+    senderMessage: senderNote,
     notice,
     isIncomplete: omittedValues !== undefined,
   })
@@ -66,7 +77,7 @@ export async function openLink(fragment: string): Promise<void> {
 
 /** Removes the fragment from the URL, which leads to the first step. */
 function clearLinkFromAddress(): void {
-  replaceAddress('', { view: '', tab: 'values' })
+  replaceUrlFragment('', { view: '', tab: 'values' })
 }
 
 /**
@@ -74,7 +85,8 @@ function clearLinkFromAddress(): void {
  * Otherwise switches to the default chart, with a notice that asks for the package.
  */
 async function ensureChartAvailable(config: Config, warnings: readonly string[]): Promise<ConfigWithNotice> {
-  const isChartAvailable = !isPackageId(config.chart) || (await loadAnyChart(config.chart)) !== null
+  const isChartAvailable =
+    !isUploadedChartId(config.chart) || (await loadBuiltInOrPackagedChart(config.chart)) !== null
   if (isChartAvailable) {
     const notice: Notice | null = warnings.length > 0 ? { tone: 'info', text: warnings.join(' ') } : null
     return { config, notice }
@@ -82,7 +94,11 @@ async function ensureChartAvailable(config: Config, warnings: readonly string[])
   const fallbackChart = initialConfig.chart
   // The ID of a chart package ends in `@` and its digest.
   const [, digest = ''] = config.chart.split('@')
-  const missingPackageText = messages.wanted(formatChartTitle(config.chart), digest, fallbackChart)
+  const missingPackageText = chartPackageMessages.packageMissing(
+    formatChartTitle(config.chart),
+    digest,
+    fallbackChart,
+  )
   return {
     config: { ...config, chart: fallbackChart },
     notice: { tone: 'error', text: [missingPackageText, ...warnings].join(' ') },
@@ -113,16 +129,16 @@ function findConfigOfSameRelease(linkConfig: Config, userConfig: Config | null):
  * Opens the view and the output tab that the link names. After a reload, those that the user last had open
  * win.
  */
-function showLinkedView(fragment: string, destination: RoutePlace, senderNote: string): void {
-  const route = readHistoryEntry() ?? {
+function showLinkedView(fragment: string, destination: LinkDestination, senderNote: string): void {
+  const route = readOwnHistoryEntry() ?? {
     view: chooseFirstView(destination, senderNote),
     tab: destination.tab ?? 'values',
   }
   openOutputTab(route.tab)
-  replaceAddress(fragment, route)
+  replaceUrlFragment(fragment, route)
 }
 
-function chooseFirstView(destination: RoutePlace, senderNote: string): string {
+function chooseFirstView(destination: LinkDestination, senderNote: string): string {
   // The sender's message is in the summary, and is to be read first.
   if (senderNote !== '') return linkSummaryView
   return resolveLinkView(destination) ?? linkSummaryView

@@ -2,21 +2,20 @@ import { act, cleanup, render, screen, waitFor, within } from '@testing-library/
 import { PointerEventsCheckLevel, userEvent, type UserEvent } from '@testing-library/user-event'
 import type { Window as HappyWindow } from 'happy-dom'
 import { afterAll, expect, vi } from 'vitest'
-import { defaultConfig } from '../core/index.ts'
-import { FormStep } from './form/form-engine.ts'
+import { defaultConfig, type Config } from '../core/index.ts'
+import { LazyStepPage } from './form/form-engine.ts'
 import { dismissAllNotices } from './base/state/notices.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import { setReceivedLink } from './base/routing/received-link.ts'
 import { startSession } from './session.ts'
 import { App } from './shell/App.tsx'
 import { closeDialog } from './base/state/open-dialog.ts'
-import { setMoreSectionOpen } from './base/routing/open-fact.ts'
-import { restrictionsFold, setFoldOpen } from './base/routing/open-field.ts'
+import { setStartStepSectionOpen } from './base/routing/open-fact.ts'
+import { restrictionsSectionId, setFormSectionOpen } from './base/routing/open-field.ts'
 import { loadActionsModule, initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'
-import { discardInputs } from './base/form/form.ts'
+import { discardAllInputs } from './base/form/form.ts'
 import { useWhatIfState } from './base/state/what-if.ts'
-import type { Config } from '../core/config.ts'
 
 /** The page in happy-dom. Use `screen` to query the document and `config()` for the state. */
 export interface TestPage {
@@ -65,17 +64,17 @@ async function show(
   const { happyDOM } = window as unknown as HappyWindow
   happyDOM.setViewport({ width, height: 900 })
   closeDialog()
-  setMoreSectionOpen(false)
-  setFoldOpen(restrictionsFold, false)
+  setStartStepSectionOpen(false)
+  setFormSectionOpen(restrictionsSectionId, false)
   setReceivedLink(null)
   openOutputTab('values')
   dismissAllNotices()
   useWhatIfState.setState(useWhatIfState.getInitialState())
-  discardInputs()
+  discardAllInputs()
   // Assigning `location.hash` would fire an event that a previous page still handles.
   history.replaceState(null, '', `${location.pathname}#${fragment}`)
   endSession = (await begin()) ?? (() => {})
-  await Promise.all([FormStep.preload(), loadActionsModule(), loadRulesAndTemplates()])
+  await Promise.all([LazyStepPage.preload(), loadActionsModule(), loadRulesAndTemplates()])
   // An async `act` also waits for lazily loaded parts.
   await act(async () => void render(<App />))
   await waitFor(() => screen.getByRole('heading', { level: 1 }), { timeout: 20_000 })

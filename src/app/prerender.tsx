@@ -2,10 +2,10 @@ import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
 import { buildValuesFileText, loadCatalog, assessReadiness, getSupportStatus } from '../core/index.ts'
 import {
-  computeFirstValues,
-  type FirstStart,
-  firstStartId,
-  applyFirstStart,
+  computeDefaultConfigFields,
+  type VisitorDefaults,
+  visitorDefaultsElementId,
+  initialiseVisitorDefaults,
 } from './base/loading/first-start.ts'
 import { type PrecomputedResults, setPrecomputedResults } from './base/loading/precomputed-results.ts'
 import { initialiseState } from './base/state/dispatch.ts'
@@ -27,9 +27,9 @@ export interface PrerenderedPage {
    */
   readonly html: string
   /** The ID and the content of a script element that passes the configuration and the results to the page. */
-  readonly data: { readonly id: string; readonly json: string }
+  readonly embeddedData: { readonly id: string; readonly json: string }
   /** The first day on which the check results are no longer shown, such as `2027-01-01`. */
-  readonly until: string
+  readonly resultsExpiryDate: string
 }
 
 /**
@@ -44,7 +44,7 @@ const distantExpiryYears = 2
 export async function prerender(): Promise<PrerenderedPage> {
   const visitorDefaults = await computeVisitorDefaults()
   // This sets `initialConfig`, so it must run before the store is filled.
-  await applyFirstStart(visitorDefaults)
+  await initialiseVisitorDefaults(visitorDefaults)
   await initialiseState(initialConfig)
   const checkResults = await runChecks()
   setPrecomputedResults(checkResults)
@@ -52,14 +52,14 @@ export async function prerender(): Promise<PrerenderedPage> {
   const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
   return {
     html: renderPageWithDiagram(),
-    data: { id: firstStartId, json },
-    until: computeResultsExpiryDate(visitorDefaults.values.chart),
+    embeddedData: { id: visitorDefaultsElementId, json },
+    resultsExpiryDate: computeResultsExpiryDate(visitorDefaults.values.chart),
   }
 }
 
 /** Computes the configuration of a new visitor, and the text of its values file. */
-async function computeVisitorDefaults(): Promise<FirstStart> {
-  const configFields = await computeFirstValues(initialConfig)
+async function computeVisitorDefaults(): Promise<VisitorDefaults> {
+  const configFields = await computeDefaultConfigFields(initialConfig)
   const catalog = await loadCatalog(configFields.chart)
   if (!catalog) throw new Error(`Chart ${configFields.chart} is not offered`)
   const valuesFileText = buildValuesFileText(
@@ -79,7 +79,7 @@ async function runChecks(): Promise<PrecomputedResults> {
 }
 
 /** Escapes `<`, so that the JSON cannot close the script element that contains it. */
-function toScriptSafeJson(data: FirstStart): string {
+function toScriptSafeJson(data: VisitorDefaults): string {
   return JSON.stringify(data).replaceAll('<', String.raw`\u003c`)
 }
 

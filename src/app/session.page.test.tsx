@@ -1,14 +1,14 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { apply, defaultConfig, encodeLink, getAtPath, toStoredConfig } from '../core/index.ts'
-import { reloadPage } from './base/loading/load-failure.ts'
+import { applyPatch, defaultConfig, encodeLink, getAtPath, toStoredConfig } from '../core/index.ts'
+import { saveWorkThenReload } from './base/loading/load-failure.ts'
 import { dispatchEdit, undo } from './base/state/dispatch.ts'
-import { readHistoryEntry } from './base/routing/route.ts'
+import { readOwnHistoryEntry } from './base/routing/route.ts'
 import { startOver } from './base/state/starting-point.ts'
 import { getWizardState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
 import {
-  draftPrefix,
+  draftStorageKeyPrefix,
   readLocalStorage,
   removeFromLocalStorage,
   writeLocalStorage,
@@ -40,7 +40,7 @@ function reopen(where: 'this tab' | 'new tab', fragment = location.hash.slice(1)
 const hasAddress = (): Promise<void> => waitFor(() => expect(location.hash).toMatch(/^#\d+\./))
 const setSecret = (): void =>
   act(() => dispatchEdit({ edits: [{ op: 'set', path: dataSource, value: secret }] }))
-const shop = encodeLink(apply(defaultConfig, { release: { name: 'shop' } }), defaultConfig).fragment
+const shop = encodeLink(applyPatch(defaultConfig, { release: { name: 'shop' } }), defaultConfig).fragment
 
 beforeEach(() => {
   vi.unstubAllGlobals()
@@ -75,7 +75,7 @@ test('the page opens although the storage of the tab is damaged', async () => {
   await visitPage()
   for (const key of ['vcluster-wizard.address', 'vcluster-wizard.work']) sessionStorage.setItem(key, '{"')
   history.replaceState(null, '')
-  expect([readHistoryEntry(), readTabState()]).toEqual([null, null])
+  expect([readOwnHistoryEntry(), readTabState()]).toEqual([null, null])
 })
 
 test('Undo still works after a reload', async () => {
@@ -170,17 +170,20 @@ test('the page asks before a reload only if the tab cannot be saved', async () =
   await visitPage()
   setSecret()
   const reload = vi.fn<() => void>()
-  reloadPage(reload)
+  saveWorkThenReload(reload)
   expect(reload).toHaveBeenCalledTimes(1)
   vi.stubGlobal('sessionStorage', { getItem: () => null })
-  act(() => reloadPage(reload))
+  act(() => saveWorkThenReload(reload))
   expect(reload).toHaveBeenCalledTimes(1)
   fireEvent.click(screen.getByRole('button', { name: 'Reload anyway' }))
   expect(reload).toHaveBeenCalledTimes(2)
 })
 
 test('lists a draft whose time is damaged', async () => {
-  writeLocalStorage(`${draftPrefix}a`, JSON.stringify({ saved: 1e20, config: toStoredConfig(defaultConfig) }))
+  writeLocalStorage(
+    `${draftStorageKeyPrefix}a`,
+    JSON.stringify({ saved: 1e20, config: toStoredConfig(defaultConfig) }),
+  )
   await visitPage('open')
   const button = await screen.findByRole('button', { name: 'Open the draft of my-vcluster' })
   expect(button.closest('li')?.querySelector('time')).toBeNull()
@@ -225,9 +228,9 @@ test('offers the drafts of other tabs, which can be deleted', async () => {
   const page = await visitPage('high-availability')
   await typeReplicas(page, '2')
   await isKept('"replicas\\":2')
-  const [ours = ''] = listLocalStorageKeys(draftPrefix)
+  const [ours = ''] = listLocalStorageKeys(draftStorageKeyPrefix)
   // Simulates a draft of another tab.
-  writeLocalStorage(`${draftPrefix}other`, readLocalStorage(ours) ?? '')
+  writeLocalStorage(`${draftStorageKeyPrefix}other`, readLocalStorage(ours) ?? '')
   removeFromLocalStorage(ours)
   sessionStorage.clear()
   await visitPage('high-availability')

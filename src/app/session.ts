@@ -1,18 +1,24 @@
-import { isPackageId, type Json, type JsonObject, chartMinorsNewestFirst } from '../core/index.ts'
+import {
+  isUploadedChartId,
+  type Json,
+  type JsonObject,
+  chartMinorsNewestFirst,
+  type Config,
+} from '../core/index.ts'
 import { t } from '../i18n/index.ts'
-import { loadAnyChart } from './base/loading/chart-version.ts'
-import { applyFirstStart } from './base/loading/first-start.ts'
-import { isLinkFragment, parseReviewFragment } from './base/routing/link-fragment.ts'
-import { readFragment, readHistoryEntry, navigate, replaceAddress } from './base/routing/route.ts'
+import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
+import { initialiseVisitorDefaults } from './base/loading/first-start.ts'
+import { isLinkFragment, parseLegacyViewHash } from './base/routing/link-fragment.ts'
+import { readFragment, readOwnHistoryEntry, navigate, replaceUrlFragment } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
-import { setResumedWork } from './base/state/resumed.ts'
+import { setRestoredConfigInfo } from './base/state/resumed.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import {
-  buildDraftAddressKey,
-  buildDraftKey,
-  draftPrefix,
+  buildDraftUrlStorageKey,
+  buildDraftStorageKey,
+  draftStorageKeyPrefix,
   readLocalStorage,
   listLocalStorageKeys,
 } from './base/state/storage.ts'
@@ -21,7 +27,6 @@ import { readTabState } from './base/state/tab-state.ts'
 import { startSavingDrafts } from './drafts/keep-drafts.ts'
 import { identifyTab } from './drafts/tab-identity.ts'
 import { startSavingTabState } from './drafts/keep-saving.ts'
-import type { Config } from '../core/config.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
@@ -67,7 +72,7 @@ export async function startSession(): Promise<() => void> {
 
   await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
-  openOutputTab(readHistoryEntry()?.tab ?? 'values')
+  openOutputTab(readOwnHistoryEntry()?.tab ?? 'values')
   syncWithAddressBar(sessionEnd.signal)
   return () => sessionEnd.abort()
 }
@@ -104,13 +109,13 @@ async function restoreTabState(
   userConfig: Config | null,
   fragment: string,
 ): Promise<SessionStart> {
-  const undoConfigs = await Promise.all(tabState.past.map(loadTabConfig))
+  const undoConfigs = await Promise.all(tabState.undoSteps.map(loadTabConfig))
   return {
     userConfig,
     undoStack: undoConfigs.filter((config) => config !== null),
-    invalidInputs: tabState.inputs,
+    invalidInputs: tabState.invalidInputs,
     // The link that the tab showed is not opened again if the URL no longer has a fragment.
-    linkToShow: fragment === '' ? null : tabState.link,
+    linkToShow: fragment === '' ? null : tabState.uneditedLinkFragment,
     source: 'tab-state',
   }
 }
@@ -121,15 +126,17 @@ async function loadTabConfig(storedConfig: Json): Promise<Config | null> {
 }
 
 async function loadDraftConfig(draftId: string): Promise<Config | null> {
-  if (readLocalStorage(buildDraftKey(draftId)) === null) return null
+  if (readLocalStorage(buildDraftStorageKey(draftId)) === null) return null
   const { loadDraft } = await importDraftsModule()
   return keepIfChartAvailable(loadDraft(draftId)?.config)
 }
 
 /** Loads the latest draft for which this browser wrote the given link into the URL. */
 async function loadDraftOfLink(fragment: string): Promise<Config | null> {
-  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftAddressKey(id)) === fragment
-  const draftIds = listLocalStorageKeys(draftPrefix).map((key) => key.slice(draftPrefix.length))
+  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftUrlStorageKey(id)) === fragment
+  const draftIds = listLocalStorageKeys(draftStorageKeyPrefix).map((key) =>
+    key.slice(draftStorageKeyPrefix.length),
+  )
   if (!draftIds.some(isDraftOfLink)) return null
   const { listRecentDrafts } = await importDraftsModule()
   const draft = listRecentDrafts().find(({ id }) => isDraftOfLink(id))
@@ -140,15 +147,15 @@ async function loadDraftOfLink(fragment: string): Promise<Config | null> {
 async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
   if (!config) return null
   if (chartMinorsNewestFirst.includes(config.chart)) return config
-  if (!isPackageId(config.chart)) return null
-  const loadedChart = await loadAnyChart(config.chart)
+  if (!isUploadedChartId(config.chart)) return null
+  const loadedChart = await loadBuiltInOrPackagedChart(config.chart)
   return loadedChart ? config : null
 }
 
 async function fillStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
-  await applyFirstStart()
+  await initialiseVisitorDefaults()
   const resumedWork = userConfig ? { savedAtMs: await findLastSavedTime(userConfig) } : null
-  setResumedWork(resumedWork)
+  setRestoredConfigInfo(resumedWork)
   await initialiseState(userConfig ?? initialConfig, { undoStack, redoStack: [] })
 }
 
@@ -156,7 +163,7 @@ async function fillStore({ userConfig, undoStack = [] }: SessionStart): Promise<
 async function findLastSavedTime({ release }: Config): Promise<number | null> {
   const { listRecentDrafts } = await importDraftsModule()
   const draft = listRecentDrafts().find(({ config }) => config.release.name === release.name)
-  return draft?.saved ?? null
+  return draft?.savedAtMs ?? null
 }
 
 /** Opens a link. If the user had gone on from it to another view before the reload, returns to that view. */
@@ -164,27 +171,30 @@ async function openLinkAtCurrentView(link: string): Promise<void> {
   const fragment = readFragment()
   await importAndOpenLink(link)
   const isViewName = !isLinkFragment(fragment)
-  if (isViewName) replaceAddress(fragment, { view: fragment, tab: 'values' })
+  if (isViewName) replaceUrlFragment(fragment, { view: fragment, tab: 'values' })
 }
 
 /**
  * Records the link in the URL as written by this tab, and tells the user that its draft was opened instead.
  */
 function announceDraftOfLink(): void {
-  replaceAddress(readFragment(), readHistoryEntry() ?? { view: '', tab: 'values' })
+  replaceUrlFragment(readFragment(), readOwnHistoryEntry() ?? { view: '', tab: 'values' })
   notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
 }
 
 /** Tells the user in a new tab that there are drafts of other tabs or earlier visits. */
 function offerDrafts(): void {
-  if (listLocalStorageKeys(draftPrefix).length === 0) return
+  if (listLocalStorageKeys(draftStorageKeyPrefix).length === 0) return
   const action = { title: t`Show`, onClick: () => navigate('open') }
   notify({ tone: 'info', text: t`This browser has drafts of earlier work.`, action })
 }
 
 async function restoreInvalidInputs(inputs: JsonObject = {}): Promise<void> {
   if (Object.keys(inputs).length === 0) return
-  await import('./form/restore-inputs.ts').then((form) => form.restoreInputs(inputs), reportLoadFailure)
+  await import('./form/restore-inputs.ts').then(
+    (form) => form.restoreInvalidInputs(inputs),
+    reportLoadFailure,
+  )
 }
 
 /**
@@ -216,7 +226,7 @@ async function importAndOpenLink(link: string): Promise<void> {
 
 /** Changes a link of an earlier version in the URL, such as `#view=2.abc`, to the current form `#2.abc`. */
 function rewriteLegacyLink(): void {
-  const link = parseReviewFragment(location.hash)
+  const link = parseLegacyViewHash(location.hash)
   if (link !== null) history.replaceState(null, '', `#${link}`)
 }
 
@@ -224,6 +234,6 @@ function rewriteLegacyLink(): void {
 function findExternalLink(): string | null {
   const fragment = readFragment()
   if (!isLinkFragment(fragment)) return null
-  const isWrittenByThisTab = readHistoryEntry() !== null
+  const isWrittenByThisTab = readOwnHistoryEntry() !== null
   return isWrittenByThisTab ? null : fragment
 }

@@ -10,12 +10,12 @@ import { warnIfVersionUnverified } from './built-in-charts.ts'
 const lineHandlerLoaders = {
   render: async () => (await import('./render-batch.ts')).renderLines,
   lint: async () => (await import('./lint/batch.ts')).lintLines,
-  plan: async () => (await import('./plan/batch.ts')).planLines,
-  whatif: async () => (await import('./whatif/batch.ts')).whatifLines,
+  plan: async () => (await import('./plan/batch.ts')).answerPlanBatch,
+  whatif: async () => (await import('./whatif/batch.ts')).answerWhatifBatch,
 } as const
 
 /** Loads the code for a job, and returns its answers to some lines. Worker threads call this, too. */
-export async function answerBatch(job: BatchJob, lines: readonly string[]): Promise<string> {
+export async function answerBatchLines(job: BatchJob, lines: readonly string[]): Promise<string> {
   const answerLines = await lineHandlerLoaders[job]()
   return answerLines(lines)
 }
@@ -53,7 +53,7 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
       for (let i = 0; i < lines.length; i += linesPerChunk) {
         const chunk = lines.slice(i, i + linesPerChunk)
         if (pool) await pool.add(chunk)
-        else await io.out(await answerBatch(job, chunk))
+        else await io.out(await answerBatchLines(job, chunk))
       }
     }
     await pool?.waitUntilWritten()

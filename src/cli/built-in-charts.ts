@@ -1,7 +1,7 @@
-import { loadVersion } from '../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import {
   getCatalogOfExactVersion,
-  hasSeenChart,
+  canRenderChartExactly,
   type LoadedChart,
   chartMinorsNewestFirst,
 } from '../core/index.ts'
@@ -29,7 +29,7 @@ const warnedVersionsByRun = new WeakMap<ReadingIo, Set<string>>()
  */
 export async function loadBuiltInChart(versionText: string): Promise<LoadedChart | null> {
   const { minor = '', patchSuffix } = versionPattern.exec(stripVersionPrefix(versionText))?.groups ?? {}
-  const chart = chartsByMinor.get(minor) ?? (await loadVersion(minor))
+  const chart = chartsByMinor.get(minor) ?? (await loadChartOfMinor(minor))
   if (!chart) return null
   chartsByMinor.set(minor, chart)
   const patchVersion = patchSuffix === undefined ? undefined : minor + patchSuffix
@@ -56,7 +56,7 @@ export const stripVersionPrefix = (versionText: string): string =>
  */
 export function warnIfChartUnverified(io: ReadingIo, { catalog }: LoadedChart): void {
   const warnedVersions = warnedVersionsByRun.get(io) ?? new Set()
-  if (hasSeenChart(catalog) || warnedVersions.has(catalog.chartVersion)) return
+  if (canRenderChartExactly(catalog) || warnedVersions.has(catalog.chartVersion)) return
   warnedVersions.add(catalog.chartVersion)
   warnedVersionsByRun.set(io, warnedVersions)
   io.err(`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.\n`)

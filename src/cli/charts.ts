@@ -15,11 +15,11 @@ import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
 export const importPackageSupport = () => import('../core/chart/package/open-package.ts')
 
 interface SelectedChart {
-  readonly version: LoadedChart
+  readonly chart: LoadedChart
   /**
    * For the user's own chart, this is `chart` with the details of its package. It is null for a built-in one.
    */
-  readonly own: OpenedChartPackage | null
+  readonly userChart: OpenedChartPackage | null
 }
 
 /** Matches a text that contains a slash or backslash, ends in `.tgz`, or consists of dots, such as `..`. */
@@ -31,22 +31,22 @@ const versionOnlyMessage = 'chart must be a version, not a file'
  * Loads the chart for `--chart`. A path is only allowed if `io` can read charts.
  * @throws UsageError if there is no such chart
  */
-export async function loadChart(
+export async function loadChartOption(
   io: Pick<ReadingIo, 'readChart'>,
   versionOrPath: string,
 ): Promise<SelectedChart> {
   if (chartPathPattern.test(versionOrPath)) {
     const userChart = await openUserChart(io, versionOrPath)
-    return { version: userChart, own: userChart }
+    return { chart: userChart, userChart }
   }
-  return { version: await loadBuiltInChartOrThrow(versionOrPath), own: null }
+  return { chart: await loadBuiltInChartOrThrow(versionOrPath), userChart: null }
 }
 
 /**
  * Callers that cannot read files use this check if they do not call `loadChartOption`, which includes it.
  * @throws UsageError if the chart is a path
  */
-export function rejectChartPath(versionOrPath = ''): void {
+export function assertNotChartPath(versionOrPath = ''): void {
   if (chartPathPattern.test(versionOrPath)) throw new UsageError(versionOnlyMessage)
 }
 
@@ -67,7 +67,7 @@ async function openUserChart(
 }
 
 /** Returns the minor version of a chart if it is built in, and otherwise the newest stable one. */
-export function findNearestMinor({ catalog }: LoadedChart): string | undefined {
+export function findBuiltInMinorOrNewest({ catalog }: LoadedChart): string | undefined {
   // Built-in minors have the form `0.36`, so only the second number of the chart's version is compared.
   const minor = `0.${parseMinorNumber(catalog.minor)}`
   const [newestStableMinor] = chartMinorsNewestStableFirst

@@ -1,6 +1,6 @@
 import fc, { array, assert, asyncProperty, constantFrom, nat, string } from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
-import { builtInEncodings } from '../core/text/go/encodings.ts'
+import { portableRenderEncoders } from '../core/text/go/encodings.ts'
 import { type RejectedValues, createYamlLocator } from '../core/index.ts'
 import { nodeJsEncodings } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
@@ -109,8 +109,8 @@ describe('nativeCodec', () => {
     )
     fc.assert(
       fc.property(text, (input) => {
-        expect(nodeJsEncodings.base64(input)).toBe(builtInEncodings.base64(input))
-        expect(nodeJsEncodings.sha256(input)).toBe(builtInEncodings.sha256(input))
+        expect(nodeJsEncodings.base64(input)).toBe(portableRenderEncoders.base64(input))
+        expect(nodeJsEncodings.sha256(input)).toBe(portableRenderEncoders.sha256(input))
       }),
     )
   })

@@ -1,8 +1,13 @@
 import type { Worker } from 'node:worker_threads'
-import { type FastEncodings, type DeriveOptions, defaultConfig, defaultKubeVersion } from '../core/index.ts'
-import { findValuesKubernetesRejects } from '../core/checks/language/index.ts'
+import {
+  type ChartRenderEncoders,
+  type DeriveOptions,
+  defaultConfig,
+  defaultKubeVersion,
+} from '../core/index.ts'
+import { findKubernetesTypeProblems } from '../core/checks/language/index.ts'
 import type { FolderEntry } from '../repositories/index.ts'
-import type { PackedFile } from '../core/chart/package/open-package.ts'
+import type { ChartPackageFile } from '../core/chart/package/open-package.ts'
 import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
@@ -44,7 +49,7 @@ export interface ReadingIo {
   /** @throws as Node's file system does */
   readFile?(path: string): Promise<Uint8Array>
   /** The files of a chart in a directory, or the bytes of a `.tgz`. @throws as Node's file system does */
-  readChart?(path: string): Promise<Uint8Array | readonly PackedFile[]>
+  readChart?(path: string): Promise<Uint8Array | readonly ChartPackageFile[]>
   /** Finds the secrets in each input that is added to it. `out` and `err` then redact them. */
   readonly secrets?: KnownSecrets
   /** The current folder, in which the team's file is searched; missing if there are no real files. */
@@ -84,7 +89,7 @@ export const printUnredacted = (io: Io, text: string): Promise<void> =>
   io.outUnredacted?.(text) ?? io.out(text)
 
 /** Node's encodings are several times as fast as ours. */
-export const nodeJsEncodings: FastEncodings = {
+export const nodeJsEncodings: ChartRenderEncoders = {
   base64: (text) => Buffer.from(text, 'utf8').toString('base64'),
   sha256: (text) => process.getBuiltinModule('node:crypto').hash('sha256', text),
 }
@@ -95,7 +100,7 @@ export const nodeJsEncodings: FastEncodings = {
  */
 export const createCliEnvironment = (): DeriveOptions => ({
   fastEncodings: nodeJsEncodings,
-  findKubernetesRejections: findValuesKubernetesRejects,
+  findKubernetesRejections: findKubernetesTypeProblems,
   setUps,
   // A values file does not say whether it is installed, so assume that it may be.
   mayBeRunning: true,

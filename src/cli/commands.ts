@@ -13,7 +13,7 @@ export interface ListedCommand {
    * Secrets in the output are normally hidden automatically. A command that prints a link or protocol
    * messages skips that, and handles secrets itself.
    */
-  readonly handlesSecrets?: true
+  readonly skipsOutputRedaction?: true
   readonly load: () => Promise<CliCommand>
 }
 
@@ -66,23 +66,23 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'explain',
     summary: 'explain a rule or a setting, or find settings by words',
-    load: async () => (await import('./explain.ts')).explain,
+    load: async () => (await import('./explain.ts')).explainCommand,
   },
   {
     name: 'link',
-    handlesSecrets: true,
+    skipsOutputRedaction: true,
     summary: 'print a share link, or decode one',
     load: async () => (await import('./link.ts')).linkCommand,
   },
   {
     name: 'lsp',
-    handlesSecrets: true,
+    skipsOutputRedaction: true,
     summary: 'findings while you type, for editors',
     load: async () => (await import('./lsp/lsp.ts')).lspCommand,
   },
   {
     name: 'mcp',
-    handlesSecrets: true,
+    skipsOutputRedaction: true,
     summary: 'the same checks for assistants',
     load: async () => (await import('./mcp/mcp.ts')).mcpCommand,
   },

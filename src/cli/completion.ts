@@ -1,7 +1,7 @@
 import type { CliCommand } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toFlag } from './options/table.ts'
-import { readChoice } from './options/parse.ts'
+import { parseChoiceOrThrow } from './options/parse.ts'
 import { defineCommand } from './options/define-command.ts'
 
 // The command `completion`, which prints a script that completes commands and options in bash, zsh or fish.
@@ -47,7 +47,7 @@ export const createCompletionCommand = (loadCommands: () => Promise<readonly Com
         throw new UsageError(`name one shell: ${shells.join(', ')}`)
       }
       const labelInErrors = 'completion'
-      const shell = readChoice(labelInErrors, shellName, shells)
+      const shell = parseChoiceOrThrow(labelInErrors, shellName, shells)
       const commands = await loadCommands()
       await io.out(formatScript(shell, commands))
       return 0

@@ -1,6 +1,6 @@
 import {
-  moveSettings,
-  readInput,
+  migrateSettingsToTargetMinor,
+  importFileText,
   type ImportedRelease,
   type ImportFailure,
   type LegacyDistro,
@@ -17,7 +17,7 @@ import {
 import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toPrintableLine } from './safe-text.ts'
-import { loadChart, findNearestMinor } from './charts.ts'
+import { loadChartOption, findBuiltInMinorOrNewest } from './charts.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { readPathOrText } from './read-input.ts'
@@ -78,7 +78,7 @@ export const convertCommand = defineCommand({
     if (extraArguments.length > 0) throw new UsageError('one file at a time')
     const requestedMinor = await resolveRequestedMinor(io, chartOption)
     const source = await readPathOrText(io, filePath)
-    const importResult = await readInput(source.text, {
+    const importResult = await importFileText(source.text, {
       encoding: source.encoding,
       chart: requestedMinor,
       distro,
@@ -88,7 +88,7 @@ export const convertCommand = defineCommand({
       io.err(describeFailure(source.name, importResult))
       return 1
     }
-    const migratedRelease = await moveSettings(importResult)
+    const migratedRelease = await migrateSettingsToTargetMinor(importResult)
     io.err(describeImport(source.name, migratedRelease))
     const valuesFile = await formatValuesFile(migratedRelease, {
       shouldUpdateHeader: requestedMinor !== undefined,
@@ -103,8 +103,8 @@ async function resolveRequestedMinor(
   chartOption: string | undefined,
 ): Promise<string | undefined> {
   if (chartOption === undefined) return undefined
-  const selection = await loadChart(io, chartOption)
-  return findNearestMinor(selection.version)
+  const selection = await loadChartOption(io, chartOption)
+  return findBuiltInMinorOrNewest(selection.chart)
 }
 
 /** Returns a line such as `values.yaml:3:1: The message. Choose one with --name a|b.` */

@@ -144,7 +144,7 @@ function formatFact({ label, text }: SettingFact): string {
 function formatChildSettings(parentPath: Path, index: SearchIndex): string {
   const childPrefix = `${formatFullPath(parentPath)}.`
   const rows: string[][] = []
-  for (const { path, pathText, title, onlyInOtherVersions } of index.docs.values()) {
+  for (const { path, pathText, title, onlyInOtherVersions } of index.entriesByPath.values()) {
     const isChild = path.length === parentPath.length + 1 && pathText.startsWith(childPrefix)
     if (isChild && !onlyInOtherVersions) rows.push([path.at(-1) ?? '', title])
   }
@@ -156,7 +156,7 @@ async function formatRelatedRules(path: Path): Promise<string> {
   const dottedPath = path.join('.')
   const summaries = await Promise.all(documentedRules.map(summariseRule))
   const relatedRules = summaries
-    .filter((summary) => summary.settings.some((findingPath) => isRelatedPath(findingPath, dottedPath)))
+    .filter((summary) => summary.reportedPaths.some((findingPath) => isRelatedPath(findingPath, dottedPath)))
     .toSorted((a, b) => rankBySeverity(a) - rankBySeverity(b))
   const omittedCount = relatedRules.length - maxListedRules
   const omittedLine = omittedCount > 0 ? `  and ${omittedCount} more\n` : ''

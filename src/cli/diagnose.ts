@@ -1,5 +1,5 @@
 import type { ExitCode } from './command.ts'
-import { formatDiagnosisJson, type DiagnosisReport } from './diagnosis-report.ts'
+import { toPublicDiagnosis, type DiagnosisReport } from './diagnosis-report.ts'
 import { formatDiagnosis } from './diagnosis-text.ts'
 import { diagnoseOptions, runDiagnosis } from './operations/diagnose.ts'
 import { defineOutputOption, teamOptions } from './options/common.ts'
@@ -7,7 +7,7 @@ import { defineCommand } from './options/define-command.ts'
 import { toLogSafeJson } from './safe-text.ts'
 import { loadTeamFile } from './team-file.ts'
 import { UsageError } from './usage-error.ts'
-import { printConfig } from './team-options.ts'
+import { printEffectiveTeamSettings } from './team-options.ts'
 
 const usage = `Finds the cause of an error, and shows how to repair it without losing data.
 
@@ -35,7 +35,7 @@ export const diagnoseCommand = defineCommand({
     if (options.printConfig) {
       const firstValuesFilePath = options.file?.[0]
       const teamFile = await loadTeamFile(io, options, firstValuesFilePath)
-      await printConfig(io, 'diagnose', options, teamFile)
+      await printEffectiveTeamSettings(io, 'diagnose', options, teamFile)
       return 0
     }
     if (extraArguments.length > 0) throw new UsageError('takes one file; values files follow -f')
@@ -47,7 +47,7 @@ export const diagnoseCommand = defineCommand({
 
 function formatAsJson(report: DiagnosisReport): string {
   const indentWidth = 2
-  return `${toLogSafeJson(formatDiagnosisJson(report), indentWidth)}\n`
+  return `${toLogSafeJson(toPublicDiagnosis(report), indentWidth)}\n`
 }
 
 function chooseExitCode({ diagnosis }: DiagnosisReport): ExitCode {

@@ -8,7 +8,7 @@ import {
   type DiagnosedMessage,
   type CauseAnswer,
   type SettingAtFault,
-  detectDeploymentMode,
+  detectDeploymentModeFromValues,
 } from '../diagnosis/index.ts'
 import type * as Api from './api.d.ts'
 
@@ -16,13 +16,13 @@ import type * as Api from './api.d.ts'
 // library use. `diagnosis-text.ts` has the output for people.
 
 /** What is known about a setting from the user's values file. */
-export interface SettingFacts {
+export interface SettingInValuesFile {
   /** For example `vcluster.yaml:3`; null if the file does not have the setting. */
-  readonly place: string | null
+  readonly fileAndLine: string | null
   /** The titles of the lint findings about the setting. */
-  readonly findings: readonly string[]
+  readonly findingTitles: readonly string[]
   /** The title of the fix that `lint` offers for the given rule. */
-  readonly fix: string | null
+  readonly fixTitle: string | null
 }
 
 /** A diagnosis, together with what is needed to print it. */
@@ -30,9 +30,9 @@ export interface DiagnosisReport {
   readonly diagnosis: Exclude<Diagnosis, { readonly kind: 'too-long' }>
   readonly input: DiagnosisInput
   /** It is "stdin" for standard input. */
-  readonly name: string
+  readonly inputFileName: string
   /** `ruleId` is the lint rule that detects the diagnosed cause in a values file, if there is one. */
-  readonly describeSetting: (setting: SettingAtFault, ruleId: string | null) => SettingFacts
+  readonly lookUpSetting: (setting: SettingAtFault, ruleId: string | null) => SettingInValuesFile
 }
 
 /**
@@ -44,7 +44,7 @@ export interface DiagnosisReport {
  * - `unclear`: we know the message, but not its cause.
  * - `unknown`: we do not know the message.
  */
-export function formatDiagnosisJson(report: DiagnosisReport): Api.Diagnosis {
+export function toPublicDiagnosis(report: DiagnosisReport): Api.Diagnosis {
   const { diagnosis } = report
   if (diagnosis.kind === 'healthy') return convertHealthy(diagnosis, report)
   if (diagnosis.kind === 'cause') return convertKnownCause(diagnosis, report)
@@ -86,7 +86,7 @@ function convertInconclusive(diagnosis: InconclusiveDiagnosis, report: Diagnosis
 
 /** Where nothing was recognised, the output lists the symptoms from which the user can choose. */
 function buildSymptomsField({ input }: DiagnosisReport) {
-  return { symptoms: listSymptomChoices(input.release, detectDeploymentMode(input.values ?? {})) }
+  return { symptoms: listSymptomChoices(input.release, detectDeploymentModeFromValues(input.values ?? {})) }
 }
 
 /** Completes the possible causes of a message, which the public form calls `answers`. */
@@ -102,6 +102,6 @@ function convertMessage(message: DiagnosedMessage, report: DiagnosisReport) {
 
 /** Adds the file and line of the cause's setting, and the fix that `lint` offers for it. */
 function addPlaceAndFix(cause: CauseAnswer, report: DiagnosisReport) {
-  const settingInFile = cause.setting && report.describeSetting(cause.setting, cause.rule)
-  return { ...cause, place: settingInFile?.place ?? null, fix: settingInFile?.fix ?? null }
+  const settingInFile = cause.setting && report.lookUpSetting(cause.setting, cause.rule)
+  return { ...cause, place: settingInFile?.fileAndLine ?? null, fix: settingInFile?.fixTitle ?? null }
 }

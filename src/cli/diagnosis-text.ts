@@ -88,7 +88,7 @@ function formatUnrecognizedMessage({ message }: InconclusiveDiagnosis, report: D
   if (!message) return ''
   const programName = message.from
   const programLine = programName === null ? '' : `  From: ${programName}\n`
-  return `\n  ${report.name}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
+  return `\n  ${report.inputFileName}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
 }
 
 function formatCauseTitle({ title, isShown: isConfirmed }: CauseAnswer): string {
@@ -131,14 +131,14 @@ function formatSetting(
   report: DiagnosisReport,
 ): string {
   const { path, value, versions: chartVersionsRemark } = setting
-  const settingInFile = report.describeSetting(setting, ruleId)
-  const remarks = [settingInFile.place, chartVersionsRemark].filter((remark) => remark !== null)
+  const settingInFile = report.lookUpSetting(setting, ruleId)
+  const remarks = [settingInFile.fileAndLine, chartVersionsRemark].filter((remark) => remark !== null)
   const valueSuffix = value === null ? '' : `: ${toPrintableLine(value)}`
   const remarksSuffix = remarks.length > 0 ? ` (${remarks.join('; ')})` : ''
 
   const lines = [formatPath(path) + valueSuffix + remarksSuffix]
-  for (const findingTitle of settingInFile.findings) lines.push(`Found by "lint": ${findingTitle}`)
-  if (settingInFile.fix !== null) lines.push(`Fix of "lint": ${settingInFile.fix}`)
+  for (const findingTitle of settingInFile.findingTitles) lines.push(`Found by "lint": ${findingTitle}`)
+  if (settingInFile.fixTitle !== null) lines.push(`Fix of "lint": ${settingInFile.fixTitle}`)
   return formatList(lines)
 }
 
@@ -175,13 +175,13 @@ function formatClusterState(stateLines: readonly string[]): string {
 /** Quotes the line of the input in which a symptom was seen. */
 function formatExcerpt({ excerpt }: SeenSymptom, report: DiagnosisReport): string {
   if (excerpt.text === '') return ''
-  return `\n  ${report.name}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
+  return `\n  ${report.inputFileName}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
 }
 
 /** Lists symptoms as `FILE:LINE: EXPLANATION`. */
 function formatSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
   const lines = symptoms.map(
-    ({ means: explanation, excerpt }) => `${report.name}:${excerpt.line}: ${explanation}`,
+    ({ means: explanation, excerpt }) => `${report.inputFileName}:${excerpt.line}: ${explanation}`,
   )
   return formatList(lines)
 }

@@ -1,6 +1,6 @@
 import { rules } from '../core/derive.ts'
 import { chartMinorsNewestFirst, type Rule } from '../core/index.ts'
-import { fileRuleIds, unusedAcceptRuleId, getUnusedAcceptTexts } from '../core/checks/team/index.ts'
+import { fileRuleIds, unusedCommentRuleId, getUnusedCommentRuleTexts } from '../core/checks/team/index.ts'
 
 // The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
 // command line has.
@@ -18,44 +18,44 @@ const fileRuleDefaults = {
 
 /** Rules about files and repositories. The rules of the core see only the values. */
 export const fileRules = {
-  unreadable: {
+  unreadableFile: {
     ...fileRuleDefaults,
-    id: fileRuleIds.unreadable,
+    id: fileRuleIds.valuesUnreadable,
     severity: 'error',
     title: 'Helm cannot read this file',
     why: 'Helm expects YAML 1.1 with a map of settings ("key: value"), and stops at the first error.',
   },
-  ignored: {
+  duplicateKey: {
     ...fileRuleDefaults,
-    id: fileRuleIds.ignored,
+    id: fileRuleIds.valueKeyTwice,
     severity: 'warning',
     title: 'Key appears twice',
     why: 'Helm uses the last of two equal keys and ignores the other one with everything below it.',
   },
-  unchecked: {
+  uncheckedPart: {
     ...fileRuleDefaults,
     docs: [],
-    id: fileRuleIds.unchecked,
+    id: fileRuleIds.fileNotChecked,
     severity: 'error',
     title: 'Part of the repository is not checked',
     why: 'It cannot be read or evaluated, and can hide or change a virtual cluster. What is installed may differ from what was checked.',
   },
-  neighbour: {
+  sharedNamespace: {
     ...fileRuleDefaults,
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
-    id: fileRuleIds.neighbour,
+    id: fileRuleIds.namespaceOccupied,
     severity: 'error',
     versions: { from: '0.24' },
     title: 'Several virtual clusters in one namespace',
     why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
   },
   /** Reports a comment or an entry of the team's file that accepts a finding that does not occur. */
-  unused: {
+  unusedAcceptance: {
     ...fileRuleDefaults,
     docs: [],
-    id: unusedAcceptRuleId,
+    id: unusedCommentRuleId,
     severity: 'warning',
-    ...getUnusedAcceptTexts(),
+    ...getUnusedCommentRuleTexts(),
   },
 } as const satisfies Readonly<Record<string, DocumentedRule>>
 

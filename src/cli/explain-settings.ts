@@ -31,7 +31,7 @@ const flagSeparator = '/--'
 export async function explainSettings(query: string, chartVersion: string): Promise<string> {
   const { catalog } = await loadBuiltInChartOrThrow(chartVersion)
   const index = buildSearchIndex(catalog, await loadSettingLifetimes())
-  const isPath = isPathQuery(query) || index.docs.has(query)
+  const isPath = isPathQuery(query) || index.entriesByPath.has(query)
   const path = isPath ? parseValuesPath(query) : null
   if (!path) return formatMatches(query, index)
 

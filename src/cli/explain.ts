@@ -28,7 +28,7 @@ const options = {
 } as const satisfies OptionTable
 
 /** `vcluster-wizard explain`. */
-export const explain = defineCommand({
+export const explainCommand = defineCommand({
   usage,
   options,
   details,

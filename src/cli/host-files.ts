@@ -1,9 +1,8 @@
-import { type HostFacts, readHost, mergeHostFacts } from '../core/cluster/host/index.ts'
+import { type HostFacts, parseKubectlOutput, mergeHostFacts } from '../core/cluster/host/index.ts'
 import { type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { summarizeFacts } from './cluster/describe-facts.ts'
-import type { PathOrText } from './read-input.ts'
-import { readPathOrText, getInputName } from './read-input.ts'
+import { type PathOrText, readPathOrText, getInputName } from './read-input.ts'
 
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.
@@ -26,7 +25,7 @@ export const virtualClusterAdvice =
  * or if the facts are those of a virtual cluster.
  * @throws UsageError if a file cannot be read or has no facts
  */
-export async function openHostFacts(
+export async function loadHostFactsAndPrintSummary(
   io: ReadingIo,
   factFiles: readonly PathOrText[] | undefined,
   valuesFiles: readonly PathOrText[] = [],
@@ -56,7 +55,7 @@ export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
   const cache = new Map<string, Promise<HostFacts | null>>()
   return (factFiles, valuesFiles) => {
     const key = JSON.stringify(factFiles)
-    const facts = cache.get(key) ?? openHostFacts(io, factFiles, valuesFiles)
+    const facts = cache.get(key) ?? loadHostFactsAndPrintSummary(io, factFiles, valuesFiles)
     cache.set(key, facts)
     return facts
   }
@@ -88,7 +87,7 @@ export function parseHostFacts({
   readonly sourceName: string
   readonly text: string
 }): HostFacts {
-  const parseResult = readHost(text)
+  const parseResult = parseKubectlOutput(text)
   if (!parseResult.ok) throw new UsageError(`${sourceName}: ${parseResult.message}`)
   return parseResult.facts
 }

@@ -4,7 +4,7 @@ import type * as Api from './api.d.ts'
 import { diagnose, lint, plan, render, whatif } from './library.ts'
 import type { lintOptions } from './lint/options.ts'
 import type { diagnoseOptions } from './operations/diagnose.ts'
-import type { explainedRenderOptions } from './operations/render.ts'
+import type { renderOptionsWithExplainFlag } from './operations/render.ts'
 import type { planOptions } from './plan/options.ts'
 import { tryRun } from './try-run.fixture.ts'
 import type { whatifOptions } from './whatif/options.ts'
@@ -50,7 +50,7 @@ type Undeclared<Table, Options> = Exclude<keyof Table, keyof NonNullable<Options
 
 // This test fails in the type check.
 test('api.d.ts declares every option and every tool', () => {
-  expectTypeOf<Undeclared<typeof explainedRenderOptions, Parameters<typeof render>[1]>>().toBeNever()
+  expectTypeOf<Undeclared<typeof renderOptionsWithExplainFlag, Parameters<typeof render>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof lintOptions, Parameters<typeof lint>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof planOptions, Parameters<typeof plan>[2]>>().toBeNever()
   expectTypeOf<Undeclared<typeof whatifOptions, Parameters<typeof whatif>[1]>>().toBeNever()

@@ -1,8 +1,8 @@
 import type { Json } from '../core/index.ts'
 import type * as Api from './api.d.ts'
-import type { WithNotes } from './operations/notes.ts'
+import type { WithStderrLines } from './operations/notes.ts'
 import { createTextInput } from './operations/text-input.ts'
-import { checkOptions } from './options/parse.ts'
+import { parseOptionsObject } from './options/parse.ts'
 import type { OptionTable } from './options/table.ts'
 import { toLogSafeText } from './safe-text.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
@@ -16,19 +16,19 @@ import type { NamedText } from './read-input.ts'
 /** The objects keep their secrets, as in the output of `helm template`. */
 export const render: typeof Api.render = (values, options) =>
   runWithRedactedErrors(async (secrets) => {
-    const { renderObjects, explainedRenderOptions } = await import('./operations/render.ts')
+    const { renderObjects, renderOptionsWithExplainFlag } = await import('./operations/render.ts')
     // Rendering has no option for the team's file.
-    const renderOptions = checkOptions(explainedRenderOptions, options ?? {})
+    const renderOptions = parseOptionsObject(renderOptionsWithExplainFlag, options ?? {})
     const result = await renderObjects({ ...renderOptions, file: toValuesFiles(values) }, { secrets })
     return result.ok ? { ok: true, ...copyJson(result.output) } : toRejection(result, secrets)
   })
 
 export const lint: typeof Api.lint = (values, options) =>
   runWithRedactedErrors(async (secrets) => {
-    const { formatLintJson, runLint } = await import('./operations/lint.ts')
+    const { listRedactedFindings, runLint } = await import('./operations/lint.ts')
     const { lintOptions } = await import('./lint/options.ts')
     const input = { ...toOptionsWithTeamFile(lintOptions, options), file: toValuesFiles(values) }
-    const redactedFindings = formatLintJson(await runLint(input, { secrets }))
+    const redactedFindings = listRedactedFindings(await runLint(input, { secrets }))
     return copyJson(redactedFindings)
   })
 
@@ -36,9 +36,9 @@ export const plan: typeof Api.plan = (from, to, options) =>
   runWithRedactedErrors(async (secrets) => {
     const { planChange } = await import('./operations/plan.ts')
     const { planOptions } = await import('./plan/options.ts')
-    const { rejectChartPath } = await import('./charts.ts')
+    const { assertNotChartPath } = await import('./charts.ts')
     // The command `plan` also takes the path of a chart, but the library can only use a built-in version.
-    rejectChartPath(options?.chart)
+    assertNotChartPath(options?.chart)
     const valuesFiles = { from: [toMemoryFile('from', from)], to: [toMemoryFile('to', to)] }
     const input = { ...toOptionsWithTeamFile(planOptions, options), ...valuesFiles }
     const result = await planChange(input, { secrets })
@@ -61,7 +61,7 @@ export const whatif: typeof Api.whatif = (values, options) =>
 export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {}) =>
   runWithRedactedErrors(async (secrets) => {
     const { diagnoseOptions, runDiagnosis } = await import('./operations/diagnose.ts')
-    const { formatDiagnosisJson } = await import('./diagnosis-report.ts')
+    const { toPublicDiagnosis } = await import('./diagnosis-report.ts')
     const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
     const input = {
       ...toOptionsWithTeamFile(diagnoseOptions, options),
@@ -69,7 +69,7 @@ export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {})
       text: toMemoryFile('text', text),
     }
     const report = await runDiagnosis(input, { secrets })
-    return copyWithoutSecrets(formatDiagnosisJson(report), secrets)
+    return copyWithoutSecrets(toPublicDiagnosis(report), secrets)
   })
 
 /**
@@ -84,7 +84,7 @@ async function runWithRedactedErrors<Result>(
     return await operation(secrets)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    const [firstLine] = toLogSafeText(secrets.hide(error.message)).split('\n')
+    const [firstLine] = toLogSafeText(secrets.redactText(error.message)).split('\n')
     // oxlint-disable-next-line preserve-caught-error -- the cause may quote a secret
     throw new Error(firstLine)
   }
@@ -100,7 +100,7 @@ function toOptionsWithTeamFile<Table extends OptionTable>(
   { team, ...options }: Api.WithTeam & object = {},
 ) {
   return {
-    ...checkOptions(table, options),
+    ...parseOptionsObject(table, options),
     config: team === undefined ? undefined : toMemoryFile('team', team),
   }
 }
@@ -115,13 +115,13 @@ function toMemoryFile(name: string, content: Api.Values = ''): NamedText {
 }
 
 /** The message of a rejection is what the command would have printed on standard error. */
-function toRejection({ notes: errorLines }: WithNotes, secrets: KnownSecrets): Api.Rejected {
-  const redactedMessage = secrets.hide(errorLines.join(''))
+function toRejection({ stderrLines: errorLines }: WithStderrLines, secrets: KnownSecrets): Api.Rejected {
+  const redactedMessage = secrets.redactText(errorLines.join(''))
   return { ok: false, message: toLogSafeText(redactedMessage).trimEnd() }
 }
 
 function copyWithoutSecrets<Data>(data: Data, secrets: KnownSecrets): Data {
-  return secrets.hideInJson(copyJson(data) as Json) as Data
+  return secrets.redactJson(copyJson(data) as Json) as Data
 }
 
 /**

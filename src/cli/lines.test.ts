@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { createObjectSchema, stringSchema } from '../core/text/requests/fields.ts'
-import { answerEach } from './lines.ts'
+import { answerJsonLines } from './lines.ts'
 
 test('every line has its answer, in order, even after an internal error', async () => {
   const lines = ['{"id":1,"name":"a"}', '{"id":[2],"name":"fails"}', '', '{"id":4}', '{"name":"b"}']
-  const answers = await answerEach(lines, {
-    type: createObjectSchema({ name: stringSchema }),
-    answer: ({ name }) => {
+  const answers = await answerJsonLines(lines, {
+    requestSchema: createObjectSchema({ name: stringSchema }),
+    answerRequest: ({ name }) => {
       if (name === 'fails') throw new Error('why')
       return { name }
     },

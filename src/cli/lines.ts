@@ -1,5 +1,5 @@
 import {
-  areValuesWithinLimits,
+  isWithinLinkSizeLimits,
   isObject,
   type Json,
   type JsonObject,
@@ -14,7 +14,7 @@ import { KnownSecrets } from './secrets/known-secrets.ts'
 // line of JSON as its answer: the result of the command, or an error.
 
 /** Why a line has no result. The kinds are published in the answers, so they cannot be renamed. */
-export interface LineProblem {
+export interface BatchLineError {
   readonly kind:
     | 'yaml' // The line cannot be parsed. Values that are not valid YAML get the same kind.
     | 'schema' // A field is missing or has the wrong type.
@@ -26,21 +26,21 @@ export interface LineProblem {
 
 /** How a command answers its requests. */
 interface BatchHandler<Request> {
-  readonly type: RequestSchema<Request>
-  readonly answer: (request: Request) => object | Promise<object>
+  readonly requestSchema: RequestSchema<Request>
+  readonly answerRequest: (request: Request) => object | Promise<object>
   /**
    * Builds the field `error` of an answer. Without this function, that field has only the kind and the
    * message.
    */
-  readonly formatProblem?: (error: LineProblem) => object
+  readonly toErrorJson?: (error: BatchLineError) => object
 }
 
 type ParsedLine =
   | { readonly ok: true; readonly fields: JsonObject }
-  | { readonly ok: false; readonly error: LineProblem }
+  | { readonly ok: false; readonly error: BatchLineError }
 
 /** Answers each line with one line of JSON, in order. An invalid line only affects its own answer. */
-export async function answerEach<Request>(
+export async function answerJsonLines<Request>(
   lines: readonly string[],
   handler: BatchHandler<Request>,
 ): Promise<string> {
@@ -55,18 +55,18 @@ export async function answerEach<Request>(
 
 /** The answer repeats the `id` of the request, so that the caller can match the two. */
 async function answerLine<Request>(line: string, handler: BatchHandler<Request>): Promise<object> {
-  const toErrorField = handler.formatProblem ?? pickKindAndMessage
+  const toErrorField = handler.toErrorJson ?? pickKindAndMessage
   const parsedLine = parseLine(line)
   if (!parsedLine.ok) return { id: null, error: toErrorField(parsedLine.error) }
 
   const id = parsedLine.fields['id'] ?? null
-  const validation = parseWithSchema(handler.type, parsedLine.fields)
+  const validation = parseWithSchema(handler.requestSchema, parsedLine.fields)
   if (!validation.ok) {
     const { message, path } = validation
     return { id, error: toErrorField({ kind: 'schema', message, path }) }
   }
   try {
-    const result = await handler.answer(validation.request)
+    const result = await handler.answerRequest(validation.request)
     return { id, ...result }
   } catch (error) {
     const message = `Internal error in vcluster-wizard: ${String(error)}`
@@ -74,7 +74,7 @@ async function answerLine<Request>(line: string, handler: BatchHandler<Request>)
   }
 }
 
-function pickKindAndMessage({ kind, message }: LineProblem): object {
+function pickKindAndMessage({ kind, message }: BatchLineError): object {
   return { kind, message }
 }
 
@@ -86,9 +86,9 @@ function redactErrorInAnswer(answer: object, line: string): object {
   if (!parsedLine.ok) return answer
 
   // A request that is too large or too deeply nested is searched for secrets as plain text.
-  const canSearchAsJson = areValuesWithinLimits(parsedLine.fields)
-  const secrets = new KnownSecrets().add(canSearchAsJson ? parsedLine.fields : line)
-  return { ...answer, error: secrets.hideInJson(answer.error as Json) }
+  const canSearchAsJson = isWithinLinkSizeLimits(parsedLine.fields)
+  const secrets = new KnownSecrets().addInput(canSearchAsJson ? parsedLine.fields : line)
+  return { ...answer, error: secrets.redactJson(answer.error as Json) }
 }
 
 function parseLine(line: string): ParsedLine {

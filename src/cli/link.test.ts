@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it, test } from 'vitest'
 import { z } from 'zod'
-import type { CorpusCase } from '../core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../core/chart/corpus/compare-case.ts'
 import {
   defaultConfig,
   encodeAddressBarFragment,
@@ -12,7 +12,7 @@ import {
   readValues,
   renderValues,
 } from '../core/index.ts'
-import { loadVersion } from '../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { tryRun } from './try-run.fixture.ts'
 import { endsOf } from '../testing/test-depth.setup.ts'
 
@@ -180,7 +180,7 @@ describe('link --batch', () => {
         .toString('utf8')
         .split('\n')
         .filter(Boolean)
-        .map((line) => JSON.parse(line) as CorpusCase),
+        .map((line) => JSON.parse(line) as RecordedHelmCase),
     )
     const answers = await ask(
       records.map(({ values, release, kubeVersion, chartVersion: chart }, id) => ({
@@ -203,9 +203,11 @@ describe('link --batch', () => {
 })
 
 test('without options, the link has the defaults of render', async () => {
-  const version = await loadVersion('0.36')
+  const version = await loadChartOfMinor('0.36')
   const { out } = await link([])
-  const { release } = JSON.parse((await link(['--decode', out])).out) as { release: CorpusCase['release'] }
-  const result = version && renderValues(version, { text: '', release, kubeVersion: '1.35' })
+  const { release } = JSON.parse((await link(['--decode', out])).out) as {
+    release: RecordedHelmCase['release']
+  }
+  const result = version && renderValues(version, { textOrValues: '', release, kubeVersion: '1.35' })
   expect(result?.ok && dumpManifests(result.manifests)).toContain('namespace: default')
 })

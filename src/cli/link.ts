@@ -5,7 +5,8 @@ import {
   encodeLink,
   type EncodedLink,
   formatPath,
-  findLinkContents,
+  findHumanWrittenText,
+  type Config,
 } from '../core/index.ts'
 import {
   type SchemaOutput,
@@ -16,18 +17,17 @@ import {
 } from '../core/text/requests/fields.ts'
 import { type AnswerError, toAnswerError, renderRequestFields } from './render-batch.ts'
 import { helmTemplateDefaults, type ExitCode, type Io } from './command.ts'
-import { answerEach } from './lines.ts'
-import { isInstalled } from './lint/check-values.ts'
+import { answerJsonLines } from './lines.ts'
+import { isProbablyInstalled } from './lint/check-values.ts'
 import { toLogSafeJson, toPrintableLine } from './safe-text.ts'
 import { loadRelease } from './load-release.ts'
-import { defineConfigurationOptions, type ConfigurationOptions, batchOption } from './options/common.ts'
+import { defineConfigurationOptions, type ConfigurationOptionValues, batchOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
-import type { Config } from '../core/config.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
 import { reportAndUnwrapImport } from './print-remarks.ts'
-import { readReleaseContext } from './lint/release-context.ts'
+import { buildConfigWithoutValues } from './lint/release-context.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 
@@ -87,7 +87,7 @@ export const linkCommand = defineCommand({
   },
 })
 
-async function printNewLink(options: ConfigurationOptions, io: Io): Promise<ExitCode> {
+async function printNewLink(options: ConfigurationOptionValues, io: Io): Promise<ExitCode> {
   const config = await loadConfig(options, io)
   if (!config) return 1
   const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
@@ -107,20 +107,20 @@ async function printNewLink(options: ConfigurationOptions, io: Io): Promise<Exit
  * Reads the configuration that the options describe. If its files cannot be imported, it prints why and
  * returns null.
  */
-async function loadConfig(options: ConfigurationOptions, io: Io): Promise<Config | null> {
+async function loadConfig(options: ConfigurationOptionValues, io: Io): Promise<Config | null> {
   const loadedRelease = await loadRelease(io, options, helmTemplateDefaults)
-  const releaseContext = readReleaseContext(options, loadedRelease)
+  const releaseContext = buildConfigWithoutValues(options, loadedRelease)
   const importedRelease = reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
   // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
-  const isUpgrade = releaseContext.release.isUpgrade || isInstalled(importedRelease)
+  const isUpgrade = releaseContext.release.isUpgrade || isProbablyInstalled(importedRelease)
   const release = { ...releaseContext.release, isUpgrade }
   return { ...defaultConfig, ...releaseContext, release, overrides: importedRelease.values }
 }
 
 /** Lists the settings with free text, which may contain a secret that was not detected. */
 function warnAboutFreeText(fragment: string, config: Config, io: Io): void {
-  const { freeText } = findLinkContents(fragment, config)
+  const { freeText } = findHumanWrittenText(fragment, config)
   const dottedPaths = new Set(freeText.map(({ path }) => toPrintableLine(formatPath(path))))
   if (dottedPaths.size === 0) return
   for (const dottedPath of dottedPaths) io.err(`free text: ${dottedPath}\n`)
@@ -151,10 +151,10 @@ async function printDecodedLink(linkOrFragment: string, io: Io): Promise<ExitCod
  */
 async function printBatchAnswers(io: Io): Promise<ExitCode> {
   for await (const lines of readLines(io.stdin)) {
-    const answers = await answerEach(lines, {
-      type: linkRequestSchema,
-      answer: answerLinkRequest,
-      formatProblem: toAnswerError,
+    const answers = await answerJsonLines(lines, {
+      requestSchema: linkRequestSchema,
+      answerRequest: answerLinkRequest,
+      toErrorJson: toAnswerError,
     })
     await io.out(answers)
   }

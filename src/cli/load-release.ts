@@ -2,33 +2,37 @@ import {
   defaultConfig,
   type JsonObject,
   type LoadedChart,
-  mergeValuesFiles,
-  renameToMatchSelectors,
+  mergeValuesInOrder,
+  inferReleaseNameFromSelectors,
   type InstallerId,
+  type Release,
 } from '../core/index.ts'
 import {
   describeHeaderVersion,
   dropHeaderVersion,
-  extendLocatorToFiles,
-  getHeaderVersion,
+  locateValuesAlsoInReferencedFiles,
+  getVersionKnownOnlyFromHeader,
   type ImportedRelease,
   type ImportOptions,
   type ImportResult,
   importFilesAsRelease,
-  type ReplacedValues,
-  replaceValues,
+  type TextWithNewValues,
+  writeValuesBackOrExtract,
 } from '../core/exchange/import/index.ts'
 import { listSecrets } from '../core/cluster/secrets/index.ts'
-import { exposesSecret, type ValuesSource, type NamedFile, listSourceFiles } from '../repositories/index.ts'
-import { loadChart, importPackageSupport, findNearestMinor } from './charts.ts'
+import {
+  addsSecretToCommittableFile,
+  type ValuesSource,
+  type NamedFile,
+  listSourceFiles,
+} from '../repositories/index.ts'
+import { loadChartOption, importPackageSupport, findBuiltInMinorOrNewest } from './charts.ts'
 import { type ReadingIo, helmTemplateDefaults } from './command.ts'
 import { addDependencyVersions } from './read-files.ts'
 import { printRemarks } from './print-remarks.ts'
-import { type SetOptions, applySetFlags } from './set-values.ts'
-import type { Release } from '../core/config.ts'
-import type { PathOrText, NamedText } from './read-input.ts'
+import { type HelmSetOptionValues, applyHelmSetOptions } from './set-values.ts'
+import { type PathOrText, type NamedText, readPathOrText } from './read-input.ts'
 import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
-import { readPathOrText } from './read-input.ts'
 
 // Turns the files and options of a command into one release: its values, its name and namespace, and its
 // chart.
@@ -37,7 +41,7 @@ import { readPathOrText } from './read-input.ts'
 // values below a key, such as `vcluster:`.
 
 /** Options that identify the virtual cluster and its values. */
-export interface ReleaseInput extends SetOptions {
+export interface ReleaseInput extends HelmSetOptionValues {
   readonly file?: readonly PathOrText[] | undefined
   readonly chart?: string | undefined
   /** Selects the virtual cluster if the files contain several. Defaults to `name`. */
@@ -77,7 +81,7 @@ export interface LoadedRelease {
   readonly rewriteValuesInFile: (
     imported: ImportedRelease,
     values: JsonObject,
-  ) => Promise<ReplacedValues | null>
+  ) => Promise<TextWithNewValues | null>
   readonly chart: LoadedChart
   /** The chart version, if a header comment has decided it. */
   readonly versionFromComment: string | undefined
@@ -91,7 +95,7 @@ export interface LoadedRelease {
 type ReleaseNames = LoadedRelease['release']
 
 /** The chart that `--chart` names; null without that option. */
-type ChartOption = Awaited<ReturnType<typeof loadChart>> | null
+type ChartOption = Awaited<ReturnType<typeof loadChartOption>> | null
 
 /** The input files, split into the values of vCluster and those of a wrapper chart. */
 interface SplitFiles {
@@ -122,9 +126,9 @@ export async function loadRelease(
   defaultNames: ReleaseNames,
 ): Promise<LoadedRelease> {
   // Report an unknown chart first, whatever the files contain.
-  const chartOption = input.chart === undefined ? null : await loadChart(io, input.chart)
+  const chartOption = input.chart === undefined ? null : await loadChartOption(io, input.chart)
   await warnIfVersionUnverified(io, input.chart)
-  const userChart = chartOption?.own ?? null
+  const userChart = chartOption?.userChart ?? null
   const { vclusterFiles, wrapperValuesByFile, restoreFirstFile } = await splitFiles(
     await readInputFiles(io, input),
     chartOption,
@@ -136,14 +140,14 @@ export async function loadRelease(
     vclusterFiles,
     chartOption,
   )
-  const wrapperValues = mergeValuesFiles(wrapperValuesByFile)
+  const wrapperValues = mergeValuesInOrder(wrapperValuesByFile)
   const vclusterPath = userChart?.valuesPrefix ?? []
   const { imported: importResult, wrapperValues: wrapperValuesWithFlags } = resultWithoutFlags.ok
-    ? await applySetFlags(io, input, { imported: resultWithoutFlags, vclusterPath, wrapperValues })
+    ? await applyHelmSetOptions(io, input, { imported: resultWithoutFlags, vclusterPath, wrapperValues })
     : { imported: resultWithoutFlags, wrapperValues }
-  if (importResult.ok) io.secrets?.add(importResult.values)
+  if (importResult.ok) io.secrets?.addInput(importResult.values)
 
-  const chart = chartOption?.version ?? (await chooseChart(io, input, vclusterFiles, importResult))
+  const chart = chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult))
   const versionFromComment = reportVersionFromComment(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
@@ -175,7 +179,7 @@ export const isFromFolderScan = ({ releaseFromRepository, releaseFromFolder }: R
 /** Without any file, it returns one empty file. */
 async function readInputFiles(io: ReadingIo, input: ReleaseInput): Promise<readonly NamedText[]> {
   if (input.alreadyReadFile) {
-    io.secrets?.add(input.alreadyReadFile.text, input.alreadyReadFile.name)
+    io.secrets?.addInput(input.alreadyReadFile.text, input.alreadyReadFile.name)
     return [input.alreadyReadFile]
   }
   const files: NamedText[] = []
@@ -185,7 +189,7 @@ async function readInputFiles(io: ReadingIo, input: ReleaseInput): Promise<reado
 
 /** Separates the vCluster part of each file, if `--chart` names the user's own chart. */
 async function splitFiles(files: readonly NamedText[], chartOption: ChartOption): Promise<SplitFiles> {
-  const userChart = chartOption?.own
+  const userChart = chartOption?.userChart
   if (!userChart) return { vclusterFiles: files, wrapperValuesByFile: [], restoreFirstFile: (text) => text }
   const packageSupport = await importPackageSupport()
   const parts = files.map((file) => ({
@@ -222,14 +226,14 @@ async function importFiles(
   const usedValuesSources = release.usedObjects
   const referencedFiles = [...listSourceFiles(usedValuesSources, input.valuesSources ?? [])]
   // Positions of settings must also be found in the referenced files.
-  return { importResult: await extendLocatorToFiles(release, referencedFiles), referencedFiles }
+  return { importResult: await locateValuesAlsoInReferencedFiles(release, referencedFiles), referencedFiles }
 }
 
 function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): ImportOptions {
   const referableObjects = (input.valuesSources ?? []).map(({ object }) => object)
   return {
     release: input.release ?? input.name,
-    chart: chartOption ? findNearestMinor(chartOption.version) : undefined,
+    chart: chartOption ? findBuiltInMinorOrNewest(chartOption.chart) : undefined,
     shouldReadLikeHelm: true,
     objectsFromOtherFiles: referableObjects,
   }
@@ -274,7 +278,7 @@ function reportVersionFromComment(
   files: readonly NamedText[],
   importResult: ImportResult,
 ): string | undefined {
-  const version = importResult.ok ? getHeaderVersion(importResult) : undefined
+  const version = importResult.ok ? getVersionKnownOnlyFromHeader(importResult) : undefined
   if (version) printRemarks(io, files, [{ kind: 'note', message: describeHeaderVersion(version) }])
   return version
 }
@@ -290,7 +294,7 @@ function resolveNames(
   const imitatesHelmTemplate = defaultNames === helmTemplateDefaults
   const fallbackNames =
     importResult.ok && !imitatesHelmTemplate
-      ? renameToMatchSelectors(importResult.values, defaultNames)
+      ? inferReleaseNameFromSelectors(importResult.values, defaultNames)
       : defaultNames
   return {
     release: {
@@ -308,11 +312,11 @@ function createFileRewriter(
   importOptions: ImportOptions,
 ): LoadedRelease['rewriteValuesInFile'] {
   return async (release, values) => {
-    const replacement = await replaceValues(text, release, values, importOptions)
+    const replacement = await writeValuesBackOrExtract(text, release, values, importOptions)
     // If the place of the values was not found, the result is a new values file and not an edit of this one.
-    const isEditOfFile = replacement.isExact
+    const isEditOfFile = replacement.isWholeFile
     const changedFile = { name, before: text, after: replacement.text }
-    return isEditOfFile && exposesSecret(changedFile, listSecrets(values)) ? null : replacement
+    return isEditOfFile && addsSecretToCommittableFile(changedFile, listSecrets(values)) ? null : replacement
   }
 }
 

@@ -34,7 +34,7 @@ export async function run(argv: readonly string[], terminalIo: Io): Promise<Exit
 
   const command = await listedCommand.load()
   if (args.includes('-h') || args.includes('--help')) return print(io, command.help)
-  const commandIo = listedCommand.handlesSecrets ? io : await addSecretRedaction(io, args)
+  const commandIo = listedCommand.skipsOutputRedaction ? io : await addSecretRedaction(io, args)
   try {
     return await command.run(args, commandIo)
   } catch (error) {

@@ -21,7 +21,7 @@ export function reportAndUnwrapImport(
     io.err(`${describeRejection(fileName, importResult).join('\n')}\n`)
     return null
   }
-  io.secrets?.add(importResult.values)
+  io.secrets?.addInput(importResult.values)
   printRemarks(io, files, listFileRemarks(importResult))
   return importResult
 }

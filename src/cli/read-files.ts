@@ -1,11 +1,10 @@
-import { inputLimits, readInput } from '../core/exchange/import/index.ts'
+import { inputLimits, importFileText } from '../core/exchange/import/index.ts'
 import { decodeFile } from '../core/index.ts'
 import { isZip, type NamedFile, readRelevantEntries, unzip } from '../repositories/index.ts'
 import { type ReadingIo } from './command.ts'
 import { addFileSecrets } from './secrets/add-file-secrets.ts'
 import { UsageError } from './usage-error.ts'
-import type { PathOrText, NamedText } from './read-input.ts'
-import { readBytes, readPathOrText } from './read-input.ts'
+import { type PathOrText, type NamedText, readBytes, readPathOrText } from './read-input.ts'
 
 // Reads folders and zip files, and the `Chart.yaml` beside a values file.
 
@@ -54,14 +53,14 @@ async function readFileOrZip(io: ReadingIo, filePath: string): Promise<readonly 
   // A file that is not text gets an empty text and no encoding.
   const content = decodeFile(bytes) ?? { text: '', encoding: null }
   const file = { name: filePath, ...content }
-  io.secrets?.add(file.text, filePath)
+  io.secrets?.addInput(file.text, filePath)
   await assertReleaseLimit(file)
   return [file]
 }
 
 /** @throws UsageError if the file installs too many virtual clusters */
 async function assertReleaseLimit(file: NamedFile): Promise<void> {
-  const importResult = await readInput(file.text, { path: file.name })
+  const importResult = await importFileText(file.text, { path: file.name })
   // With several virtual clusters, the import fails and lists them as options to choose from.
   const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
   const releaseCount = hasSeveralReleases ? importResult.options.length : 1

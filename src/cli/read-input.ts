@@ -29,7 +29,7 @@ export async function readPathOrText(io: ReadingIo, input: PathOrText): Promise<
     typeof input === 'string'
       ? await readTextFile(io, input)
       : { ...input, text: input.text.replace(byteOrderMarkPattern, '') }
-  io.secrets?.add(namedText.text, namedText.name)
+  io.secrets?.addInput(namedText.text, namedText.name)
   return namedText
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readInput } from '../core/exchange/import/index.ts'
+import { importFileText } from '../core/exchange/import/index.ts'
 import { listFileRemarks } from './remarks.ts'
 
 test.each([
@@ -9,7 +9,7 @@ test.each([
     /^Chart version "0\.19\.7" .* converted for chart 0\.32\.\ncontrolPlane\.\S+podManagementPolicy: Added/,
   ],
 ])('remarks on the old format name their subject: %j', async (text, expected) => {
-  const read = await readInput(text, { shouldReadLikeHelm: true })
+  const read = await importFileText(text, { shouldReadLikeHelm: true })
   expect(
     read.ok &&
       listFileRemarks(read)

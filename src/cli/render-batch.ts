@@ -10,7 +10,7 @@ import {
 } from '../core/text/requests/fields.ts'
 import type { Rendered } from './api.d.ts'
 import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
-import { answerEach, type LineProblem } from './lines.ts'
+import { answerJsonLines, type BatchLineError } from './lines.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 
 // `render --batch`: each line of JSON has values and a chart version, and is answered with the objects that
@@ -62,10 +62,10 @@ type RenderRequest = SchemaOutput<typeof renderRequestSchema>
 
 /** Renders each line of a batch, and returns one line of JSON for each. */
 export function renderLines(lines: readonly string[]): Promise<string> {
-  return answerEach(lines, {
-    type: renderRequestSchema,
-    answer: answerRenderRequest,
-    formatProblem: toAnswerError,
+  return answerJsonLines(lines, {
+    requestSchema: renderRequestSchema,
+    answerRequest: answerRenderRequest,
+    toErrorJson: toAnswerError,
   })
 }
 
@@ -78,8 +78,8 @@ async function answerRenderRequest(request: RenderRequest): Promise<RenderAnswer
     kubeVersion,
     release,
     ...(chartVersion !== null && { chartVersion }),
-    text: valuesText,
-    codec: nodeJsEncodings,
+    textOrValues: valuesText,
+    encodings: nodeJsEncodings,
   })
   return toRenderAnswer(result)
 }
@@ -96,7 +96,7 @@ export function toRenderAnswer(result: RenderValuesResult): RenderAnswer {
 }
 
 /** These answers have no kind for an internal error, so that is reported like a failure of the chart. */
-export function toAnswerError({ kind, ...messageAndPath }: LineProblem): AnswerError {
+export function toAnswerError({ kind, ...messageAndPath }: BatchLineError): AnswerError {
   const isInternalError = kind === 'fault'
   return { kind: isInternalError ? 'template' : kind, ...messageAndPath }
 }

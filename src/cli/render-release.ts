@@ -32,7 +32,7 @@ export function renderRelease(
   const { values, locateValue: findSettingSpan } = importedRelease
   const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)
   const result = renderValues(chart, {
-    text: valuesToRender,
+    textOrValues: valuesToRender,
     release: { ...release, isUpgrade },
     kubeVersion,
   })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import type { CorpusCase } from '../core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../core/chart/corpus/compare-case.ts'
 import { runProgram, startProgram } from './built-program.fixture.ts'
 
 const cases = join(import.meta.dirname, '../core/chart/corpus/cases')
@@ -12,10 +12,10 @@ const records = readdirSync(cases).flatMap((file) =>
     .toString('utf8')
     .split('\n')
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as CorpusCase),
+    .map((line) => JSON.parse(line) as RecordedHelmCase),
 )
 
-const line = ({ id, chartVersion, chart, release, kubeVersion, values }: CorpusCase): string =>
+const line = ({ id, chartVersion, chart, release, kubeVersion, values }: RecordedHelmCase): string =>
   JSON.stringify({
     id: `${chartVersion} ${id}`,
     chart: chartVersion,
@@ -32,7 +32,7 @@ function expected({
   id,
   chartVersion,
   expect: { docs, config, configHash, errorKind },
-}: CorpusCase): unknown {
+}: RecordedHelmCase): unknown {
   if (errorKind) return { id: `${chartVersion} ${id}`, error: kinds[errorKind] }
   const encoded = JSON.stringify(Buffer.from(config ?? '').toString('base64'))
   return {

@@ -12,7 +12,7 @@ import { UsageError } from './usage-error.ts'
 import { toLogSafeJson } from './safe-text.ts'
 import { loadRelease } from './load-release.ts'
 import { valuesOptions, defineOutputOption, describeUnknownFormat, batchOption } from './options/common.ts'
-import { explainedRenderOptions, renderObjects } from './operations/render.ts'
+import { renderOptionsWithExplainFlag, renderObjects } from './operations/render.ts'
 import type { OptionTable, OptionValues } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { renderRelease } from './render-release.ts'
@@ -39,7 +39,7 @@ A line of a batch is {"id", "chart", "values"} and optionally "release": {"name"
 Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
 const renderCommandOptions = {
-  ...explainedRenderOptions,
+  ...renderOptionsWithExplainFlag,
   output: { ...defineOutputOption(['yaml', 'json']), describeInvalidValue: describeUnknownFormat },
   hideSecrets: {
     type: 'flag',
@@ -95,7 +95,7 @@ function redactManifest(manifest: Manifest, { secrets: inputSecrets }: Io): Mani
   if (!manifest.object) return manifest
   const redactedObject = redact(manifest.object).values
   if (!inputSecrets) return { ...manifest, object: redactedObject }
-  return { ...manifest, object: inputSecrets.hideInJson(redactedObject) as JsonObject }
+  return { ...manifest, object: inputSecrets.redactJson(redactedObject) as JsonObject }
 }
 
 const valuesUsage = `Prints only the values that differ from the chart defaults, in the order of the chart.

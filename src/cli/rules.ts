@@ -33,7 +33,7 @@ function formatRulesAsJson(summaries: readonly RuleSummary[]): string {
     severity: summary.severities,
     versions: summary.versions,
     title: summary.title,
-    fix: summary.fixes,
+    fix: summary.fixKinds,
   }))
   return `${JSON.stringify(entries, null, 2)}\n`
 }
@@ -43,7 +43,7 @@ function formatRulesAsTable(summaries: readonly RuleSummary[]): string {
     summary.id,
     summary.severities.join('/'),
     summary.versions,
-    summary.fixes.join('/') || '-',
+    summary.fixKinds.join('/') || '-',
     summary.title,
   ])
   return formatColumns(rows)

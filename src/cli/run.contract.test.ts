@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { z } from 'zod'
 import { dumpManifests, chartMinorsNewestFirst, renderValues } from '../core/index.ts'
-import { loadVersion } from '../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { tryRun } from './try-run.fixture.ts'
 
 describe('help and usage', () => {
@@ -46,8 +46,8 @@ describe('render', () => {
   const release = { name: 'release-name', namespace: 'default', isUpgrade: false }
 
   it('prints the objects that the core renders, by default without values', async () => {
-    const version = await loadVersion('0.38')
-    const result = version && renderValues(version, { text: '', release, kubeVersion: '1.35' })
+    const version = await loadChartOfMinor('0.38')
+    const result = version && renderValues(version, { textOrValues: '', release, kubeVersion: '1.35' })
     expect(await tryRun(['render'])).toEqual({
       code: 0,
       out: result?.ok ? dumpManifests(result.manifests) : '',

@@ -1,6 +1,6 @@
 import {
   applySetAssignment,
-  findFittingCharts,
+  findTargetAndCompatibleMinors,
   type ImportedRelease,
   sortSetOptions,
   parseSetOption,
@@ -17,7 +17,7 @@ import {
   setAtPath,
 } from '../core/index.ts'
 import { type ReadingIo } from './command.ts'
-import { setOptions } from './options/common.ts'
+import { helmSetOptions } from './options/common.ts'
 import { toFlag, type OptionValues } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
 import { readPathOrText } from './read-input.ts'
@@ -25,9 +25,9 @@ import { readPathOrText } from './read-input.ts'
 // Applies Helm's `--set`, `--set-string`, `--set-json`, `--set-file` and `--set-literal` on top of the values
 // files.
 
-type SetOptionKey = keyof typeof setOptions
+type SetOptionKey = keyof typeof helmSetOptions
 
-export type SetOptions = OptionValues<typeof setOptions>
+export type HelmSetOptionValues = OptionValues<typeof helmSetOptions>
 
 /** One occurrence of an option on the command line, such as `--set a.b=1,c=2`. */
 interface PassedOption {
@@ -63,7 +63,7 @@ const kindsByOptionKey: Readonly<Record<SetOptionKey, SetOptionKind>> = {
   setLiteral: 'literal',
 }
 
-export const setOptionNames = Object.keys(setOptions) as readonly SetOptionKey[]
+export const helmSetOptionKeys = Object.keys(helmSetOptions) as readonly SetOptionKey[]
 
 /** A finding about a value from the command line names `--set` as its file. */
 const commandLineSpan = { file: '--set', startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 }
@@ -72,9 +72,9 @@ const commandLineSpan = { file: '--set', startLine: 1, startColumn: 1, endLine: 
  * Applies `--set` and its variants to the merged values of all files.
  * @throws UsageError where Helm fails
  */
-export async function applySetFlags(
+export async function applyHelmSetOptions(
   io: ReadingIo,
-  options: SetOptions,
+  options: HelmSetOptionValues,
   valuesFromFiles: DividedValuesWithPath,
 ): Promise<DividedValues> {
   const { imported: importedRelease, vclusterPath, wrapperValues } = valuesFromFiles
@@ -83,7 +83,7 @@ export async function applySetFlags(
   const { values: newChartValues, assignedPaths } = await applyAssignments(io, chartValues, options)
   if (assignedPaths.length === 0) return valuesFromFiles
   // The options may contain secrets, which must be hidden in the output like those of the files.
-  io.secrets?.add(newChartValues)
+  io.secrets?.addInput(newChartValues)
 
   const vclusterSection = getAtPath(newChartValues, vclusterPath)
   const vclusterValues = isObject(vclusterSection) ? vclusterSection : {}
@@ -101,7 +101,7 @@ async function replaceValues(
   values: JsonObject,
   isFromCommandLine: (path: Path) => boolean,
 ): Promise<ImportedRelease> {
-  const fittingChartVersions = await findFittingCharts(values)
+  const fittingChartVersions = await findTargetAndCompatibleMinors(values)
   return {
     ...release,
     values,
@@ -111,7 +111,9 @@ async function replaceValues(
     valuesOrigin: null,
     // A `depth` of the whole path means that the value itself was found, and not just one of its parents.
     locateValue: (path) =>
-      isFromCommandLine(path) ? { ...commandLineSpan, depth: path.length } : release.locateValue(path),
+      isFromCommandLine(path)
+        ? { ...commandLineSpan, foundKeyCount: path.length }
+        : release.locateValue(path),
     findSpelling: (path, value) => (isFromCommandLine(path) ? null : release.findSpelling(path, value)),
   }
 }
@@ -120,7 +122,7 @@ async function replaceValues(
 async function applyAssignments(
   io: ReadingIo,
   initialValues: JsonObject,
-  options: SetOptions,
+  options: HelmSetOptionValues,
 ): Promise<AssignmentResult> {
   const assignedPaths: Path[] = []
   let values = initialValues
@@ -139,8 +141,8 @@ async function applyAssignments(
   return { values, assignedPaths }
 }
 
-function listPassedOptions(options: SetOptions): readonly PassedOption[] {
-  return setOptionNames.flatMap((key) => {
+function listPassedOptions(options: HelmSetOptionValues): readonly PassedOption[] {
+  return helmSetOptionKeys.flatMap((key) => {
     const texts = options[key] ?? []
     return texts.map((text) => ({ key, kind: kindsByOptionKey[key], text }))
   })

@@ -1,6 +1,6 @@
 import { rules, derive, buildExampleConfig } from '../core/derive.ts'
 import {
-  allUnsureAnswerIds,
+  notSureAnswersToAllQuestions,
   defaultConfig,
   type Finding,
   type JsonObject,
@@ -11,11 +11,11 @@ import {
   loadCatalog,
   memoizePerObject,
   dumpValuesYaml,
+  type Config,
 } from '../core/index.ts'
-import { loadVersion } from '../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { createCliEnvironment } from './command.ts'
 import { describeRuleVersions, type DocumentedRule } from './documented-rules.ts'
-import type { Config } from '../core/config.ts'
 
 // Describes a rule for `rules`, `explain` and the manual, by running its examples. That takes seconds, so the
 // build replaces this module with its results (scripts/build/rule-summaries.ts).
@@ -28,11 +28,11 @@ export interface RuleSummary {
   /** The chart versions that it applies to, such as `all` or `0.26 to 0.36`. */
   readonly versions: string
   readonly title: string
-  readonly fixes: readonly Fix['kind'][]
+  readonly fixKinds: readonly Fix['kind'][]
   /** The settings that its findings name, as dotted paths. */
-  readonly settings: readonly string[]
+  readonly reportedPaths: readonly string[]
   /** Values that the rule reports, and others that it does not, ready to print. */
-  readonly examples: string
+  readonly examplesText: string
 }
 
 const allFixKinds = ['safe', 'confirm'] as const
@@ -68,9 +68,9 @@ async function buildRuleSummary(rule: DocumentedRule): Promise<RuleSummary> {
     severities: allSeverities.filter((severity) => severities.has(severity)),
     versions: describeRuleVersions(rule.versions),
     title: rule.title,
-    fixes: allFixKinds.filter((kind) => fixes.some((fix) => fix.kind === kind)),
-    settings: [...new Set(dottedPaths)],
-    examples: badExample + goodExample,
+    fixKinds: allFixKinds.filter((kind) => fixes.some((fix) => fix.kind === kind)),
+    reportedPaths: [...new Set(dottedPaths)],
+    examplesText: badExample + goodExample,
   }
 }
 
@@ -78,9 +78,9 @@ async function buildRuleSummary(rule: DocumentedRule): Promise<RuleSummary> {
 async function runExample(rule: DocumentedRule, example: RuleExample): Promise<readonly Finding[]> {
   // Nobody can be asked about the host cluster, so each such question gets the answer "not sure", as in
   // `lint`.
-  const config = { ...buildExampleConfig(rule, example), confirmedChecks: allUnsureAnswerIds }
+  const config = { ...buildExampleConfig(rule, example), confirmedChecks: notSureAnswersToAllQuestions }
   const runningChartMinor = config.cluster.previous?.chart
-  const chart = await loadVersion(config.chart, runningChartMinor)
+  const chart = await loadChartOfMinor(config.chart, runningChartMinor)
   if (!chart) return []
   // The date is left out, so that every build has the same result.
   const { today: _, ...environment } = createCliEnvironment()

@@ -1,11 +1,10 @@
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { type Finding } from '../core/index.ts'
-import { readTeamFile, type Team, buildTeamCheck } from '../core/checks/team/index.ts'
+import { readTeamFile, type TeamConfig, buildTeamPolicy } from '../core/checks/team/index.ts'
 import { type ReadingIo, createCliEnvironment } from './command.ts'
 import { teamFileName } from './options/common.ts'
 import { UsageError } from './usage-error.ts'
-import type { PathOrText } from './read-input.ts'
-import { readPathOrText, getInputName } from './read-input.ts'
+import { type PathOrText, readPathOrText, getInputName } from './read-input.ts'
 
 // A team can keep its own rules and its default options in one YAML file, which applies to all folders below
 // it. This module finds and loads that file.
@@ -14,7 +13,7 @@ import { readPathOrText, getInputName } from './read-input.ts'
 export interface TeamFile {
   readonly name: string
   readonly text: string
-  readonly team: Team
+  readonly team: TeamConfig
 }
 
 /** Matches the codes with which Node reports that a file or one of its folders does not exist. */
@@ -49,13 +48,13 @@ export function isTeamFile(filePath: string): boolean {
  * Applies the team's severities and accepted findings to findings that the command line creates itself, such
  * as one about an unreadable file. Those of the ordinary rules have them applied when the rules run.
  */
-export function applyTeamRules(findings: readonly Finding[], team: Team | null): readonly Finding[] {
+export function applyTeamRules(findings: readonly Finding[], team: TeamConfig | null): readonly Finding[] {
   if (!team || findings.length === 0) return findings
   // No values file is passed, so no comment in it can accept these findings.
   const valuesFileText = ''
   // The date decides whether an acceptance has expired.
   const today = createCliEnvironment().today ?? ''
-  return buildTeamCheck(team).applyToFindings(findings, valuesFileText, today).findings
+  return buildTeamPolicy(team).applyToFindings(findings, valuesFileText, today).findings
 }
 
 /**

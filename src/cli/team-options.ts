@@ -1,8 +1,8 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { createYamlLocator, type Path } from '../core/index.ts'
-import type { Team } from '../core/checks/team/index.ts'
+import type { TeamConfig } from '../core/checks/team/index.ts'
 import type { Io } from './command.ts'
-import { type HostOptions, teamFileName } from './options/common.ts'
+import { type HostOptionValues, teamFileName } from './options/common.ts'
 import { toFlag, toOptionName } from './options/table.ts'
 import { formatColumns, toLogSafeText } from './safe-text.ts'
 import type { TeamFile } from './team-file.ts'
@@ -61,7 +61,7 @@ export function addTeamDefaults<Options extends object>(
   options: Options,
   command: CommandName,
   teamFile: TeamFile | null,
-): Options & HostOptions {
+): Options & HostOptionValues {
   if (!teamFile) return options
   const teamDefaults: Record<string, unknown> = {}
   for (const optionKey of optionKeysByCommand[command]) {
@@ -93,7 +93,7 @@ function readTeamDefault(teamFile: TeamFile, optionKey: OptionKey): string | num
 /**
  * Implements `--print-config`: prints each option and rule that applies, with its value and where it is set.
  */
-export async function printConfig(
+export async function printEffectiveTeamSettings(
   io: Io,
   command: CommandName,
   options: object,
@@ -144,7 +144,7 @@ function describeTeamDefault(
  * Lists the changed severities, the accepted findings, the rules that nobody may accept, and the team's own
  * rules.
  */
-function describeTeamRules(team: Team, formatLocation: LocationFormatter): readonly Row[] {
+function describeTeamRules(team: TeamConfig, formatLocation: LocationFormatter): readonly Row[] {
   const { severities = {}, accept = [], neverAccept = [], rules = [] } = team
   const severityRows = Object.entries(severities).map(([ruleId, severity]) => ({
     label: 'severity',
@@ -170,7 +170,7 @@ function describeTeamRules(team: Team, formatLocation: LocationFormatter): reado
 }
 
 /** Returns `RULE at PATH until DATE`, without the parts that are not set. */
-function describeAcceptance({ rule, path, until }: NonNullable<Team['accept']>[number]): string {
+function describeAcceptance({ rule, path, until }: NonNullable<TeamConfig['accept']>[number]): string {
   const parts = [rule, path ? `at ${path}` : '', until ? `until ${until}` : '']
   return parts.filter(Boolean).join(' ')
 }

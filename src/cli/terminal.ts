@@ -16,7 +16,7 @@ const nodeIo: Io = {
   writeFile: async (...args) => (await import('./system/save-file.ts')).saveFile(...args),
   folder: process.cwd(),
   listFilesRecursively: async (folder) => (await import('./system/walk-folder.ts')).walkFolder(folder),
-  readChart: async (path) => (await import('./system/open-chart.ts')).readChartFiles(path),
+  readChart: async (path) => (await import('./system/open-chart.ts')).readChartFolderOrArchive(path),
   runProgram: async (...args) => (await import('./system/run-program.ts')).runProgram(...args),
   currentContext: async () => (await import('./system/current-context.ts')).readCurrentContext(),
 }
@@ -48,8 +48,8 @@ function serveLines(port: MessagePort, job: BatchJob): void {
   let queue = Promise.resolve()
   port.on('message', (lines: readonly string[]) => {
     queue = queue.then(async () => {
-      const { answerBatch } = await import('./batch.ts')
-      const answers = encoder.encode(await answerBatch(job, lines))
+      const { answerBatchLines } = await import('./batch.ts')
+      const answers = encoder.encode(await answerBatchLines(job, lines))
       port.postMessage(answers, [answers.buffer])
     })
   })

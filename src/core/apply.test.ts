@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { apply } from './apply.ts'
+import { applyPatch } from './apply.ts'
 import { emptyStartingPoint, type Config } from './config.ts'
 
 const config: Config = {
@@ -26,7 +26,7 @@ const config: Config = {
 
 describe('a patch', () => {
   it('changes only the given parts', () => {
-    const changed = apply(config, { chart: '0.35', release: { name: 'x' }, cluster: { nodes: null } })
+    const changed = applyPatch(config, { chart: '0.35', release: { name: 'x' }, cluster: { nodes: null } })
     expect(changed).toEqual({
       ...config,
       chart: '0.35',
@@ -50,12 +50,12 @@ describe('a patch', () => {
       { ...config.overrides, a: 2 },
     ],
   ] as const)('edits: %s', (_, edits, overrides) => {
-    expect(apply(config, { edits }).overrides).toEqual(overrides)
+    expect(applyPatch(config, { edits }).overrides).toEqual(overrides)
   })
 
   it('replaces the overrides before it applies edits', () => {
     const patch = { overrides: { z: 1 }, edits: [{ op: 'set', path: ['y'], value: 2 }] } as const
-    expect(apply(config, patch).overrides).toEqual({ z: 1, y: 2 })
+    expect(applyPatch(config, patch).overrides).toEqual({ z: 1, y: 2 })
   })
 
   it.each([
@@ -74,6 +74,6 @@ describe('a patch', () => {
       },
     ],
   ] as const)('that changes nothing gives the same object: %s', (_, patch) => {
-    expect(apply(config, patch)).toBe(config)
+    expect(applyPatch(config, patch)).toBe(config)
   })
 })

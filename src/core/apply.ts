@@ -1,6 +1,6 @@
 import type { Config, Edit, ConfigPatch, AppliedStartingPoint } from './config.ts'
 import type { JsonObject } from './text/json.ts'
-import { isNameAssumed, renameToMatchSelectors } from './cluster/assumptions/assume.ts'
+import { isReleaseNameAssumed, inferReleaseNameFromSelectors } from './cluster/assumptions/assume.ts'
 import { isSameJson, type PathChange, setAtPath, unsetAtPath } from './text/values/tree.ts'
 
 // `applyPatch` is the only way to change a `Config`. Every edit of the user, every fix and every starting
@@ -27,7 +27,7 @@ const configFields = [
  * fields are replaced. Unchanged fields keep their identity, and `config` itself is returned if nothing
  * changes, so callers can compare with `===`.
  */
-export function apply(config: Config, patch: ConfigPatch): Config {
+export function applyPatch(config: Config, patch: ConfigPatch): Config {
   const overrides = patchOverrides(config.overrides, patch)
   const {
     host: hostFacts = config.host,
@@ -77,8 +77,8 @@ function patchOverrides(overrides: JsonObject, patch: ConfigPatch): JsonObject {
 
 /** As long as the user has not named the release, its name follows the label selectors in the values. */
 function updateAssumedName(config: Config, newOverrides: JsonObject): Config['release'] {
-  if (newOverrides === config.overrides || !isNameAssumed(config)) return config.release
-  return renameToMatchSelectors(newOverrides, config.release)
+  if (newOverrides === config.overrides || !isReleaseNameAssumed(config)) return config.release
+  return inferReleaseNameFromSelectors(newOverrides, config.release)
 }
 
 /**

@@ -4,19 +4,19 @@ import type { ChangeAnalysis } from './cluster/changes/effects.ts'
 import type { Manifest } from './chart/render/chart.ts'
 import type { AnsweredCheck, HostCheck } from './checks/host-checks.ts'
 import type { Config } from './config.ts'
-import type { Shortage } from './cluster/failures/shortage.ts'
+import type { NodeShortage } from './cluster/failures/shortage.ts'
 import type { JsonObject } from './text/json.ts'
 import type { ValueToFill } from './checks/values-to-fill.ts'
 import type { OpenQuestion } from './checks/engine/questions.ts'
 import type { Finding } from './checks/engine/rule.ts'
 import type { AcceptedFinding } from './checks/team/team-check.ts'
 import { memoizeRecent } from './text/keep-last.ts'
-import { coalesceValues, minimiseOverrides } from './text/values/coalesce.ts'
+import { computeEffectiveValues, minimiseOverrides } from './text/values/coalesce.ts'
 
 /** Everything that the page and the command line show for a config. `derive` computes it. */
 export interface DerivedView {
   /** The chart defaults and the overrides, merged as Helm does it. */
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   /** The overrides without those that equal a default: the content of the values file. */
   readonly minimalOverrides: JsonObject
   readonly valuesYaml: string
@@ -44,7 +44,7 @@ export interface DerivedView {
   /** Effects on the running virtual cluster; null if there is none, or its chart is not loaded yet. */
   readonly runningChanges: ChangeAnalysis | null
   /** Pods that no node of the host cluster can run; null if all of them run, as far as it is known. */
-  readonly nodeShortage: Shortage | null
+  readonly nodeShortage: NodeShortage | null
 }
 
 /**
@@ -55,7 +55,7 @@ const cachedMergeCount = 4
 
 const mergeWithDefaults = memoizeRecent((defaults: JsonObject, overrides: JsonObject) => {
   const minimalOverrides = minimiseOverrides(defaults, overrides)
-  return { effective: coalesceValues(defaults, minimalOverrides), minimalOverrides }
+  return { effectiveValues: computeEffectiveValues(defaults, minimalOverrides), minimalOverrides }
 }, cachedMergeCount)
 
 /**

@@ -1,19 +1,19 @@
 import { beforeAll, expect, test } from 'vitest'
-import { apply } from './apply.ts'
+import { applyPatch } from './apply.ts'
 import { type ConfigPatch, defaultConfig } from './config.ts'
 import { derive, deriveIncrementally, type LoadedChart } from './derive.ts'
-import { loadVersion } from './chart/load-version.ts'
+import { loadChartOfMinor } from './chart/load-version.ts'
 import { buildTypedTextPatch } from './revise-text.ts'
 
 let version: LoadedChart
 
 beforeAll(async () => {
-  const loaded = await loadVersion(defaultConfig.chart)
+  const loaded = await loadChartOfMinor(defaultConfig.chart)
   if (!loaded) throw new Error('The newest chart is not offered')
   version = loaded
 })
 
-const start = apply(defaultConfig, {
+const start = applyPatch(defaultConfig, {
   overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } },
   text: '# ours\ncontrolPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 3\n',
 })
@@ -39,13 +39,13 @@ const patches: readonly (readonly [what: string, patch: ConfigPatch])[] = [
 
 test.each(patches)('a view derived from another one is equal to a new one: %s', (_, patch) => {
   const known = { config: start, view: derive(start, version) }
-  const config = apply(start, patch)
+  const config = applyPatch(start, patch)
   expect(deriveIncrementally(known, config, version)).toEqual(derive(config, version))
 })
 
 test('if only the text differs, everything else is reused', () => {
   const known = { config: start, view: derive(start, version) }
-  const after = deriveIncrementally(known, apply(start, typed(`${start.text}# more\n`)), version)
+  const after = deriveIncrementally(known, applyPatch(start, typed(`${start.text}# more\n`)), version)
   expect(after.manifests).toBe(known.view.manifests)
   expect(after.findings).toBe(known.view.findings)
   expect(after.valuesYaml).toContain('# more')

@@ -1,11 +1,11 @@
 import { isChangeImpactUnknown } from './cluster/secrets/left-out.ts'
-import { listHostChecks, isOpenCheck, lacksClusterRole } from './checks/host-checks.ts'
+import { listHostChecks, needsUserAttention, needsDisabledClusterRole } from './checks/host-checks.ts'
 import { listMirroredImages } from './cluster/topology/images.ts'
 import type { Config } from './config.ts'
 import { findNodeShortage } from './cluster/failures/shortage.ts'
 import { newestKnownKubeMinor, validateObjects } from './checks/kubernetes/validate.ts'
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'
-import { findValuesToFill, markAsMissing } from './checks/values-to-fill.ts'
+import { findValuesToFill, flagFindingsAboutValuesToFill } from './checks/values-to-fill.ts'
 import { deriveValuesOnly, type DerivedView } from './derive-values.ts'
 import {
   mergeConfigValues,
@@ -17,13 +17,13 @@ import {
 import { buildRuleInput, type RuleEnvironment } from './checks/rule-input.ts'
 import { runRules } from './checks/engine/findings.ts'
 import { rules } from './checks/rules/index.ts'
-import { splitQuestions } from './checks/engine/questions.ts'
-import { doesRuleIdMatchFinding } from './checks/engine/renamed.ts'
+import { replaceFindingsWithQuestions } from './checks/engine/questions.ts'
+import { doesAcceptedRuleIdCoverFinding } from './checks/engine/renamed.ts'
 import type { Finding, Rule } from './checks/engine/rule.ts'
 import { mergeWarningsByCause } from './checks/engine/same-cause.ts'
 import { missingNodesRuleId } from './cluster/assumptions/node-plan.ts'
 import { formatMirrorCommands } from './exchange/installers/shared/own-registry.ts'
-import type { TeamCheck } from './checks/team/team-check.ts'
+import type { TeamPolicy } from './checks/team/team-check.ts'
 import type { InstallContributions } from './cluster/needs/prerequisites.ts'
 import { isSameJson } from './text/values/tree.ts'
 import { dumpValuesYaml } from './text/values/write-yaml.ts'
@@ -32,7 +32,7 @@ export { buildExampleConfig } from './checks/engine/example-config.ts'
 export { rules } from './checks/rules/index.ts'
 export type { LoadedChart } from './chart/render-config.ts'
 export { renderReleaseForComparison } from './cluster/running-changes.ts'
-export { runningClusterRuleIds } from './checks/rules/release/running-cluster.ts'
+export { changeEffectRuleIds } from './checks/rules/release/running-cluster.ts'
 export { type DefectWarning, findTriggeredDefects } from './chart/facts/defects.ts'
 
 // Computes everything that the page and the command line show for a config. It merges the values, renders the
@@ -43,7 +43,7 @@ export interface DeriveOptions extends RuleEnvironment {
   /** By default, all built-in rules run. */
   readonly rulesToRun?: readonly Rule[]
   /** A team's own rules, and the findings that it has accepted. */
-  readonly team?: TeamCheck | undefined
+  readonly team?: TeamPolicy | undefined
   /**
    * What the wizard's set-ups (features that take several settings, such as a proxy) require of the host
    * cluster.
@@ -90,19 +90,17 @@ export function derive(
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
   const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
-  const allFindings = markAsMissing(runRules(ruleInput, allRules), valuesToFill)
+  const allFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
   const teamVerdict = team?.applyToFindings(allFindings, valuesYaml, environment.today ?? '')
   const findingGroups = groupFindings(teamVerdict?.findings ?? allFindings, config, ruleInput, environment)
 
   // The deployment modes, Standalone and Docker, have no host cluster.
   const hasHostCluster = !ruleInput.deploymentMode
-  const nodeShortage = hasHostCluster
-    ? findNodeShortage(config, { manifests, effective: effectiveValues })
-    : null
+  const nodeShortage = hasHostCluster ? findNodeShortage(config, { manifests, effectiveValues }) : null
   const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
   const renderFailure = ruleInput.renderedChart?.rejection
   return {
-    effective: effectiveValues,
+    effectiveValues,
     minimalOverrides,
     valuesYaml,
     findings: nodeShortage?.isAccepted
@@ -112,7 +110,7 @@ export function derive(
     acceptedFindings: teamVerdict?.accepted ?? [],
     manifests,
     helmRejections: renderFailure ? [renderFailure] : renderedConfig.rejections,
-    manualHostChecks: hostCheckResults.filter(isOpenCheck),
+    manualHostChecks: hostCheckResults.filter(needsUserAttention),
     hostCheckResults,
     openQuestions: findingGroups.openQuestions,
     licenceFindings: findingGroups.licenceFindings,
@@ -136,10 +134,10 @@ function groupFindings(
   const mutedRuleIds = Object.keys(config.mutes)
   const isMuted = (finding: Finding): boolean => {
     const canBeMuted = finding.isEnforcedByTeam !== true
-    return canBeMuted && mutedRuleIds.some((id) => doesRuleIdMatchFinding(id, finding))
+    return canBeMuted && mutedRuleIds.some((id) => doesAcceptedRuleIdCoverFinding(id, finding))
   }
   const unmutedFindings = reportedFindings.filter((finding) => !isMuted(finding))
-  const { findings: activeFindings, questions: openQuestions } = splitQuestions(
+  const { findings: activeFindings, questions: openQuestions } = replaceFindingsWithQuestions(
     unmutedFindings,
     cluster,
     config.confirmedChecks,
@@ -162,13 +160,13 @@ function checkHostCluster(
   const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
   const images = listMirroredImages({ values: effectiveValues, catalog, cluster, manifests })
-  const isClusterRoleMissing = lacksClusterRole(
-    { effective: effectiveValues, overrides: minimalOverrides },
+  const isClusterRoleMissing = needsDisabledClusterRole(
+    { effectiveValues, overrides: minimalOverrides },
     renderObjectsForOverrides,
   )
   return listHostChecks(
     config,
-    { manifests, effective: effectiveValues, setUps, lacksClusterRole: isClusterRoleMissing },
+    { manifests, effectiveValues, setUps, lacksClusterRole: isClusterRoleMissing },
     formatMirrorCommands(config, catalog, images),
   )
 }
@@ -200,7 +198,7 @@ export function deriveIncrementally(
   if (valuesYaml === last.view.valuesYaml) return last.view
 
   // A "TO FILL IN" comment causes a finding, so adding or removing one changes more than the file.
-  const pathsToFill = findValuesToFill(last.view.effective, valuesYaml).map(({ path }) => path)
+  const pathsToFill = findValuesToFill(last.view.effectiveValues, valuesYaml).map(({ path }) => path)
   const lastPathsToFill = last.view.valuesToFill.map(({ path }) => path)
   if (!isSameJson(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
   return { ...last.view, valuesYaml }
@@ -228,7 +226,7 @@ export function deriveWithLastFindings(
 ): DerivedView {
   const { catalog, minimalOverrides, effectiveValues } = mergeConfigValues(config, loadedChart)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
-  return { ...lastResult, minimalOverrides, effective: effectiveValues, valuesYaml }
+  return { ...lastResult, minimalOverrides, effectiveValues, valuesYaml }
 }
 
 /**
@@ -246,10 +244,10 @@ export function* warmUpDerive(config: Config, loadedChart: LoadedChart): Generat
   buildValuesFileText(config, catalog, minimalOverrides)
   yield
   const manifests = getManifests(renderedConfig)
-  findNodeShortage(config, { manifests, effective: effectiveValues })
+  findNodeShortage(config, { manifests, effectiveValues })
   yield
   const noMirrorCommands = ''
-  listHostChecks(config, { manifests, effective: effectiveValues, lacksClusterRole: false }, noMirrorCommands)
+  listHostChecks(config, { manifests, effectiveValues, lacksClusterRole: false }, noMirrorCommands)
   yield
   derive(config, loadedChart, { rulesToRun: [] })
   yield
@@ -259,7 +257,7 @@ function* warmUpRendering(
   config: Config,
   { catalog, chart }: LoadedChart,
 ): Generator<undefined, RenderedConfig> {
-  const { minimalOverrides, effective: effectiveValues } = deriveValuesOnly(config, catalog)
+  const { minimalOverrides, effectiveValues } = deriveValuesOnly(config, catalog)
   yield
   yield* chart.warmUpInSteps(buildRenderInput(config, effectiveValues))
   const rejections = chart.validate(effectiveValues)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadDiagnosisBundle, firstPaintBundle, loadRemainingBundle } from '../i18n/de/index.ts'
-import { buildFailureTable, modelInstallation, listRecoverySteps } from './cluster/failures/index.ts'
+import { buildFailureTable, buildInstallationModel, listRecoverySteps } from './cluster/failures/index.ts'
 import type { JsonObject } from './text/json.ts'
 import { runbookCase } from './operate/runbook/runbook-case.fixture.ts'
 import { sampleValues } from './operate/runbook/sample-values.fixture.ts'
@@ -64,7 +64,7 @@ test.each(sampleOf(configurations, 3, 1))(
 
 test.each(configurations)('every command after a failure and in a finding: %s', async (_, overrides) => {
   const { config, view } = await runbookCase('0.36', { overrides })
-  const installation = modelInstallation(config, view)
+  const installation = buildInstallationModel(config, view)
   const failures = installation ? buildFailureTable(installation).map(({ failure }) => failure) : []
   const steps = failures.flatMap((failure) =>
     installation ? listRecoverySteps(installation, failure, config.release) : [],

@@ -57,7 +57,7 @@ const valuesOf = (text: string): JsonObject => {
 }
 const commentsOf = (text: string): readonly string[] =>
   (parseValuesDocument(text)?.comments ?? [])
-    .filter(({ isAlone }) => isAlone)
+    .filter(({ isOnOwnLine }) => isOnOwnLine)
     .map(({ start, end }) => text.slice(start, end))
 const catalog = await loadCatalog('0.36')
 

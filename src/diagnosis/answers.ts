@@ -15,17 +15,17 @@ import {
   isCauseProven,
   keepStepsSafeWithoutProof,
 } from './cause-proof.ts'
-import { type FileFacts, listSettingsOfCause } from './causes/file-facts.ts'
+import { type ValuesFileFacts, listSettingsOfCause } from './causes/file-facts.ts'
 import type { LikelyCause } from './causes/likely-causes.ts'
-import { adaptCommand, type CommandContext } from './command-context.ts'
+import { buildCommandForInstallation, type CommandContext } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'
-import { type FailedNode, findFailedNode, isMemberMissing, buildWhatIfStep } from './node-failure.ts'
-import { listAnswerNotes } from './notes.ts'
+import { type FailedNode, findFailedNode, hasUnreadyReplica, buildWhatIfStep } from './node-failure.ts'
+import { listRemarksOnCause } from './notes.ts'
 import { buildSettingAtFault, type SettingAtFault } from './setting.ts'
 import { buildRepairSteps, type PrintedRepairStep } from './steps.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import { releaseNamePlaceholderPattern } from './template-words.ts'
-import { isAboutVcluster, assumesVcluster } from './vcluster-assumptions.ts'
+import { doesCauseAssumeVcluster, hasVclusterTerms } from './vcluster-assumptions.ts'
 
 // The symptom tables list the possible causes of each known error. This file turns one such cause into the
 // answer that the user sees: its title, the setting behind it, a command that confirms it, and the repair
@@ -99,7 +99,7 @@ const virtualClusterPrefixPattern = /[Ff]or a virtual cluster/
 export function buildCauseAnswer(
   likelyCause: LikelyCause,
   investigation: ProblemInvestigation,
-  fileFacts: FileFacts,
+  fileFacts: ValuesFileFacts,
 ): CauseAnswer {
   const { cause } = likelyCause
   const assessment = assessCause({ ...investigation, cause, fileFacts })
@@ -108,9 +108,9 @@ export function buildCauseAnswer(
   const canChangeValues = failedNode === null && !assessment.isReplicaDown
   const proofGaps = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
   return {
-    id: `${investigation.problemDetails.problem.symptom.id}/${likelyCause.index}`,
+    id: `${investigation.problemDetails.problem.symptom.id}/${likelyCause.indexInTable}`,
     title: formatTitle(assessment, condition),
-    isShown: likelyCause.isShown,
+    isShown: likelyCause.hasSupportingEvidence,
     isAssumed: isVirtualClusterAssumed,
     condition,
     setting: assessment.setting,
@@ -118,7 +118,7 @@ export function buildCauseAnswer(
     check: buildCheck(assessment),
     never: listWarnings(assessment),
     steps: buildSteps(assessment, condition),
-    notes: listAnswerNotes(cause, proofGaps, commandContext.names, investigation),
+    notes: listRemarksOnCause(cause, proofGaps, commandContext.names, investigation),
     failedNode,
   }
 }
@@ -140,9 +140,9 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
     setting,
     commandContext: buildCommandContext(investigation, { names, isProven }),
     allowedSteps,
-    isVirtualClusterAssumed: isUnrelatedToVcluster && isAboutVcluster(investigation.cause),
+    isVirtualClusterAssumed: isUnrelatedToVcluster && doesCauseAssumeVcluster(investigation.cause),
     failedNode: findFailedNode(investigation),
-    isReplicaDown: isMemberMissing(investigation),
+    isReplicaDown: hasUnreadyReplica(investigation),
   }
 }
 
@@ -152,7 +152,7 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
  */
 function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
   const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
-  if (diagnosedCluster.isOther) return null
+  if (diagnosedCluster.isObjectOutsideVcluster) return null
   const { values } = fileFacts
   const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
   const pathSetInFile = candidatePaths.find((path) => values && getAtPath(values, path) !== undefined)
@@ -165,9 +165,9 @@ function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | n
 /** Lists the dotted paths of the cause's settings that configure the faulty object. */
 function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
   return preferControlPlaneSettings(listSettingsOfCause(cause), problemDetails.problem.subject.role)
-    .map((path) => fileFacts.adaptPath(path))
+    .map((path) => fileFacts.adaptPathToComponent(path))
     .filter((path) => path !== null)
-    .filter((path) => !isInDisabledSection(path, fileFacts.effective))
+    .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
 }
 
 /**
@@ -181,7 +181,7 @@ function listApplicableSteps({
 }: CauseInvestigation): readonly RepairStep[] {
   const steps = cause.steps ?? []
   if (problemDetails.problem.subject.role !== 'workload') return steps
-  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.adaptPath))
+  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.adaptPathToComponent))
 }
 
 /**
@@ -191,10 +191,10 @@ function listApplicableSteps({
 function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   const { title, appliesToRoles, checkCommand, outputIfConfirmed = '' } = assessment.cause
   const isOnlyForVclusterObjects = appliesToRoles !== undefined && !appliesToRoles.includes('other')
-  const includesTitle = assumesVcluster(title) || isOnlyForVclusterObjects
+  const includesTitle = hasVclusterTerms(title) || isOnlyForVclusterObjects
   const includesCheck =
     releaseNamePlaceholderPattern.test(checkCommand) ||
-    assumesVcluster(`${checkCommand} ${outputIfConfirmed}`)
+    hasVclusterTerms(`${checkCommand} ${outputIfConfirmed}`)
   if (!includesTitle && !includesCheck) return null
   const introduction = t`Only if this belongs to a virtual cluster:`
   const text = includesTitle ? `${introduction} ${formatTableText(title, assessment)}` : introduction
@@ -213,7 +213,7 @@ function formatTitle(assessment: CauseAssessment, condition: AnswerCondition | n
 function buildCheck(assessment: CauseAssessment): CauseAnswer['check'] {
   const { checkCommand, outputIfConfirmed } = assessment.cause
   return {
-    command: adaptCommand(checkCommand, assessment.commandContext).text,
+    command: buildCommandForInstallation(checkCommand, assessment.commandContext).text,
     expected: outputIfConfirmed === undefined ? null : formatTableText(outputIfConfirmed, assessment),
   }
 }
@@ -236,17 +236,17 @@ function buildSteps(
   condition: AnswerCondition | null,
 ): readonly PrintedRepairStep[] {
   const { failedNode, commandContext, allowedSteps, fileFacts } = assessment
-  if (failedNode !== null) return [buildWhatIfStep(failedNode, commandContext.files)]
+  if (failedNode !== null) return [buildWhatIfStep(failedNode, commandContext.valuesFileNames)]
   const shouldPrefixSteps = assessment.isVirtualClusterAssumed && condition === null
   const steps = shouldPrefixSteps ? allowedSteps.steps.map(prefixIfOnlyForVcluster) : allowedSteps.steps
   return buildRepairSteps(steps, commandContext).map((step) => ({
     ...step,
-    text: adaptSettingPathsInText(step.text, fileFacts.adaptPath),
+    text: adaptSettingPathsInText(step.text, fileFacts.adaptPathToComponent),
   }))
 }
 
 function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
-  const needsPrefix = assumesVcluster(step.text) && !virtualClusterPrefixPattern.test(step.text)
+  const needsPrefix = hasVclusterTerms(step.text) && !virtualClusterPrefixPattern.test(step.text)
   return needsPrefix ? { ...step, text: t`For a virtual cluster: ${translate(step.text)}` } : step
 }
 
@@ -256,5 +256,5 @@ function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
  */
 function formatTableText(text: string, { commandContext, fileFacts }: CauseAssessment): string {
   const textWithNames = fillNamePlaceholders(translate(text), commandContext.names)
-  return adaptSettingPathsInText(textWithNames, fileFacts.adaptPath)
+  return adaptSettingPathsInText(textWithNames, fileFacts.adaptPathToComponent)
 }

@@ -43,7 +43,7 @@ export function resolveNamesForCause(
     settingValue: causeDetails.settingValue,
     unresolvedHostname: failedDnsLookup?.hostname,
     isUnrelatedToVcluster: causeDetails.isUnrelatedToVcluster,
-    hasEmbeddedEtcd: diagnosedCluster.isEmbedded,
+    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
   })
 }
 
@@ -53,17 +53,17 @@ export function buildCommandContext(
   { names, isProven }: { readonly names: PlaceholderValues; readonly isProven: boolean },
 ): CommandContext {
   const { input, diagnosedCluster, parsedOutput } = investigation
-  const [firstFileName, ...laterFileNames] = input.files ?? []
+  const [firstFileName, ...laterFileNames] = input.valuesFileNames ?? []
   return {
     installer: diagnosedCluster.installer,
-    isInstallerKnown: Boolean(input.installer),
+    isInstallerStatedByUser: Boolean(input.installer),
     deploymentMode: parsedOutput.deploymentMode,
-    files: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
+    valuesFileNames: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
     names,
-    isEmbedded: diagnosedCluster.isEmbedded,
-    context: chooseKubeContext(investigation),
-    mayChange: isProven,
-    sectionOf: (sectionId) => buildRunbookSection(sectionId, investigation),
+    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
+    kubeContext: chooseKubeContext(investigation),
+    isCauseProven: isProven,
+    getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
   }
 }
 
@@ -95,7 +95,7 @@ function chooseKubeContext({ problemDetails, diagnosedCluster }: ProblemInvestig
   // wrong.
   const areCommandsForHostCluster = canShowRootCause(problemDetails.problem.symptom)
   if (areCommandsForHostCluster && isOutputOfVirtualCluster(diagnosedCluster)) return undefined
-  return diagnosedCluster.context
+  return diagnosedCluster.kubeContext
 }
 
 /**
@@ -110,6 +110,6 @@ function buildRunbookSection(
   const { cluster, namespace, installer } = diagnosedCluster
   if (!cluster || namespace === undefined || parsedOutput.deploymentMode) return []
   const kubeContext = keepIfValidWord('context', chooseKubeContext(investigation))
-  const runbook = input.runbookFor?.({ name: cluster.name, namespace }, installer, kubeContext)
+  const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, kubeContext)
   return runbook?.sections.find((section) => section.id === sectionId)?.blocks ?? []
 }

@@ -1,10 +1,10 @@
-import type { Change } from '../core/text/shell/changes.ts'
+import type { CommandChangeScope } from '../core/text/shell/changes.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { meetsSettingConditions } from './causes/conditions.ts'
-import { adaptConditionPaths, type FileFacts, listValueConditions } from './causes/file-facts.ts'
-import { classifyCommandTemplate } from './command-context.ts'
+import { adaptConditionPaths, type ValuesFileFacts, listValueConditions } from './causes/file-facts.ts'
+import { findChangeScopeOfTemplate } from './command-context.ts'
 import { fillPlaceholdersInPattern, type PlaceholderValues } from './command-placeholders.ts'
-import { isEarlierStage } from './symptoms/stages.ts'
+import { isRankedBefore } from './symptoms/stages.ts'
 import type { Cause, RepairStep, Symptom } from './symptoms/symptom.ts'
 import type { DiagnosedCluster } from './target-cluster.ts'
 
@@ -15,7 +15,7 @@ import type { DiagnosedCluster } from './target-cluster.ts'
 /** One possible cause of a problem, with everything that can speak for or against it. */
 export interface CauseInvestigation extends ProblemInvestigation {
   readonly cause: Cause
-  readonly fileFacts: FileFacts
+  readonly fileFacts: ValuesFileFacts
 }
 
 export interface AllowedRepairSteps {
@@ -40,7 +40,7 @@ export function isCauseProven(investigation: CauseInvestigation, names: Placehol
  * another fault.
  */
 export function canShowRootCause(symptom: Symptom): boolean {
-  return isEarlierStage(symptom.precedenceGroup, 'consequence')
+  return isRankedBefore(symptom.precedenceGroup, 'consequence')
 }
 
 /**
@@ -66,7 +66,7 @@ export function keepStepsSafeWithoutProof(
 ): AllowedRepairSteps {
   // A command such as `vcluster connect` changes only the user's machine. It is safe if it names the right
   // cluster.
-  const safeChangeScopes: readonly Change[] = isClusterCertain(diagnosedCluster)
+  const safeChangeScopes: readonly CommandChangeScope[] = isClusterCertain(diagnosedCluster)
     ? ['nothing', 'machine']
     : ['nothing']
   const firstUnsafeIndex = steps.findIndex((step) => !isSafeStep(step, safeChangeScopes))
@@ -74,22 +74,22 @@ export function keepStepsSafeWithoutProof(
   return { steps: steps.slice(0, firstUnsafeIndex), hasWithheldSteps: true }
 }
 
-function isSafeStep(step: RepairStep, safeChangeScopes: readonly Change[]): boolean {
+function isSafeStep(step: RepairStep, safeChangeScopes: readonly CommandChangeScope[]): boolean {
   // Such a step takes its commands from the runbook, so they cannot be checked here.
   if (step.etcdMemberProcedure !== undefined) return false
   const templates = step.commands ?? []
-  return templates.every((template) => safeChangeScopes.includes(classifyCommandTemplate(template)))
+  return templates.every((template) => safeChangeScopes.includes(findChangeScopeOfTemplate(template)))
 }
 
 /** Checks whether printed commands would reach the virtual cluster that the user asks about, and no other. */
 function isClusterCertain(diagnosedCluster: DiagnosedCluster): boolean {
-  if (diagnosedCluster.isConflict || diagnosedCluster.isOther) return false
-  return diagnosedCluster.isNamed
+  if (diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster) return false
+  return diagnosedCluster.canBeUsedInCommands
 }
 
 /** Checks whether the cause has conditions on the values, and the user's values file meets all of them. */
 function isProvenByValues({ cause, fileFacts }: CauseInvestigation): boolean {
-  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPath)
+  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
   if (conditions.length === 0 || fileFacts.values === null) return false
   return meetsSettingConditions(conditions, fileFacts.values)
 }

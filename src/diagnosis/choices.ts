@@ -4,10 +4,10 @@ import { fillCommandTemplate } from './command-context.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
-import { describeReleaseTemplate } from './selectors.ts'
+import { kubectlDescribeReleaseTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './symptoms/commands.ts'
-import { assumesHostCluster, adaptCommandToHostless } from './without-host.ts'
+import { hasHostClusterTerms, adaptTemplateToDeploymentMode } from './without-host.ts'
 
 // Users who have no error text can choose what they observe from a list, such as "Pod stays Pending". Each
 // choice has a command whose output they then paste for the diagnosis.
@@ -50,7 +50,7 @@ const wordSeparatorPattern = /[^\p{L}\d-]+/gu
 const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /** The groups are in the order of the page. */
-export const symptomChoices: readonly ChoiceGroup[] = [
+export const symptomChoiceGroups: readonly ChoiceGroup[] = [
   {
     title: 'Control plane',
     choices: [
@@ -63,13 +63,13 @@ export const symptomChoices: readonly ChoiceGroup[] = [
       {
         id: 'missing',
         title: 'Pod is missing',
-        commandTemplate: describeReleaseTemplate,
+        commandTemplate: kubectlDescribeReleaseTemplate,
         keywords: ['does not exist', 'no pod', 'not created', 'pod fehlt'],
       },
       {
         id: 'pending',
         title: 'Pod stays Pending',
-        commandTemplate: describeReleaseTemplate,
+        commandTemplate: kubectlDescribeReleaseTemplate,
         keywords: ['pending', 'hängt'],
       },
       {
@@ -198,7 +198,7 @@ export function listSymptomChoices(
 ): readonly SymptomChoice[] {
   const cluster = name === undefined ? null : { name, namespace }
   const names = resolvePlaceholderValues({ subject: unknownObject, cluster, namespace })
-  return symptomChoices.flatMap((group) =>
+  return symptomChoiceGroups.flatMap((group) =>
     group.choices
       .filter((choice) => isPossibleInMode(choice, deploymentMode))
       .map(({ id, title, commandTemplate }) => ({
@@ -214,7 +214,7 @@ export function listSymptomChoices(
  * Finds the choices that fit a description in a person's own words, the best match first. For example, "my
  * pod is pending" finds "Pod stays Pending".
  */
-export function findDescribedSymptoms(
+export function findChoicesMatchingDescription(
   description: string,
   release: DiagnosisInput['release'],
   deploymentMode: DeploymentMode | null,
@@ -227,12 +227,12 @@ export function findDescribedSymptoms(
 }
 
 /** Returns the ID of the symptom to report if the output for a choice shows no other. */
-export function findFallbackSymptom(choiceId: string): string | undefined {
+export function findFallbackSymptomId(choiceId: string): string | undefined {
   return listChoiceDefinitions().find(({ id }) => id === choiceId)?.fallbackSymptomId
 }
 
 function listChoiceDefinitions(): readonly ChoiceDefinition[] {
-  return symptomChoices.flatMap((group) => group.choices)
+  return symptomChoiceGroups.flatMap((group) => group.choices)
 }
 
 /**
@@ -241,7 +241,7 @@ function listChoiceDefinitions(): readonly ChoiceDefinition[] {
  */
 function isPossibleInMode({ title }: ChoiceDefinition, deploymentMode: DeploymentMode | null): boolean {
   const hasHostCluster = deploymentMode === null
-  return hasHostCluster || !assumesHostCluster(title)
+  return hasHostCluster || !hasHostClusterTerms(title)
 }
 
 /**
@@ -254,7 +254,10 @@ function formatCommand(
   deploymentMode: DeploymentMode | null,
 ): string {
   if (deploymentMode === null) return fillCommandTemplate(template, names).text
-  const adaptedTemplate = adaptCommandToHostless(template, { deploymentMode, isAboutWorkloadPod: false })
+  const adaptedTemplate = adaptTemplateToDeploymentMode(template, {
+    deploymentMode,
+    isAboutWorkloadPod: false,
+  })
   if (adaptedTemplate !== null) return fillCommandTemplate(adaptedTemplate, names).text
   const releaseName = names.VC
   return formatHostlessLogCommand(deploymentMode, releaseName)

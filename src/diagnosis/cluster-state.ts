@@ -1,5 +1,5 @@
 import { t } from '../i18n/index.ts'
-import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-objects.ts'
+import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/owned-objects.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 
 // Summarises which pods, nodes and releases in the pasted output are ready, in lines such as "Control plane
@@ -49,7 +49,7 @@ export function summariseClusterState(
   { evidence, knownClusters }: OutputWithClusters,
   { shouldListAllGroups = false }: { readonly shouldListAllGroups?: boolean } = {},
 ): readonly string[] {
-  const groups = groupObjects(listObjectsWithOwners(evidence, knownClusters))
+  const groups = groupObjects(listObjectsWithClusters(evidence, knownClusters))
   const kubeContexts = new Set(groups.map((group) => group.kubeContext))
   const listedGroups = shouldListAllGroups ? groups : groups.filter(isListedByDefault)
   return listedGroups.map((group) => {
@@ -58,7 +58,7 @@ export function summariseClusterState(
   })
 }
 
-function groupObjects(objects: readonly OwnedObject[]): readonly Group[] {
+function groupObjects(objects: readonly ObjectWithCluster[]): readonly Group[] {
   const unreadyNodes = objects.filter(({ object }) => object.kind === 'node' && object.isReady === false)
   const unreadyNodeNames = new Set(unreadyNodes.map(({ object }) => object.name))
   const groupsByKey = new Map<string, Group>()
@@ -77,7 +77,7 @@ function groupObjects(objects: readonly OwnedObject[]): readonly Group[] {
 }
 
 /** Returns the group of an object; null if the summary does not count its kind. */
-function identifyGroup({ object, role, cluster }: OwnedObject): GroupIdentity | null {
+function identifyGroup({ object, role, cluster }: ObjectWithCluster): GroupIdentity | null {
   const { kubeContext } = object
   const kind = countedKinds.find((countedKind) => countedKind === object.kind)
   if (kind === undefined) return null

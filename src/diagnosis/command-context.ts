@@ -1,4 +1,4 @@
-import type { InstallerDetails } from '../core/config.ts'
+import type { InstallerDetails } from '../core/index.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { findHelmRecordNamespace } from '../core/exchange/installers/tools.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
@@ -9,9 +9,9 @@ import {
   type ShellOption,
 } from '../core/text/shell/command.ts'
 import { fillNamePlaceholders, type PlaceholderValues } from './command-placeholders.ts'
-import { generalizeCommandTemplate } from './selectors.ts'
+import { replaceUnknownNamesWithSelectors } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
-import type { Change } from '../core/text/shell/changes.ts'
+import type { CommandChangeScope } from '../core/text/shell/changes.ts'
 import { wrapRawShellText } from '../core/text/shell/compose.ts'
 import {
   type EtcdAccess,
@@ -33,12 +33,12 @@ export interface DiagnosedInstallation {
   readonly deploymentMode?: DeploymentMode | null
   readonly names: PlaceholderValues
   /** etcd runs within the pods of the control plane, which have no etcdctl. */
-  readonly isEmbedded: boolean
+  readonly hasEmbeddedEtcd: boolean
   /**
    * The host cluster's kubectl context, if the pasted output shows it. The user's current context is often
    * the virtual cluster.
    */
-  readonly context?: string | undefined
+  readonly kubeContext?: string | undefined
 }
 
 /** The installation, and what else is needed to write the repair steps of a cause. */
@@ -47,15 +47,15 @@ export interface CommandContext extends DiagnosedInstallation {
    * The installer comes from the user's file or a command-line option, and is not only inferred from the
    * pasted output.
    */
-  readonly isInstallerKnown: boolean
-  readonly files: readonly [string, ...string[]]
+  readonly isInstallerStatedByUser: boolean
+  readonly valuesFileNames: readonly [string, ...string[]]
   /**
    * The pasted output proves both the cause and the affected cluster, so steps may include commands that
    * change the cluster.
    */
-  readonly mayChange: boolean
+  readonly isCauseProven: boolean
   /** Returns a section of this cluster's runbook; empty if its values are unknown. */
-  readonly sectionOf: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
+  readonly getRunbookSection: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
 }
 
 /** Replaces the placeholders in one word of a template. */
@@ -78,11 +78,14 @@ const shellWordPattern = /(?:'[^']*'|[^\s'])+/g
 const optionPattern = /^(?<name>--?[\w-]+)(?:=(?<value>.*))?$/s
 
 /** Turns any command template into a command that works with this installer and this kind of etcd. */
-export function adaptCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
+export function buildCommandForInstallation(
+  template: string,
+  installation: DiagnosedInstallation,
+): PrintedCommand {
   if (template === showLogPseudoCommand) return buildLogCommand(installation)
   if (template.startsWith('etcdctl ')) return buildEtcdctlCommand(template, installation)
   if (template.startsWith('helm ')) return buildHelmCommand(template, installation)
-  return fillCommandTemplate(template, installation.names, installation.context)
+  return fillCommandTemplate(template, installation.names, installation.kubeContext)
 }
 
 /** Fills the names into a template, adds the kubectl context, and quotes the result for a shell. */
@@ -97,12 +100,12 @@ export function fillCommandTemplate(
   if (contextOptionName !== undefined && kubeContext !== undefined) {
     extraOptions.push([contextOptionName, sanitizeKubeContext(kubeContext)])
   }
-  const templateWithSelectors = generalizeCommandTemplate(template, names)
+  const templateWithSelectors = replaceUnknownNamesWithSelectors(template, names)
   return parseTemplate(templateWithSelectors, (word) => fillNamePlaceholders(word, names), extraOptions)
 }
 
 /** Returns the most that a command template can change: nothing, the user's machine, or a cluster. */
-export function classifyCommandTemplate(template: string): Change {
+export function findChangeScopeOfTemplate(template: string): CommandChangeScope {
   if (template === showLogPseudoCommand) return 'nothing'
   const commandWithPlaceholders = parseTemplate(template, (word) => word, [])
   const [firstCall] = commandWithPlaceholders.programCalls
@@ -114,8 +117,8 @@ export function classifyCommandTemplate(template: string): Change {
  */
 export function getDiagnosedEtcdAccess(installation: DiagnosedInstallation): EtcdAccess {
   const release = { name: installation.names.VC, namespace: installation.names.NS }
-  const kubeContext = installation.context && sanitizeKubeContext(installation.context)
-  return getDefaultEtcdAccess({ config: { release }, context: kubeContext }, installation.isEmbedded)
+  const kubeContext = installation.kubeContext && sanitizeKubeContext(installation.kubeContext)
+  return getDefaultEtcdAccess({ config: { release }, context: kubeContext }, installation.hasEmbeddedEtcd)
 }
 
 function buildLogCommand({ deploymentMode, names }: DiagnosedInstallation): PrintedCommand {
@@ -130,7 +133,7 @@ function buildLogCommand({ deploymentMode, names }: DiagnosedInstallation): Prin
  */
 function buildEtcdctlCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
   const { names } = installation
-  const omittedWords = installation.isEmbedded ? allMembersOptions : []
+  const omittedWords = installation.hasEmbeddedEtcd ? allMembersOptions : []
   const wordsAfterProgram = splitShellWords(template).slice(1)
   const [verb = '', ...words] = wordsAfterProgram.filter((word) => !omittedWords.includes(word))
   const fillWord: WordFiller = (word) => fillNamePlaceholders(word, names)
@@ -148,9 +151,9 @@ function buildHelmCommand(template: string, installation: DiagnosedInstallation)
   const recordNamespace = findHelmRecordNamespace(installer, { namespace: names.NS })
   const hasHelmRecord = recordNamespace !== null
   if (hasHelmRecord)
-    return fillCommandTemplate(template, { ...names, NS: recordNamespace }, installation.context)
+    return fillCommandTemplate(template, { ...names, NS: recordNamespace }, installation.kubeContext)
   if (!helmRecordCommandPattern.test(template))
-    return fillCommandTemplate(template, names, installation.context)
+    return fillCommandTemplate(template, names, installation.kubeContext)
   return buildShellCommand(
     'kubectl get',
     `application.argoproj.io/${installer.name}`,

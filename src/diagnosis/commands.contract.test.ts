@@ -3,15 +3,21 @@ import { symptoms } from './symptoms/index.ts'
 import { callFaults, commandFaults } from '../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../core/text/shell/run-commands.setup.ts'
 import tools from '../core/text/shell/tools.json' with { type: 'json' }
-import { symptomChoices } from './choices.ts'
-import { adaptCommand, classifyCommandTemplate, type DiagnosedInstallation } from './command-context.ts'
+import { symptomChoiceGroups } from './choices.ts'
+import {
+  buildCommandForInstallation,
+  findChangeScopeOfTemplate,
+  type DiagnosedInstallation,
+} from './command-context.ts'
 import { resolvePlaceholderValues } from './command-placeholders.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 
 const causes = symptoms.flatMap(({ causes: own = [] }) => own)
 const checks = [
   ...causes.map(({ checkCommand }) => checkCommand),
-  ...symptomChoices.flatMap((group) => group.choices.flatMap(({ commandTemplate }) => commandTemplate ?? [])),
+  ...symptomChoiceGroups.flatMap((group) =>
+    group.choices.flatMap(({ commandTemplate }) => commandTemplate ?? []),
+  ),
 ]
 const repairs = causes.flatMap(({ steps = [] }) => steps.flatMap(({ commands = [] }) => commands))
 const names = resolvePlaceholderValues({
@@ -28,12 +34,12 @@ test.each([
   const commandContext: DiagnosedInstallation = {
     installer: { tool: installer, name: 'team-a', namespace: 'gitops' },
     names,
-    isEmbedded,
-    context: 'host',
+    hasEmbeddedEtcd: isEmbedded,
+    kubeContext: 'host',
   }
   const commands = [...new Set([...checks, ...repairs])]
     .filter((text) => text !== 'apply' && text !== 'log')
-    .map((text) => adaptCommand(text, commandContext))
+    .map((text) => buildCommandForInstallation(text, commandContext))
     .filter(({ programCalls }) => programCalls.every(({ program }) => Object.hasOwn(tools, program)))
     .map(({ text }) => text)
   expect(commands.length).toBeGreaterThan(100)
@@ -49,11 +55,11 @@ test('no command guesses a pod or the kind of the control plane', () => {
       cluster,
       namespace: 'tenants',
     }),
-    isEmbedded: false,
+    hasEmbeddedEtcd: false,
   }
   const commands = [...new Set([...checks, ...repairs])]
     .filter((text) => text.startsWith('kubectl ') && !/\$(?:MEMBER|STS|PVC)\b/.test(text))
-    .map((text) => adaptCommand(text, commandContext).text)
+    .map((text) => buildCommandForInstallation(text, commandContext).text)
   expect(commands.filter((text) => /[ /]team-a-0\b|statefulset\/team-a(?!-)/.test(text))).toEqual([])
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })
@@ -63,7 +69,7 @@ test('a check changes nothing', () => {
   expect(
     checks.filter(
       (text) =>
-        classifyCommandTemplate(text) === 'cluster' && !/^psql --(?:list|command='select )/.test(text),
+        findChangeScopeOfTemplate(text) === 'cluster' && !/^psql --(?:list|command='select )/.test(text),
     ),
   ).toEqual([])
 })

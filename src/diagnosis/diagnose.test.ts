@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { setLanguage } from '../i18n/index.ts'
-import { loadInitialMessages, loadDiagnosisMessages } from '../i18n/languages.ts'
+import { loadFirstPaintTranslations, loadDiagnosisTranslations } from '../i18n/languages.ts'
 import { symptoms } from './symptoms/index.ts'
 import type { JsonObject } from '../core/text/json.ts'
 import { parseYaml } from '../core/text/values/yaml.ts'
@@ -170,7 +170,7 @@ test.each<[how: string, change: (text: string) => string]>([
 describe('the answer fits the cluster', () => {
   test('names come from the text, the setting from the file', () => {
     const values = { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '20Gi' } } } } }
-    const answer = answerTo(sizeChanged, { values, files: ['v.yaml'] })
+    const answer = answerTo(sizeChanged, { values, valuesFileNames: ['v.yaml'] })
     expect(answer.setting).toEqual({
       path: ['controlPlane', 'statefulSet', 'persistence', 'volumeClaim', 'size'],
       value: '20Gi',
@@ -242,7 +242,9 @@ describe('without a cause', () => {
 
   test('a symptom can be chosen whose output shows nothing', () => {
     expect(listSymptomChoices()).toHaveLength(17)
-    expect(answerTo('node-1   Ready   <none>   9d   v1.35.1', { choice: 'nodes' }).symptom).toBe('old-nodes')
+    expect(answerTo('node-1   Ready   <none>   9d   v1.35.1', { symptomChoiceId: 'nodes' }).symptom).toBe(
+      'old-nodes',
+    )
   })
 
   test('a text over the limit is not read', () => {
@@ -273,8 +275,8 @@ test.each([
 })
 
 test('answers in German', async () => {
-  await loadInitialMessages('de')
-  await loadDiagnosisMessages()
+  await loadFirstPaintTranslations('de')
+  await loadDiagnosisTranslations()
   expect(answerTo(sizeChanged).means).toMatch(/^Kubernetes kann diesen Teil/)
   setLanguage({ id: 'en', translations: {} })
 })

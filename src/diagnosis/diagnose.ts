@@ -1,7 +1,7 @@
 import { t } from '../i18n/index.ts'
-import { removePasteMarks } from '../core/text/paste/clean-output.ts'
+import { splitLinesWithoutPasteMarks } from '../core/text/paste/clean-output.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
-import { findFallbackSymptom } from './choices.ts'
+import { findFallbackSymptomId } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import { findClustersInOutput } from './evidence/clusters.ts'
 import { removeOtherClusters } from './evidence/owned-objects.ts'
@@ -22,11 +22,10 @@ import {
 } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
 import { findSymptomMatches } from './causes/symptom-matches.ts'
-import { describeUnknownFailure, type UnknownFailure, readFailure } from './unknown-failure.ts'
+import { describeUnknownFailure, type UnknownFailure, readUnknownFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
-import { isEarlierStage } from './symptoms/stages.ts'
-import { isMerelyResultOfFault } from './notes.ts'
-import { explainPolicyTimeouts } from './notes.ts'
+import { isRankedBefore } from './symptoms/stages.ts'
+import { isMerelyResultOfFault, explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
 // The main flow of a diagnosis: it parses the output that a user has pasted, and explains the most important
@@ -58,7 +57,7 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
  * are removed.
  */
 function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
-  let evidence = parsePastedOutput(removePasteMarks(input.text))
+  let evidence = parsePastedOutput(splitLinesWithoutPasteMarks(input.text))
   const clustersNamedInText = findClustersInOutput(evidence)
   let knownClusters = clustersNamedInText
   const { name, namespace } = input.release ?? {}
@@ -79,10 +78,10 @@ function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
   const { input, parsedOutput } = parsedInput
   const symptomMatches = findSymptomsWithOcrRepair(parsedOutput, input.values)
   const failureLines = findUnexplainedFailures(parsedOutput.evidence, symptomMatches)
-  const unknownFailure = readFailure(failureLines.last, parsedInput)
+  const unknownFailure = readUnknownFailure(failureLines.mostRelevantLineIndex, parsedInput)
   const problems = rankProblems(symptomMatches, unknownFailure, parsedOutput)
   const [mainProblem] = problems
-  if (mainProblem && !isOutweighedByFatalLine(mainProblem, failureLines.fatal)) {
+  if (mainProblem && !isOutweighedByFatalLine(mainProblem, failureLines.lastFatalLineIndex)) {
     return diagnoseProblem(mainProblem, problems, parsedInput)
   }
   if (unknownFailure) {
@@ -133,9 +132,9 @@ function mayExplainMissingPod(
   missingPod: ObservedProblem,
   { evidence }: OutputWithClusters,
 ): boolean {
-  if (unknownFailure === null || unknownFailure.line === missingPod.lineIndex) return false
+  if (unknownFailure === null || unknownFailure.lineIndex === missingPod.lineIndex) return false
   // The table row of an object shows only a state. An event or a line outside a table is a message.
-  const rowObject = evidence.rowObjectsByLine.get(unknownFailure.line)
+  const rowObject = evidence.rowObjectsByLine.get(unknownFailure.lineIndex)
   return rowObject === undefined || rowObject.kind === 'event'
 }
 
@@ -148,11 +147,11 @@ function prependRejectedConfig(
   unknownFailure: UnknownFailure | null,
   parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  if (unknownFailure?.known?.from !== 'start-check') return problems
+  if (unknownFailure?.vclusterMessage?.origin !== 'start-check') return problems
   // The problems that rank before those of the backing store happen even before the settings are checked.
   const [firstProblem] = problems
-  if (firstProblem && isEarlierStage(firstProblem.symptom.precedenceGroup, 'store')) return problems
-  return [createProblemAtLine('config-refused', unknownFailure.line, parsedOutput), ...problems]
+  if (firstProblem && isRankedBefore(firstProblem.symptom.precedenceGroup, 'store')) return problems
+  return [createProblemAtLine('config-refused', unknownFailure.lineIndex, parsedOutput), ...problems]
 }
 
 /**
@@ -161,7 +160,7 @@ function prependRejectedConfig(
  */
 function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
   const isFollowedByFatalLine = fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
-  const isBeforeNormalOperation = isEarlierStage(problem.symptom.precedenceGroup, 'operation')
+  const isBeforeNormalOperation = isRankedBefore(problem.symptom.precedenceGroup, 'operation')
   return isFollowedByFatalLine && !isBeforeNormalOperation
 }
 
@@ -170,7 +169,7 @@ function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: numbe
  * before pasting the text.
  */
 function diagnoseSymptomChoice(parsedInput: ParsedDiagnosisInput): Diagnosis | null {
-  const symptomId = findFallbackSymptom(parsedInput.input.choice ?? '')
+  const symptomId = findFallbackSymptomId(parsedInput.input.symptomChoiceId ?? '')
   if (symptomId === undefined) return null
   const firstLineIndex = 0
   const problem = createProblemAtLine(symptomId, firstLineIndex, parsedInput.parsedOutput)
@@ -192,11 +191,11 @@ function diagnoseProblem(
     ...parsedInput,
     parsedOutput: { ...parsedOutput, deploymentMode },
   })
-  const { recognizedMessage, otherClusterNote } = explanation
+  const { recognizedMessage, conflict } = explanation
   const otherSymptoms = describeSymptoms(allProblems, parsedOutput).filter(
     ({ symptom }) => symptom !== recognizedMessage.symptom,
   )
-  const extras = { state: summariseClusterState(parsedOutput), also: otherSymptoms, otherClusterNote }
+  const extras = { state: summariseClusterState(parsedOutput), also: otherSymptoms, conflict }
   const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
   if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...extras }
   return {

@@ -48,7 +48,7 @@ interface DiagnosisExtras {
   /**
    * A warning that the user's values file or options name another cluster than the text; null if they agree.
    */
-  readonly otherClusterNote: string | null
+  readonly conflict: string | null
 }
 
 /** A message that no symptom explains. */

@@ -3,18 +3,18 @@ import type { Cause, Symptom, VclusterRole } from './symptoms/symptom.ts'
 import { buildCauseAnswer, type CauseAnswer } from './answers.ts'
 import type { ProblemInvestigation, ParsedDiagnosisInput } from './case.ts'
 import { collectProblemDetails } from './causes/problem-details.ts'
-import { isAboutVcluster } from './vcluster-assumptions.ts'
+import { doesCauseAssumeVcluster } from './vcluster-assumptions.ts'
 import type { DiagnosedMessage, MessageSubject, SeenSymptom } from './diagnosis.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
 import { extractExcerpt } from './excerpt.ts'
-import { findLikelyCauses, createFallbackCause, type LikelyCause } from './causes/likely-causes.ts'
+import { rankPossibleCauses, createFallbackCause, type LikelyCause } from './causes/likely-causes.ts'
 import { fillNamePlaceholders, resolvePlaceholderValues } from './command-placeholders.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { suggestNextCommand } from './next-output.ts'
 import { warnIfAboutOtherCluster } from './notes.ts'
 import type { ObservedProblem } from './causes/problems.ts'
-import { collectFileFacts, type FileFacts } from './causes/file-facts.ts'
-import { classifyCommandTemplate } from './command-context.ts'
+import { collectValuesFileFacts, type ValuesFileFacts } from './causes/file-facts.ts'
+import { findChangeScopeOfTemplate } from './command-context.ts'
 import { identifyDiagnosedCluster } from './target-cluster.ts'
 import { selectCausesForMode } from './without-host.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
@@ -31,7 +31,7 @@ export interface ProblemExplanation {
   /** The user's values file rules out the causes, or they are only guesses. */
   readonly isCauseUnknown: boolean
   /** A warning that the pasted text is about another cluster than the user has named. */
-  readonly otherClusterNote: string | null
+  readonly conflict: string | null
 }
 
 interface SelectedCauses {
@@ -59,7 +59,7 @@ export function explainProblem(
   parsedInput: ParsedDiagnosisInput,
 ): ProblemExplanation {
   const investigation = startInvestigation(problem, parsedInput)
-  const fileFacts = collectFileFacts(investigation)
+  const fileFacts = collectValuesFileFacts(investigation)
   const causes = selectCauses(investigation, fileFacts)
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
@@ -76,7 +76,7 @@ export function explainProblem(
       ? mainAnswer.check.command
       : fallbackCommand,
     isCauseUnknown: causes.isCauseUnknown,
-    otherClusterNote: warnIfAboutOtherCluster(investigation),
+    conflict: warnIfAboutOtherCluster(investigation),
   }
 }
 
@@ -115,11 +115,11 @@ function startInvestigation(
  */
 function selectCauses(
   { problemDetails, parsedOutput }: ProblemInvestigation,
-  fileFacts: FileFacts,
+  fileFacts: ValuesFileFacts,
 ): SelectedCauses {
   const { problem } = problemDetails
   const { symptom, subject } = problem
-  const rankedCauses = findLikelyCauses(problemDetails, fileFacts)
+  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
   const areCausesRuledOut = rankedCauses === null
   const [bestCause, ...otherCauses] = selectCausesForMode(
     parsedOutput.deploymentMode,
@@ -193,7 +193,7 @@ function isMainCheckUseful(
   const template = mainCause.cause.checkCommand
   const { command } = mainAnswer.check
   if (guessedCause && assumesVclusterWithoutEvidence(guessedCause, investigation)) return false
-  const isReadOnly = classifyCommandTemplate(template) === 'nothing'
+  const isReadOnly = findChangeScopeOfTemplate(template) === 'nothing'
   if (!isReadOnly) return false
   // An `argocd` command needs the name of the Argo CD Application, which is unknown.
   if (template.startsWith('argocd ')) return false
@@ -212,7 +212,7 @@ function isMainCheckUseful(
  */
 function assumesVclusterWithoutEvidence(cause: Cause, { problemDetails }: ProblemInvestigation): boolean {
   if (!problemDetails.problem.symptom.occursInAnyCluster) return false
-  return !problemDetails.involvesVirtualCluster && isAboutVcluster(cause)
+  return !problemDetails.involvesVirtualCluster && doesCauseAssumeVcluster(cause)
 }
 
 /**

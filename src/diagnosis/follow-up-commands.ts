@@ -1,6 +1,6 @@
 import type { ParsedOutput } from './evidence/evidence.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
-import { describeReleaseTemplate } from './selectors.ts'
+import { kubectlDescribeReleaseTemplate } from './selectors.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 
 // Lists the commands whose output would show more about an error message, by its topic and by its log source
@@ -133,7 +133,7 @@ export function listTemplatesForMessage(lineIndex: number, evidence: ParsedOutpu
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const section = evidence.findSection(lineIndex)
   // A line of `kubectl describe` or a table row is better explained by commands about its object.
-  const isStateOfObject = section.object !== null || evidence.rowObjectsByLine.has(lineIndex)
+  const isStateOfObject = section.describedObject !== null || evidence.rowObjectsByLine.has(lineIndex)
   if (isStateOfObject) return []
   if (isCrashOfPlatform(message, evidence)) return [followUpTemplates.platformLog]
 
@@ -141,7 +141,7 @@ export function listTemplatesForMessage(lineIndex: number, evidence: ParsedOutpu
   const topics = messageTopics.filter((topic) => fitsTopic(topic, message, logSource))
   const templates = topics.map((topic) => topic.template)
   const isFromInstaller = logSource === 'helm' || logSource === 'cli'
-  if (isFromInstaller && waitingMessagePattern.test(message)) templates.push(describeReleaseTemplate)
+  if (isFromInstaller && waitingMessagePattern.test(message)) templates.push(kubectlDescribeReleaseTemplate)
   if (message.includes('error executing helm')) templates.push(followUpTemplates.helmHistory)
   const templateForSource = templatesByLogSource[logSource]
   if (templateForSource !== undefined) templates.push(templateForSource)

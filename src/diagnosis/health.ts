@@ -5,7 +5,7 @@ import type { ParsedDiagnosisInput } from './case.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import type { HealthyDiagnosis, InconclusiveDiagnosis, SeenSymptom } from './diagnosis.ts'
 import { mayBeInNamespace } from './evidence/clusters.ts'
-import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-objects.ts'
+import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/owned-objects.ts'
 import { type ObjectOfLine, findObjectOfLine } from './evidence/subject.ts'
 import { describeSymptom } from './findings.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
@@ -42,7 +42,7 @@ export function diagnoseWithoutFailure(
   const harmlessSymptoms = symptomMatches.map(({ symptom, lastLineIndex }) =>
     describeSymptom(symptom, lastLineIndex, evidence, unknownObject),
   )
-  const objects = listObjectsWithOwners(evidence, knownClusters).filter(({ cluster }) =>
+  const objects = listObjectsWithClusters(evidence, knownClusters).filter(({ cluster }) =>
     fitsRequestedCluster(cluster, parsedOutput),
   )
   const stateSentences = summariseClusterState(parsedOutput, { shouldListAllGroups: true })
@@ -98,7 +98,7 @@ function fitsRequestedCluster(
 
 /** Returns the sentences that show a ready control plane; empty if there is none. */
 function describeReadyControlPlanes(
-  objects: readonly OwnedObject[],
+  objects: readonly ObjectWithCluster[],
   stateSentences: readonly string[],
 ): readonly string[] {
   const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
@@ -108,7 +108,7 @@ function describeReadyControlPlanes(
 }
 
 /** Describes a ready StatefulSet or Deployment of a control plane; null for any other object. */
-function describeReadyReplicas({ object, cluster }: OwnedObject): string | null {
+function describeReadyReplicas({ object, cluster }: ObjectWithCluster): string | null {
   const { isReady, replicas } = object
   if (!cluster || !isReady || !replicas) return null
   const title = t`Control plane of ${cluster.name}`
@@ -116,11 +116,11 @@ function describeReadyReplicas({ object, cluster }: OwnedObject): string | null 
 }
 
 /** A pod that has completed is not broken, but serves nothing. */
-function isRunningPod({ object: { kind, isReady, status } }: OwnedObject): boolean {
+function isRunningPod({ object: { kind, isReady, status } }: ObjectWithCluster): boolean {
   return kind === 'pod' && isReady === true && !finishedPodStatusPattern.test(status ?? '')
 }
 
-function isRunningVirtualCluster({ object }: OwnedObject): boolean {
+function isRunningVirtualCluster({ object }: ObjectWithCluster): boolean {
   return object.kind === 'vcluster' && object.isReady === true
 }
 
@@ -150,7 +150,7 @@ function mayLineBeOfRequestedCluster(lineIndex: number, parsedOutput: OutputWith
 }
 
 /** Checks that no object is down, and that neither the control plane nor etcd lacks a pod. */
-function isEverythingUp(objects: readonly OwnedObject[], values: JsonObject | null): boolean {
+function isEverythingUp(objects: readonly ObjectWithCluster[], values: JsonObject | null): boolean {
   if (objects.some(isDown)) return false
   if (!values) return true
   for (const [role, replicaCountPath] of Object.entries(replicaCountPaths)) {
@@ -161,13 +161,13 @@ function isEverythingUp(objects: readonly OwnedObject[], values: JsonObject | nu
   return true
 }
 
-function isDown({ object: { kind, isReady, replicas }, role }: OwnedObject): boolean {
+function isDown({ object: { kind, isReady, replicas }, role }: ObjectWithCluster): boolean {
   const isEtcdScaledToZero = role === 'etcd' && kind === 'statefulset' && replicas?.desired === 0
   return isReady === false || isEtcdScaledToZero
 }
 
 /** Checks whether the output lists running pods of a component, but fewer than the values ask for. */
-function hasTooFewPods(objectsOfRole: readonly OwnedObject[], replicaCountInValues: number): boolean {
+function hasTooFewPods(objectsOfRole: readonly ObjectWithCluster[], replicaCountInValues: number): boolean {
   // If the output shows the StatefulSet or Deployment, its own replica count is more current than the values.
   const hasReplicaCountInOutput = objectsOfRole.some(({ object }) => object.replicas)
   if (hasReplicaCountInOutput) return false

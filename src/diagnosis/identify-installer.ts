@@ -1,5 +1,4 @@
-import type { InstallerDetails } from '../core/config.ts'
-import type { InstallerId } from '../core/index.ts'
+import type { InstallerDetails, InstallerId } from '../core/index.ts'
 import { installerTraitsById } from '../core/tool-names.ts'
 import { keepIfValidWord } from './command-words.ts'
 import type { PastedObject } from './evidence/evidence.ts'

@@ -11,7 +11,7 @@ export type {
   InconclusiveDiagnosis,
 } from './diagnosis.ts'
 export { type DiagnosisReferenceData, loadDiagnosisReferenceData } from './reference-data.ts'
-export { detectDeploymentMode } from '../core/cluster/topology/without-host.ts'
+export { detectDeploymentModeFromValues } from '../core/cluster/topology/without-host.ts'
 export type { Excerpt } from './excerpt.ts'
 export type { DiagnosisInput } from './question.ts'
 export type { SettingAtFault } from './setting.ts'

@@ -1,4 +1,4 @@
-import { toSingularKind } from '../core/text/tables/kinds.ts'
+import { normalizeObjectKind } from '../core/text/tables/kinds.ts'
 import type { ParsedOutput, OutputSection } from './evidence/evidence.ts'
 import { parsePastedCommand, type PastedCommand } from './evidence/pasted-command.ts'
 import { unknownNameWords } from './template-words.ts'
@@ -164,7 +164,9 @@ function isObjectReportedMissing(suggested: PastedCommand, { allLines }: ParsedO
   const [suggestedKind] = listKinds(suggested)
   return allLines.some((line) => {
     const { kind, name } = notFoundPattern.exec(line)?.groups ?? {}
-    return kind !== undefined && name === suggested.namedObject.name && toSingularKind(kind) === suggestedKind
+    return (
+      kind !== undefined && name === suggested.namedObject.name && normalizeObjectKind(kind) === suggestedKind
+    )
   })
 }
 
@@ -208,9 +210,9 @@ function findKindsWithoutCommand(
 }
 
 function showsEnoughDetail(section: OutputSection, cellsByColumn: object, suggested: PastedCommand): boolean {
-  const isDescribeOutput = section.object !== null
+  const isDescribeOutput = section.describedObject !== null
   if (isDescribeOutput) return isCoveredByDescribe(suggested)
-  if (suggested.verb !== 'get' || section.table === null) return false
+  if (suggested.verb !== 'get' || section.tableHeading === null) return false
   // A table must have the columns that the options of the command would add.
   const format = readOption(suggested, outputOptionPattern)
   const hasFormat = format === undefined || (format === 'wide' && 'NODE' in cellsByColumn)
@@ -230,7 +232,7 @@ function isKubectlObjectRead({ tool, verb, text }: PastedCommand): boolean {
 function listKinds({ verb, args }: PastedCommand): readonly string[] {
   if (verb === 'logs') return ['pod']
   const [firstArgument = ''] = args
-  return firstArgument.replace(nameAfterKindPattern, '').split(',').map(toSingularKind)
+  return firstArgument.replace(nameAfterKindPattern, '').split(',').map(normalizeObjectKind)
 }
 
 function readOption(command: PastedCommand, optionPattern: RegExp): string | undefined {

@@ -34,7 +34,7 @@ const maxShownValueLength = 400
  * Finds the setting whose value contains the longest name from a message, and returns it with that line of
  * the value. Callers pass the release's name and namespace as `ignoredNames`.
  */
-export function findMentionedSetting(
+export function findSettingSharingName(
   message: string,
   values: JsonObject,
   ignoredNames: readonly (string | undefined)[],

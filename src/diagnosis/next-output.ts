@@ -14,8 +14,8 @@ import type { ObjectOfLine } from './evidence/subject.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
-import { describeReleaseTemplate } from './selectors.ts'
-import { isHostlessWorkload } from './without-host.ts'
+import { kubectlDescribeReleaseTemplate } from './selectors.ts'
+import { isNamedPod } from './without-host.ts'
 import { keepIfValidWord } from './command-words.ts'
 
 // If the pasted text does not prove a cause, the diagnosis asks for the output of one more command. This file
@@ -38,7 +38,7 @@ const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtua
 /** These commands help with any fault on a host cluster, when no more specific one is left. */
 const lastResortTemplates = [
   followUpTemplates.events,
-  describeReleaseTemplate,
+  kubectlDescribeReleaseTemplate,
   followUpTemplates.allNodes,
   followUpTemplates.helmHistory,
   followUpTemplates.allPods,
@@ -56,7 +56,7 @@ export function suggestNextCommand(
   const { evidence, deploymentMode } = parsedOutput
   const cluster = guessCluster(subject, parsedOutput)
   // Without a host cluster, only workloads have pods. Anything else shows in the log of the control plane.
-  if (deploymentMode && !isHostlessWorkload(subject)) {
+  if (deploymentMode && !isNamedPod(subject)) {
     const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence))
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
   }
@@ -142,7 +142,7 @@ function listTemplatesForSubject(
 ): readonly string[] {
   const { kind, role } = subject
   if (kind === 'node') return [followUpTemplates.faultyNode]
-  if (kind === 'release') return [followUpTemplates.helmHistory, describeReleaseTemplate]
+  if (kind === 'release') return [followUpTemplates.helmHistory, kubectlDescribeReleaseTemplate]
   if (subject.isInsideVirtualCluster) return [followUpTemplates.events, followUpTemplates.controlPlaneLog]
   if (kind === 'service') return [followUpTemplates.services]
 
@@ -159,7 +159,7 @@ function listTemplatesForSubject(
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return [followUpTemplates.events]
   const canSelectRelease = isReleaseKnown || hasKnownNamespace(names)
-  if (canSelectRelease) return [describeReleaseTemplate, ...listPodLogTemplates(names, evidence)]
+  if (canSelectRelease) return [kubectlDescribeReleaseTemplate, ...listPodLogTemplates(names, evidence)]
   return [followUpTemplates.allPods]
 }
 

@@ -28,7 +28,7 @@ const replicaSuffixPattern = /^(?:-etcd)?-\d+$/
  * Checks whether the diagnosed cluster is highly available, and the pasted output shows a replica that is not
  * ready.
  */
-export function isMemberMissing({ input, parsedOutput, diagnosedCluster }: ProblemInvestigation): boolean {
+export function hasUnreadyReplica({ input, parsedOutput, diagnosedCluster }: ProblemInvestigation): boolean {
   if (diagnosedCluster.cluster === null) return false
   const replicas = listReplicaPods(parsedOutput.evidence, diagnosedCluster.cluster)
   return isHighlyAvailable(replicas, input.values) && replicas.some(isUnready)
@@ -39,7 +39,7 @@ export function findFailedNode(investigation: ProblemInvestigation): FailedNode 
   const { input, parsedOutput, problemDetails, diagnosedCluster } = investigation
   const { evidence, deploymentMode } = parsedOutput
   if (problemDetails.problem.symptom.id !== 'node-not-ready' || deploymentMode) return null
-  if (diagnosedCluster.cluster === null || diagnosedCluster.isConflict) return null
+  if (diagnosedCluster.cluster === null || diagnosedCluster.isDifferentFromRequested) return null
 
   const node = evidence.objects.find((object) => object.kind === 'node' && isUnready(object))
   const replicas = listReplicaPods(evidence, diagnosedCluster.cluster)

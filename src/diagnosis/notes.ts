@@ -39,7 +39,7 @@ const clientTools: readonly LogSource[] = ['kubectl', 'cli', 'helm']
  * Lists the remarks on one possible cause of a problem. Each helper below returns null if its remark does not
  * apply.
  */
-export function listAnswerNotes(
+export function listRemarksOnCause(
   cause: Cause,
   proofGaps: ProofGaps,
   names: PlaceholderValues,
@@ -68,8 +68,8 @@ export function listAnswerNotes(
  * packets, so programs see only a timeout.
  */
 export function explainPolicyTimeouts(input: DiagnosisInput): readonly string[] {
-  if (!input.derived || !timeoutPattern.test(input.text)) return []
-  return input.derived.findings
+  if (!input.valuesAnalysis || !timeoutPattern.test(input.text)) return []
+  return input.valuesAnalysis.findings
     .filter(({ rule }) => blockedTrafficRuleIdPattern.test(rule))
     .map(
       ({ rule, title, message }) =>
@@ -82,13 +82,13 @@ export function warnIfAboutOtherCluster({
   problemDetails,
   diagnosedCluster,
 }: ProblemInvestigation): string | null {
-  if (!diagnosedCluster.isConflict) return null
+  if (!diagnosedCluster.isDifferentFromRequested) return null
   const nameInText = diagnosedCluster.cluster?.name ?? problemDetails.problem.subject.name ?? ''
-  return describeConflict(nameInText, input)
+  return formatOtherClusterWarning(nameInText, input)
 }
 
 /** Says that the pasted text is about another cluster than the user's values file or command-line options. */
-export function describeConflict(nameInText: string, { release }: DiagnosisInput): string {
+export function formatOtherClusterWarning(nameInText: string, { release }: DiagnosisInput): string {
   return t`The text is about ${nameInText}, not ${release?.name ?? ''}, so only read-only commands are shown.`
 }
 
@@ -105,7 +105,7 @@ function describeObjectOutsideVcluster({
   diagnosedCluster,
 }: ProblemInvestigation): string | null {
   const { name } = problemDetails.problem.subject
-  if (!diagnosedCluster.isOther || name === undefined) return null
+  if (!diagnosedCluster.isObjectOutsideVcluster || name === undefined) return null
   return t`${name} does not belong to vCluster.`
 }
 
@@ -136,8 +136,8 @@ function hasSignOfWhichCluster({ problemDetails, diagnosedCluster }: ProblemInve
   const hasVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
   // CoreDNS runs in both clusters.
   const hasTellingRole = subject.role !== 'unknown' && subject.role !== 'coredns'
-  const hasKubeContext = diagnosedCluster.context !== undefined
-  if (hasVirtualCluster || diagnosedCluster.isOther || hasTellingRole) return true
+  const hasKubeContext = diagnosedCluster.kubeContext !== undefined
+  if (hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || hasTellingRole) return true
   return hasKubeContext || logSources.has('etcd')
 }
 
@@ -150,7 +150,7 @@ function isMembershipUnclear({
   const { name, kind } = problemDetails.problem.subject
   if (parsedOutput.deploymentMode) return false
   if (name === undefined || kind === 'node') return false
-  return diagnosedCluster.cluster === null && !diagnosedCluster.isOther
+  return diagnosedCluster.cluster === null && !diagnosedCluster.isObjectOutsideVcluster
 }
 
 /** The labels of the subject show whether it belongs to a virtual cluster. */
@@ -195,7 +195,7 @@ function askForLabelsOfAllPods({ proofGaps, problemDetails, parsedOutput }: Caus
 function askForOutputOfCheck(report: CauseReport): string | null {
   const { proofGaps, problemDetails, diagnosedCluster } = report
   if (!proofGaps.hasWithheldRepairSteps || isMerelyResultOfFault(problemDetails.problem.symptom)) return null
-  const isWrongCluster = diagnosedCluster.isConflict || diagnosedCluster.isOther
+  const isWrongCluster = diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster
   const isClusterInDoubt = proofGaps.isVirtualClusterAssumed || isMembershipUnclear(report)
   if (isWrongCluster || isClusterInDoubt) return null
   return t`Add the output of the check: the next steps appear once it confirms this cause.`

@@ -76,16 +76,16 @@ const repairs = [false, true].flatMap((isEmbedded) =>
     .map(({ steps = [] }) =>
       buildRepairSteps(steps, {
         installer: { tool: 'helm', ...release },
-        isInstallerKnown: true,
-        files: ['values.yaml'],
+        isInstallerStatedByUser: true,
+        valuesFileNames: ['values.yaml'],
         names: resolvePlaceholderValues({
           subject: { name: 'a-etcd-1', kind: 'pod', role: 'etcd', isInsideVirtualCluster: false },
           cluster: release,
           namespace: 'b',
         }),
-        isEmbedded,
-        mayChange: true,
-        sectionOf: (id) => ofEtcd.find((section) => section.id === id)?.blocks ?? [],
+        hasEmbeddedEtcd: isEmbedded,
+        isCauseProven: true,
+        getRunbookSection: (id) => ofEtcd.find((section) => section.id === id)?.blocks ?? [],
       }),
     ),
 )

@@ -1,4 +1,4 @@
-import type { InstallerDetails, Release } from '../core/config.ts'
+import type { InstallerDetails, Release } from '../core/index.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
 import type { Runbook } from '../core/operate/runbook/runbook.ts'
@@ -12,9 +12,9 @@ export interface DiagnosisInput {
   readonly text: string
   /** The overrides in the user's values file, without the chart defaults; null without such a file. */
   readonly values: JsonObject | null
-  readonly derived?: ValuesAnalysis
+  readonly valuesAnalysis?: ValuesAnalysis
   /** The names under which printed commands refer to the values files. Later files override earlier ones. */
-  readonly files?: readonly string[]
+  readonly valuesFileNames?: readonly string[]
   /**
    * The release that the user asks about, from the values file or from command-line options. If the pasted
    * output is about another release, only read-only commands are printed.
@@ -28,12 +28,12 @@ export interface DiagnosisInput {
    * The entry, such as "Pod stays Pending", that the user chose from the list of symptoms before pasting the
    * output.
    */
-  readonly choice?: string
+  readonly symptomChoiceId?: string
   /**
    * Builds the runbook for a release with the user's values. Repair steps take their backup and restore
    * commands from it.
    */
-  readonly runbookFor?: (
+  readonly buildRunbook?: (
     release: Pick<Release, 'name' | 'namespace'>,
     installer: InstallerDetails,
     kubeContext?: string,
@@ -45,7 +45,7 @@ export interface DiagnosisInput {
  */
 interface ValuesAnalysis {
   /** The overrides merged with the chart defaults. */
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   readonly manifests: readonly Manifest[]
   readonly findings: readonly {
     readonly rule: string

@@ -1,4 +1,4 @@
-import { addHostGuardsToBlocks } from '../core/operate/runbook/host-guard.ts'
+import { addWrongClusterGuards } from '../core/operate/runbook/host-guard.ts'
 import { addGitOpsPause } from '../core/operate/runbook/installers.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
 import {
@@ -27,7 +27,7 @@ export function buildProcedureOfStep(
     copyRunbookSection(step, commandContext)
   if (blocks.length === 0) return []
   // The guards let a destructive command run only if the current cluster has the release.
-  return addHostGuardsToBlocks(getDiagnosedEtcdAccess(commandContext), blocks)
+  return addWrongClusterGuards(getDiagnosedEtcdAccess(commandContext), blocks)
 }
 
 /**
@@ -39,7 +39,7 @@ function buildBackupFromHealthyMember(
   commandContext: CommandContext,
 ): readonly RunbookBlock[] | null {
   const healthyPod = commandContext.names.etcdPods.healthy
-  if (step.runbook !== 'back-up' || healthyPod === null || commandContext.isEmbedded) return null
+  if (step.runbook !== 'back-up' || healthyPod === null || commandContext.hasEmbeddedEtcd) return null
   return buildEtcdBackupBlocks({
     ...getDiagnosedEtcdAccess(commandContext),
     memberPodRef: `pod/${healthyPod}`,
@@ -57,7 +57,7 @@ function buildEtcdMemberProcedure(
     const blocks = buildReplaceMemberBlocks(etcdAccess, { brokenPod, healthyPod })
     return addGitOpsPause(blocks, commandContext.installer)
   }
-  if (etcdMemberProcedure === 'rejoin' && commandContext.isEmbedded) {
+  if (etcdMemberProcedure === 'rejoin' && commandContext.hasEmbeddedEtcd) {
     // The user chooses both pods.
     return buildReplaceMemberBlocks(etcdAccess, { brokenPod: null, healthyPod: null })
   }
@@ -71,5 +71,5 @@ function copyRunbookSection(
   // The section about failures is never copied, because only a person can tell whether a machine is really
   // off.
   if (sectionId === undefined || sectionId === 'failures') return []
-  return commandContext.sectionOf(sectionId)
+  return commandContext.getRunbookSection(sectionId)
 }

@@ -21,7 +21,7 @@ interface PodCommand {
  * Shows the state and events of everything that runs a virtual cluster, whether it is a StatefulSet or a
  * Deployment, with or without etcd.
  */
-export const describeReleaseTemplate =
+export const kubectlDescribeReleaseTemplate =
   'kubectl describe pods,statefulsets,deployments,replicasets,pvc --selector=release=$VC --namespace=$NS'
 
 /** The labels of the chart, and those that vCluster gives to synced pods. */
@@ -48,7 +48,7 @@ const releaseSelectorPattern = /(?<selectorWithoutValue>--selector=(?:release|\S
  * For example, `kubectl logs $VC-0 --tail=50` becomes `kubectl logs --selector=app=vcluster,release=$VC
  * --tail=50`, unless a pod of the control plane is known by name.
  */
-export function generalizeCommandTemplate(template: string, names: PlaceholderValues): string {
+export function replaceUnknownNamesWithSelectors(template: string, names: PlaceholderValues): string {
   const templateWithSelectors = selectStatefulSetOrDeployment(selectPod(template, names))
   // A command that only reads can do without the release name, because a namespace holds one virtual cluster.
   if (!hasKnownReleaseName(names) && readOnlyCommandPattern.test(templateWithSelectors)) {

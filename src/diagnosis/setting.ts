@@ -112,7 +112,7 @@ export function findPathOfUnknownField(
 ): Path | null {
   const key = unknownFieldPattern.exec(message)?.groups?.['key']
   const matchingKeys = [...walkSettingKeys(values, settingTree)].filter(({ path }) => path.at(-1) === key)
-  const keyInNoChart = matchingKeys.find(({ node }) => node === null)
+  const keyInNoChart = matchingKeys.find(({ knownSetting }) => knownSetting === null)
   const onlyKey = matchingKeys.length === 1 ? matchingKeys[0] : undefined
   return (keyInNoChart ?? onlyKey)?.path ?? null
 }

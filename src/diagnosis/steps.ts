@@ -6,7 +6,7 @@ import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
 import { changesCluster, matchesProgramCall, type PrintedCommand } from '../core/text/shell/command.ts'
-import { adaptCommand, type CommandContext } from './command-context.ts'
+import { buildCommandForInstallation, type CommandContext } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'
 import { buildProcedureOfStep } from './repair-procedures.ts'
 import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words.ts'
@@ -56,7 +56,7 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
   const installerOperations = getInstallerOperations({ ...installer, tool: deploymentMode ?? installer.tool })
   const templates = steps.flatMap(({ commands = [] }) => commands)
   const needsGitOpsPause = templates.some((template) =>
-    isUndoneByGitOps(adaptCommand(template, commandContext)),
+    isUndoneByGitOps(buildCommandForInstallation(template, commandContext)),
   )
   return { ...commandContext, installerOperations, needsGitOpsPause }
 }
@@ -70,7 +70,7 @@ function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext)
   const expand = (step: RepairStep): readonly Instruction[] =>
     expandStep(step, applyInstructions, repairContext)
   const hasUnappliedEdit = steps.some(editsValues) && !steps.some(appliesValues)
-  if (!hasUnappliedEdit || !repairContext.mayChange) return steps.flatMap(expand)
+  if (!hasUnappliedEdit || !repairContext.isCauseProven) return steps.flatMap(expand)
 
   const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
   const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
@@ -93,7 +93,7 @@ function appliesValues({ commands = [] }: RepairStep): boolean {
 function buildApplyInstructions(repairContext: RepairContext): readonly Instruction[] {
   if (shouldOnlyCommit(repairContext)) return [{ text: t`Commit the changed values.`, commands: [] }]
   const { installer, names, installerOperations, needsGitOpsPause } = repairContext
-  const [file, ...overridingValuesFiles] = repairContext.files
+  const [file, ...overridingValuesFiles] = repairContext.valuesFileNames
   const installerSteps = installerOperations.apply({
     installer,
     release: { name: names.VC, namespace: names.NS },
@@ -113,7 +113,7 @@ function shouldOnlyCommit(repairContext: RepairContext): boolean {
   const { installer, deploymentMode, needsGitOpsPause, installerOperations } = repairContext
   if (deploymentMode || !isGitOps(installer)) return false
   const isPaused = needsGitOpsPause && installerOperations.pauseAndResume !== null
-  return !repairContext.isInstallerKnown && !isPaused
+  return !repairContext.isInstallerStatedByUser && !isPaused
 }
 
 /**
@@ -131,13 +131,13 @@ function expandStep(
     const text = isGitOps(commandContext.installer) ? `${stepText} ${firstApplyInstruction.text}` : stepText
     return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
   }
-  const procedureBlocks = commandContext.mayChange ? buildProcedureOfStep(step, commandContext) : []
+  const procedureBlocks = commandContext.isCauseProven ? buildProcedureOfStep(step, commandContext) : []
   if (procedureBlocks.length > 0) return convertRunbookBlocks(stepText, procedureBlocks)
 
   const templates = (step.commands ?? []).flatMap((template) =>
     repeatPerVolumeClaim(template, commandContext),
   )
-  const commands = templates.map((template) => adaptCommand(template, commandContext))
+  const commands = templates.map((template) => buildCommandForInstallation(template, commandContext))
   if (step.runbook === undefined) return [{ text: stepText, commands }]
   return [{ text: stepText, commands, runbook: step.runbook }]
 }
@@ -189,7 +189,7 @@ function insertVersionLookup(
       : 'helm history $VC --namespace=$NS'
   const lookup = {
     text: t`Look up the deployed version, and use it for VERSION in the next step.`,
-    commands: [adaptCommand(lookupTemplate, commandContext)],
+    commands: [buildCommandForInstallation(lookupTemplate, commandContext)],
   }
   return [...instructions.slice(0, upgradeIndex), lookup, ...instructions.slice(upgradeIndex)]
 }

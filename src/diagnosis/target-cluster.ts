@@ -1,4 +1,4 @@
-import type { InstallerDetails } from '../core/config.ts'
+import type { InstallerDetails } from '../core/index.ts'
 import type { JsonObject } from '../core/text/json.ts'
 import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
 import type { ProblemDetails } from './causes/problem-details.ts'
@@ -19,17 +19,17 @@ export interface DiagnosedCluster {
   /** The namespace on the host cluster. */
   readonly namespace: string | undefined
   /** The subject is proven not to belong to any virtual cluster. */
-  readonly isOther: boolean
+  readonly isObjectOutsideVcluster: boolean
   /** The pasted output is about another cluster than the user's values file or command-line options. */
-  readonly isConflict: boolean
+  readonly isDifferentFromRequested: boolean
   /**
    * Printed commands cannot hit a wrong cluster: either its name is known, or they have only words such as
    * NAME for the user to replace.
    */
-  readonly isNamed: boolean
-  readonly isEmbedded: boolean
+  readonly canBeUsedInCommands: boolean
+  readonly hasEmbeddedEtcd: boolean
   /** The kubectl context of the command whose output shows the error, if the pasted text has one. */
-  readonly context: string | undefined
+  readonly kubeContext: string | undefined
   readonly installer: InstallerDetails
 }
 
@@ -56,11 +56,12 @@ export function identifyDiagnosedCluster(
   return {
     cluster,
     namespace,
-    isOther: isOutsideVcluster,
-    isConflict: !isOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
-    isNamed: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
-    isEmbedded: usesEmbeddedEtcd(problem, input.values),
-    context: evidence.findSection(problem.lineIndex).command?.kubeContext,
+    isObjectOutsideVcluster: isOutsideVcluster,
+    isDifferentFromRequested:
+      !isOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
+    canBeUsedInCommands: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
+    hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
+    kubeContext: evidence.findSection(problem.lineIndex).command?.kubeContext,
     installer: identifyInstaller({
       statedInstaller: input.installer,
       pastedObjects: evidence.objects,
@@ -78,7 +79,7 @@ export function identifyDiagnosedCluster(
  * host cluster then need another context.
  */
 export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): boolean {
-  return vclusterConnectContextPattern.test(diagnosedCluster.context ?? '')
+  return vclusterConnectContextPattern.test(diagnosedCluster.kubeContext ?? '')
 }
 
 /**

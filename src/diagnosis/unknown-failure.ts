@@ -4,15 +4,15 @@ import type { ParsedOutput } from './evidence/evidence.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
-import { findDescribedSymptoms, type SymptomChoice } from './choices.ts'
+import { findChoicesMatchingDescription, type SymptomChoice } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import type { SeenSymptom, InconclusiveDiagnosis, UnknownMessage } from './diagnosis.ts'
 import { maskSecrets, maskEscapedYaml } from './mask-secrets.ts'
 import { extractInnermostMessage } from './causes/failures.ts'
 import { describeOrigin, findVclusterMessage, type KnownMessage } from './causes/known-messages.ts'
 import { suggestNextCommand } from './next-output.ts'
-import { describeConflict } from './notes.ts'
-import { findMentionedSetting } from './mentioned-setting.ts'
+import { formatOtherClusterWarning } from './notes.ts'
+import { findSettingSharingName } from './mentioned-setting.ts'
 import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from './setting.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
 import { findObjectOfLine } from './evidence/subject.ts'
@@ -23,10 +23,10 @@ import { findObjectOfLine } from './evidence/subject.ts'
 
 /** A line that reports a fault, but matches no known symptom. */
 export interface UnknownFailure {
-  readonly line: number
+  readonly lineIndex: number
   readonly message: string
   /** The matching message in vCluster's source code; null if another program wrote the line. */
-  readonly known: KnownMessage | null
+  readonly vclusterMessage: KnownMessage | null
 }
 
 const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
@@ -61,7 +61,7 @@ const personalWordingPattern =
  * Returns the failure in a line. Without a line, it returns the first object that is not ready, or null if
  * there is none.
  */
-export function readFailure(
+export function readUnknownFailure(
   lineIndex: number | null,
   { parsedOutput: { evidence }, referenceData }: ParsedDiagnosisInput,
 ): UnknownFailure | null {
@@ -69,7 +69,7 @@ export function readFailure(
   const message = extractInnermostMessage(maskEscapedYaml(evidence.faultCandidateLines[lineIndex] ?? ''))
   const isFromVelero = veleroErrorPattern.test(message)
   const vclusterMessage = isFromVelero ? null : findVclusterMessage(message, referenceData.knownMessages)
-  return { line: lineIndex, message, known: vclusterMessage }
+  return { lineIndex, message, vclusterMessage }
 }
 
 export function describeUnknownFailure(
@@ -79,8 +79,8 @@ export function describeUnknownFailure(
 ): InconclusiveDiagnosis {
   const { input, parsedOutput } = parsedInput
   const { evidence, knownClusters } = parsedOutput
-  if (!failure.known && isWrittenByPerson(evidence)) return buildInconclusiveDiagnosis(parsedInput)
-  const faultyObject = findObjectOfLine(failure.line, evidence, knownClusters)
+  if (!failure.vclusterMessage && isWrittenByPerson(evidence)) return buildInconclusiveDiagnosis(parsedInput)
+  const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
   const nameInText = faultyObject.cluster?.name
   const requestedName = input.release?.name
   const isOtherCluster =
@@ -91,11 +91,11 @@ export function describeUnknownFailure(
     message: quoteFailure(failure, evidence),
     setting: findRelatedSetting(failure, parsedInput, { isOtherCluster }),
     reason: null,
-    next: suggestNextCommand(parsedOutput, faultyObject, failure.line),
+    next: suggestNextCommand(parsedOutput, faultyObject, failure.lineIndex),
     choices: suggestSymptomChoices(input, parsedOutput),
     state: summariseClusterState(parsedOutput),
     also: otherSymptoms,
-    otherClusterNote: isOtherCluster ? describeConflict(nameInText, input) : null,
+    conflict: isOtherCluster ? formatOtherClusterWarning(nameInText, input) : null,
   }
 }
 
@@ -116,7 +116,7 @@ export function buildInconclusiveDiagnosis({
     choices: suggestSymptomChoices(input, parsedOutput),
     state: [],
     also: [],
-    otherClusterNote: null,
+    conflict: null,
   }
 }
 
@@ -124,19 +124,19 @@ function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput):
   const unreadyObject = objects.find(({ isReady }) => isReady === false)
   if (!unreadyObject) return null
   const { lineIndex } = unreadyObject
-  return { line: lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), known: null }
+  return { lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), vclusterMessage: null }
 }
 
 function quoteFailure(failure: UnknownFailure, evidence: ParsedOutput): UnknownMessage {
-  const lineNumber = (evidence.originalLineIndexes[failure.line] ?? 0) + 1
+  const lineNumber = (evidence.originalLineIndexes[failure.lineIndex] ?? 0) + 1
   return { text: maskSecrets(failure.message), line: lineNumber, from: findProgramName(failure, evidence) }
 }
 
 /** Names the part of vCluster or the other program that wrote the failure; null if that is unknown. */
 function findProgramName(failure: UnknownFailure, evidence: ParsedOutput): string | null {
-  if (failure.known) return describeOrigin(failure.known)
-  const line = evidence.faultCandidateLines[failure.line] ?? ''
-  const logSource = identifyLogSource(line, evidence.findSection(failure.line))
+  if (failure.vclusterMessage) return describeOrigin(failure.vclusterMessage)
+  const line = evidence.faultCandidateLines[failure.lineIndex] ?? ''
+  const logSource = identifyLogSource(line, evidence.findSection(failure.lineIndex))
   return programNamesByLogSource[logSource] ?? null
 }
 
@@ -156,12 +156,12 @@ function findRelatedSetting(
 
   // 2. The message has a name, such as a host name, that is also in the value of a setting.
   if (values && !isOtherCluster) {
-    const setting = findMentionedSetting(failure.message, values, [release?.name, release?.namespace])
+    const setting = findSettingSharingName(failure.message, values, [release?.name, release?.namespace])
     if (setting) return setting
   }
 
   // 3. The message has an unknown path, or comes from a part of vCluster that has a setting.
-  const path = pathInMessage ?? failure.known?.setting?.split('.')
+  const path = pathInMessage ?? failure.vclusterMessage?.settingPath?.split('.')
   return path ? buildSettingAtFault(path, values, findSettingVersions) : null
 }
 
@@ -173,7 +173,7 @@ function suggestSymptomChoices(
   { evidence, deploymentMode }: OutputWithClusters,
 ): readonly SymptomChoice[] {
   if (!hasOnlySentences(evidence)) return []
-  return findDescribedSymptoms(evidence.faultCandidateLines.join(' '), release, deploymentMode)
+  return findChoicesMatchingDescription(evidence.faultCandidateLines.join(' '), release, deploymentMode)
 }
 
 /** Checks whether somebody describes a problem or asks a question. */

@@ -19,19 +19,24 @@ const conditionalPartPattern = /[Ff]or a virtual cluster[^"]*/g
  * Checks whether a cause needs a release name or a values file, or any of its texts speaks of a virtual
  * cluster.
  */
-export function isAboutVcluster({ title, relatedSettings = [], checkCommand, steps = [] }: Cause): boolean {
+export function doesCauseAssumeVcluster({
+  title,
+  relatedSettings = [],
+  checkCommand,
+  steps = [],
+}: Cause): boolean {
   if (releaseNamePlaceholderPattern.test(checkCommand)) return true
   if (steps.some(editsOrAppliesValues)) return true
   const textsOfSteps = steps.flatMap(({ text, commands = [] }) => [text, ...commands])
   const allTexts = [title, checkCommand, ...relatedSettings, ...textsOfSteps]
-  return allTexts.some(assumesVcluster)
+  return allTexts.some(hasVclusterTerms)
 }
 
 /**
  * Checks whether a text speaks of a virtual cluster. The part after "For a virtual cluster" does not count,
  * because it is already conditional.
  */
-export function assumesVcluster(text: string): boolean {
+export function hasVclusterTerms(text: string): boolean {
   const unconditionalText = text.replaceAll(conditionalPartPattern, '')
   return vclusterTermPattern.test(unconditionalText)
 }

@@ -59,7 +59,7 @@ export function selectCausesForMode(
   // If the symptom occurs in only one mode, its causes were written for that mode, and need no adapting.
   if (deploymentMode === null || symptom.onlyInDeploymentMode) return causesWithoutMode
 
-  const situation = { deploymentMode, isAboutWorkloadPod: isHostlessWorkload(subject) }
+  const situation = { deploymentMode, isAboutWorkloadPod: isNamedPod(subject) }
   const causesOfMode = likelyCauses.filter((likelyCause) => isLikelyCauseOfMode(likelyCause, deploymentMode))
   const adaptedCauses = causesWithoutMode
     .filter(({ cause }) => isPossibleWithoutHostCluster(cause, situation))
@@ -69,7 +69,7 @@ export function selectCausesForMode(
   return shouldAskForLog ? [createFallbackCause(symptom, showLogPseudoCommand)] : causes
 }
 
-export function isHostlessWorkload({ name, kind }: ObjectOfLine): boolean {
+export function isNamedPod({ name, kind }: ObjectOfLine): boolean {
   return name !== undefined && kind === 'pod'
 }
 
@@ -77,13 +77,13 @@ export function isHostlessWorkload({ name, kind }: ObjectOfLine): boolean {
  * Checks whether a text of the symptom tables speaks of something that needs a host cluster. Pods and similar
  * objects count too, unless the error is about a workload.
  */
-export function assumesHostCluster(text: string, situation?: ErrorSituation): boolean {
+export function hasHostClusterTerms(text: string, situation?: ErrorSituation): boolean {
   if (hostClusterTermPattern.test(text)) return true
   return !situation?.isAboutWorkloadPod && kubernetesObjectPattern.test(text)
 }
 
 /** Adapts a command template, or returns null if it needs a host cluster. */
-export function adaptCommandToHostless(template: string, situation: ErrorSituation): string | null {
+export function adaptTemplateToDeploymentMode(template: string, situation: ErrorSituation): string | null {
   const { verb } = helmDriverCommandPattern.exec(template)?.groups ?? {}
   if (verb !== undefined && situation.deploymentMode === 'docker')
     return `vcluster ${verb} $VC --driver=docker`
@@ -91,7 +91,7 @@ export function adaptCommandToHostless(template: string, situation: ErrorSituati
   const directTemplate = template.replace(connectPrefixPattern, '')
   const needsHelmRelease =
     releaseManagementPattern.test(directTemplate) || releaseNamePlaceholderPattern.test(directTemplate)
-  return needsHelmRelease || assumesHostCluster(directTemplate, situation) ? null : directTemplate
+  return needsHelmRelease || hasHostClusterTerms(directTemplate, situation) ? null : directTemplate
 }
 
 /**
@@ -102,11 +102,11 @@ function isLikelyCauseOfMode(likelyCause: LikelyCause, deploymentMode: Deploymen
   const { onlyInDeploymentModes, supportingPatterns } = likelyCause.cause
   if (!onlyInDeploymentModes?.includes(deploymentMode)) return false
   const needsEvidence = supportingPatterns !== undefined
-  return !needsEvidence || likelyCause.isShown
+  return !needsEvidence || likelyCause.hasSupportingEvidence
 }
 
 function isPossibleWithoutHostCluster({ title, appliesToRoles }: Cause, situation: ErrorSituation): boolean {
-  if (assumesHostCluster(title, situation)) return false
+  if (hasHostClusterTerms(title, situation)) return false
   if (!situation.isAboutWorkloadPod || !appliesToRoles) return true
   const isOnlyForControlPlaneOrEtcd = appliesToRoles.every(
     (role) => role === 'control-plane' || role === 'etcd',
@@ -120,9 +120,9 @@ function isPossibleWithoutHostCluster({ title, appliesToRoles }: Cause, situatio
  */
 function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
   const { outputIfConfirmed, warningText, requiredValues, supportingValues, ...otherFields } = cause
-  const isApplicable = (text: string): boolean => !assumesHostCluster(text, situation)
+  const isApplicable = (text: string): boolean => !hasHostClusterTerms(text, situation)
   const isConditionApplicable = ([path]: SettingCondition): boolean => isApplicable(path)
-  const checkCommand = adaptCommandToHostless(cause.checkCommand, situation)
+  const checkCommand = adaptTemplateToDeploymentMode(cause.checkCommand, situation)
   const adaptedCause: EditableCause = {
     ...otherFields,
     checkCommand: checkCommand ?? showLogPseudoCommand,
@@ -142,7 +142,7 @@ function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
 /** Later steps need the earlier ones, so the steps end before the first one that needs a host cluster. */
 function adaptSteps({ steps = [], warningText }: Cause, situation: ErrorSituation): readonly RepairStep[] {
   // No step is safe without the warning that belongs to it.
-  const isWarningDropped = warningText !== undefined && assumesHostCluster(warningText, situation)
+  const isWarningDropped = warningText !== undefined && hasHostClusterTerms(warningText, situation)
   if (isWarningDropped) return []
   const adaptedSteps: RepairStep[] = []
   for (const step of steps) {
@@ -155,7 +155,7 @@ function adaptSteps({ steps = [], warningText }: Cause, situation: ErrorSituatio
 
 /** Returns null if the step needs a host cluster, as all procedures for etcd members do. */
 function adaptStep(step: RepairStep, situation: ErrorSituation): RepairStep | null {
-  if (step.etcdMemberProcedure !== undefined || assumesHostCluster(step.text, situation)) return null
-  const commands = (step.commands ?? []).map((template) => adaptCommandToHostless(template, situation))
+  if (step.etcdMemberProcedure !== undefined || hasHostClusterTerms(step.text, situation)) return null
+  const commands = (step.commands ?? []).map((template) => adaptTemplateToDeploymentMode(template, situation))
   return commands.every((command) => command !== null) ? { ...step, commands } : null
 }

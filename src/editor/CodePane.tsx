@@ -1,11 +1,23 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { type Block, carryOverFolds, findBlocks, findVisibleLine, hidesLine } from './blocks.ts'
-import { createEditor, type Editor, bindKeys, type EditorCallbacks, editModel } from './create-editor.ts'
+import {
+  type FoldRange,
+  carryOverFolds,
+  findAutoFoldRanges,
+  findVisibleLine,
+  isFoldHidingLine,
+} from './blocks.ts'
+import {
+  createEditor,
+  type Editor,
+  bindEditingKeys,
+  type EditorCallbacks,
+  updateModelText,
+} from './create-editor.ts'
 import './editor.css'
 import { readFolds, setFolds } from './folding.ts'
 import { type LanguageService, registerLanguage } from './language-service.ts'
 import { monaco } from './monaco.ts'
-import { restoreFileFormat, toEditorText } from './text.ts'
+import { restoreFileFormat, stripBomAndCrlf } from './text.ts'
 
 // The React component that shows a text in the Monaco editor, with markers, highlighted lines and folds.
 
@@ -114,7 +126,7 @@ function useMonacoEditor(props: CodePaneProps) {
     const model = newEditor.getModel()
     const isUserTyping = (): boolean => !isUpdating.current
     const unbind = canWrite
-      ? bindKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo(), isUserTyping })
+      ? bindEditingKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo(), isUserTyping })
       : undefined
     model?.onDidChangeContent(() => handleTyping(model.getValue()))
     newEditor.onDidChangeCursorPosition(({ position, source }) => {
@@ -135,7 +147,7 @@ function useMonacoEditor(props: CodePaneProps) {
 
   useEffect(() => {
     isUpdating.current = true
-    if (editor) showText(editor, toEditorText(props.text), props.autoFoldPattern)
+    if (editor) showText(editor, stripBomAndCrlf(props.text), props.autoFoldPattern)
     isUpdating.current = false
   }, [editor, props.text, props.autoFoldPattern])
   return { container, editor }
@@ -169,10 +181,10 @@ function showText(editor: Editor, text: string, foldedBlocks: RegExp | undefined
   const currentText = model?.getValue() ?? text
   if (!model || currentText === text) return
   const folds = carryOverFolds(currentText, text, readFolds(editor), foldedBlocks)
-  editModel(model, text)
+  updateModelText(model, text)
   const currentFolds = readFolds(editor)
-  const isUnchanged = ({ line, lastLine }: Block, index: number): boolean =>
-    line === currentFolds[index]?.line && lastLine === currentFolds[index].lastLine
+  const isUnchanged = ({ firstLine, lastLine }: FoldRange, index: number): boolean =>
+    firstLine === currentFolds[index]?.firstLine && lastLine === currentFolds[index].lastLine
   if (folds.length !== currentFolds.length || !folds.every(isUnchanged)) setFolds(editor, folds)
 }
 
@@ -184,9 +196,13 @@ function showSyntax(editor: Editor | null, syntax: string): void {
 /** Opens the folds that hide a line, except those that match `autoFoldPattern`. */
 function unfoldLine(editor: Editor, line: number, autoFoldPattern?: RegExp): void {
   const folds = readFolds(editor)
-  if (!folds.some((fold) => hidesLine(fold, line))) return
-  const keptLines = new Set(findBlocks(editor.getValue(), autoFoldPattern).map((block) => block.line))
-  const remainingFolds = folds.filter((fold) => !hidesLine(fold, line) || keptLines.has(fold.line))
+  if (!folds.some((fold) => isFoldHidingLine(fold, line))) return
+  const keptLines = new Set(
+    findAutoFoldRanges(editor.getValue(), autoFoldPattern).map((block) => block.firstLine),
+  )
+  const remainingFolds = folds.filter(
+    (fold) => !isFoldHidingLine(fold, line) || keptLines.has(fold.firstLine),
+  )
   if (remainingFolds.length < folds.length) setFolds(editor, remainingFolds)
 }
 

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
-import { editModel } from './create-editor.ts'
+import { updateModelText } from './create-editor.ts'
 import './editor.css'
 import { editorFont, monaco } from './monaco.ts'
-import { toEditorText } from './text.ts'
+import { stripBomAndCrlf } from './text.ts'
 
 // The React component that shows the differences between two YAML texts in Monaco's diff editor.
 
@@ -57,8 +57,8 @@ function createDiffEditor(container: HTMLElement, label: string): DiffEditorHand
   return {
     show(comparisonKey, { before, after }) {
       if (currentComparison?.key === comparisonKey) {
-        editModel(currentComparison.original, before)
-        editModel(currentComparison.modified, after)
+        updateModelText(currentComparison.original, before)
+        updateModelText(currentComparison.modified, after)
         return
       }
       const previousComparison = currentComparison
@@ -108,7 +108,7 @@ export interface DiffPaneProps {
   /** The start of the accessible name, such as "Values". */
   readonly label: string
   /** Identifies what is compared. When it changes, the view starts at the top with unchanged parts folded. */
-  readonly subject: string
+  readonly comparisonKey: string
   readonly before: string
   readonly after: string
   readonly theme: 'light' | 'dark'
@@ -119,7 +119,7 @@ export interface DiffPaneProps {
  * parts are folded.
  */
 export default function DiffPane(props: DiffPaneProps): React.JSX.Element {
-  const { label, subject: comparisonKey, before, after, theme } = props
+  const { label, comparisonKey, before, after, theme } = props
   const container = useRef<HTMLDivElement>(null)
   const [diffEditor, setDiffEditor] = useState<DiffEditorHandle | null>(null)
   useEffect(() => {
@@ -129,7 +129,7 @@ export default function DiffPane(props: DiffPaneProps): React.JSX.Element {
     return () => newDiffEditor.dispose()
   }, [label])
   useEffect(
-    () => diffEditor?.show(comparisonKey, { before: toEditorText(before), after: toEditorText(after) }),
+    () => diffEditor?.show(comparisonKey, { before: stripBomAndCrlf(before), after: stripBomAndCrlf(after) }),
     [diffEditor, comparisonKey, before, after],
   )
   useEffect(() => monaco.editor.setTheme(`wizard-${theme}`), [theme])

@@ -2,13 +2,13 @@
 // match a pattern, and others by the user. This file works on plain text and does not depend on Monaco.
 
 /** A range of lines that can be folded. Its first line stays visible. Lines are counted from 1. */
-export interface Block {
-  readonly line: number
+export interface FoldRange {
+  readonly firstLine: number
   readonly lastLine: number
 }
 
 /** A range that is folded automatically. Its name identifies it across changes of the text. */
-interface AutoFoldRange extends Block {
+interface AutoFoldRange extends FoldRange {
   readonly name: string
 }
 
@@ -16,7 +16,10 @@ interface AutoFoldRange extends Block {
  * Finds the ranges to fold automatically. Each begins on the last line of a match of the pattern, and is
  * named by the pattern's first group.
  */
-export function findBlocks(text: string, autoFoldPattern: RegExp | undefined): readonly AutoFoldRange[] {
+export function findAutoFoldRanges(
+  text: string,
+  autoFoldPattern: RegExp | undefined,
+): readonly AutoFoldRange[] {
   if (!autoFoldPattern) return []
   const lines = text.split('\n')
   return [...text.matchAll(autoFoldPattern)].map((match) => {
@@ -27,14 +30,14 @@ export function findBlocks(text: string, autoFoldPattern: RegExp | undefined): r
   })
 }
 
-export function hidesLine(fold: Block, line: number): boolean {
-  return line > fold.line && line <= fold.lastLine
+export function isFoldHidingLine(fold: FoldRange, line: number): boolean {
+  return line > fold.firstLine && line <= fold.lastLine
 }
 
 /** Returns the line itself, or the first line of the outermost fold that hides it. */
-export function findVisibleLine(folds: readonly Block[], line: number): number {
-  const hidingFolds = folds.filter((fold) => hidesLine(fold, line))
-  return Math.min(line, ...hidingFolds.map((fold) => fold.line))
+export function findVisibleLine(folds: readonly FoldRange[], line: number): number {
+  const hidingFolds = folds.filter((fold) => isFoldHidingLine(fold, line))
+  return Math.min(line, ...hidingFolds.map((fold) => fold.firstLine))
 }
 
 /**
@@ -45,17 +48,19 @@ export function findVisibleLine(folds: readonly Block[], line: number): number {
 export function carryOverFolds(
   oldText: string,
   newText: string,
-  oldFolds: readonly Block[],
+  oldFolds: readonly FoldRange[],
   autoFoldPattern: RegExp | undefined,
-): readonly Block[] {
-  const oldAutoRanges = findBlocks(oldText, autoFoldPattern)
-  const openedRanges = oldAutoRanges.filter((range) => !hasRangeAtLine(oldFolds, range.line))
+): readonly FoldRange[] {
+  const oldAutoRanges = findAutoFoldRanges(oldText, autoFoldPattern)
+  const openedRanges = oldAutoRanges.filter((range) => !hasRangeAtLine(oldFolds, range.firstLine))
   const openedNames = new Set(openedRanges.map(({ name }) => name))
-  const newAutoFolds = findBlocks(newText, autoFoldPattern).filter(({ name }) => !openedNames.has(name))
+  const newAutoFolds = findAutoFoldRanges(newText, autoFoldPattern).filter(
+    ({ name }) => !openedNames.has(name),
+  )
 
-  const oldUserFolds = oldFolds.filter((fold) => !hasRangeAtLine(oldAutoRanges, fold.line))
+  const oldUserFolds = oldFolds.filter((fold) => !hasRangeAtLine(oldAutoRanges, fold.firstLine))
   const newUserFolds = moveFolds(oldUserFolds, oldText.split('\n'), newText.split('\n'))
-  return [...newUserFolds, ...newAutoFolds].toSorted((a, b) => a.line - b.line)
+  return [...newUserFolds, ...newAutoFolds].toSorted((a, b) => a.firstLine - b.firstLine)
 }
 
 /**
@@ -64,16 +69,16 @@ export function carryOverFolds(
  * If neither fits, it is dropped.
  */
 function moveFolds(
-  folds: readonly Block[],
+  folds: readonly FoldRange[],
   oldLines: readonly string[],
   newLines: readonly string[],
-): Block[] {
+): FoldRange[] {
   const addedLineCount = newLines.length - oldLines.length
   const firstChangedIndex = oldLines.findIndex((text, index) => text !== newLines[index])
   const firstChangedLine = firstChangedIndex === -1 ? null : firstChangedIndex + 1
-  const movedFolds: Block[] = []
+  const movedFolds: FoldRange[] = []
   for (const fold of folds) {
-    const oldLine = fold.line
+    const oldLine = fold.firstLine
     const oldLineText = getLineText(oldLines, oldLine)
     const isAboveFirstChange = firstChangedLine !== null && oldLine < firstChangedLine
     const candidateLines = isAboveFirstChange ? [oldLine] : [oldLine + addedLineCount, oldLine]
@@ -87,7 +92,7 @@ function moveFolds(
  * Measures the range that begins at a line. It includes the following lines that are indented deeper, and
  * blank lines between them.
  */
-function measureFoldRange(lines: readonly string[], firstLine: number): Block {
+function measureFoldRange(lines: readonly string[], firstLine: number): FoldRange {
   const firstIndentation = getLineText(lines, firstLine)?.search(/\S/) ?? 0
   let lastLine = firstLine
   for (let line = firstLine + 1; line <= lines.length; line++) {
@@ -97,11 +102,11 @@ function measureFoldRange(lines: readonly string[], firstLine: number): Block {
     if (indentation <= firstIndentation) break
     lastLine = line
   }
-  return { line: firstLine, lastLine }
+  return { firstLine, lastLine }
 }
 
-function hasRangeAtLine(ranges: readonly Block[], firstLine: number): boolean {
-  return ranges.some((range) => range.line === firstLine)
+function hasRangeAtLine(ranges: readonly FoldRange[], firstLine: number): boolean {
+  return ranges.some((range) => range.firstLine === firstLine)
 }
 
 function getLineText(lines: readonly string[], line: number): string | undefined {

@@ -120,7 +120,7 @@ const nothingToCloseCondition =
  * Connects the editor's undo and redo keys to the page, and makes Tab indent only while the user types.
  * Returns a function to unbind.
  */
-export function bindKeys(editor: Editor, { onUndo, onRedo, isUserTyping }: KeyCallbacks): () => void {
+export function bindEditingKeys(editor: Editor, { onUndo, onRedo, isUserTyping }: KeyCallbacks): () => void {
   const { CtrlCmd, Shift } = monaco.KeyMod
   const { KeyZ, KeyY, Escape } = monaco.KeyCode
   editor.addCommand(CtrlCmd | KeyZ, onUndo)
@@ -145,7 +145,7 @@ export function bindKeys(editor: Editor, { onUndo, onRedo, isUserTyping }: KeyCa
  * Changes a model with the smallest possible edit, which preserves cursor, selection, scroll position and
  * folding.
  */
-export function editModel(model: monaco.editor.ITextModel, text: string): void {
+export function updateModelText(model: monaco.editor.ITextModel, text: string): void {
   const edit = findMinimalEdit(model.getValue(), text)
   if (!edit) return
   const start = model.getPositionAt(edit.start)

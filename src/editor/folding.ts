@@ -1,4 +1,4 @@
-import { type Block, hidesLine } from './blocks.ts'
+import { type FoldRange, isFoldHidingLine } from './blocks.ts'
 import type { Editor } from './create-editor.ts'
 
 // Reads and sets the folds of a Monaco editor, by saving and restoring the state of its folding controller,
@@ -17,25 +17,25 @@ interface FoldingState {
 const getFoldingController = (editor: Editor) => editor.getContribution('editor.contrib.folding')
 
 /** Returns the blocks that are folded now. */
-export function readFolds(editor: Editor): readonly Block[] {
+export function readFolds(editor: Editor): readonly FoldRange[] {
   const state = getFoldingController(editor)?.saveViewState?.() as FoldingState | undefined
   return (state?.collapsedRegions ?? [])
     .filter(({ isCollapsed }) => isCollapsed)
-    .map(({ startLineNumber, endLineNumber }) => ({ line: startLineNumber, lastLine: endLineNumber }))
+    .map(({ startLineNumber, endLineNumber }) => ({ firstLine: startLineNumber, lastLine: endLineNumber }))
 }
 
 /** Folds exactly these blocks, which must be sorted by their first line. */
-export function setFolds(editor: Editor, folds: readonly Block[]): void {
+export function setFolds(editor: Editor, folds: readonly FoldRange[]): void {
   // Turning folding off makes Monaco forget the blocks of the earlier text.
   editor.updateOptions({ folding: false })
   editor.updateOptions({ folding: true })
   const cursorLine = editor.getPosition()?.lineNumber ?? 1
   // Monaco opens a block that has the cursor in it.
-  const foldAtCursor = folds.find((fold) => hidesLine(fold, cursorLine))
-  if (foldAtCursor) editor.setPosition({ lineNumber: foldAtCursor.line, column: 1 })
+  const foldAtCursor = folds.find((fold) => isFoldHidingLine(fold, cursorLine))
+  if (foldAtCursor) editor.setPosition({ lineNumber: foldAtCursor.firstLine, column: 1 })
   const state: FoldingState = {
-    collapsedRegions: folds.map(({ line, lastLine }) => ({
-      startLineNumber: line,
+    collapsedRegions: folds.map(({ firstLine, lastLine }) => ({
+      startLineNumber: firstLine,
       endLineNumber: lastLine,
       isCollapsed: true,
     })),

@@ -56,7 +56,7 @@ function toCompletionItem(
   index: number,
   typedText: string,
 ): monaco.languages.CompletionItem {
-  const { label, detail, documentation, pro: needsPlatform, deprecated: isDeprecated } = completion
+  const { label, detail, documentation, needsPlatform, deprecated: isDeprecated } = completion
   const openingQuote = /^['"]/.exec(typedText)?.[0] ?? ''
   const descriptionParts = detail ? [detail] : []
   if (needsPlatform) descriptionParts.push('Platform')
@@ -72,7 +72,7 @@ function toCompletionItem(
   }
   if (documentation) item.documentation = documentation
   if (isDeprecated) item.tags = [CompletionItemTag.Deprecated]
-  const shouldSuggestAgain = completion.isOpen
+  const shouldSuggestAgain = completion.shouldSuggestAgain
   if (shouldSuggestAgain) item.command = suggestAgainCommand
   return item
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { restoreFileFormat, formatHoverMarkdown, findMinimalEdit, toEditorText } from './text.ts'
+import { restoreFileFormat, formatHoverMarkdown, findMinimalEdit, stripBomAndCrlf } from './text.ts'
 
 test('returns null for equal texts', () => expect(findMinimalEdit('a: 1\n', 'a: 1\n')).toBeNull())
 
@@ -24,12 +24,12 @@ test('produces the new text when applied', () => {
 test.each(['a: 1\nb: 2\n', 'a: 1\r\nb: 2\r\n', '\ufeffa: 1\r\n', '', '\ufeff'])(
   '%j comes back as it was',
   (text) => {
-    expect(restoreFileFormat(toEditorText(text), text)).toBe(text)
+    expect(restoreFileFormat(stripBomAndCrlf(text), text)).toBe(text)
   },
 )
 
 test('gives the editor only simple line endings', () => {
-  expect(toEditorText('\ufeffa: 1\r\nb: 2\r\n')).toBe('a: 1\nb: 2\n')
+  expect(stripBomAndCrlf('\ufeffa: 1\r\nb: 2\r\n')).toBe('a: 1\nb: 2\n')
 })
 
 test('uses the existing line endings for typed lines', () => {

@@ -23,7 +23,7 @@ function escapeMarkdown(text: string): string {
 }
 
 /** Returns a text as the editor holds it: with LF line endings and without a byte order mark. */
-export function toEditorText(text: string): string {
+export function stripBomAndCrlf(text: string): string {
   const textWithoutMark = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
   return textWithoutMark.replaceAll('\r\n', '\n')
 }

@@ -40,7 +40,7 @@ let remainingBundlePromise: Promise<void> = Promise.resolve()
  * Switches to a language as soon as the translations for the first paint are loaded, and loads the remaining
  * ones in the background. Call it before any text is translated.
  */
-export async function loadInitialMessages(id: LanguageId): Promise<void> {
+export async function loadFirstPaintTranslations(id: LanguageId): Promise<void> {
   const { firstPaintBundle, loadRemainingBundle } = await bundleLoadersByLanguage[id]()
   setLanguage({ id, translations: firstPaintBundle })
   remainingBundlePromise = loadRemainingBundle().then((remainingBundle) =>
@@ -51,10 +51,10 @@ export async function loadInitialMessages(id: LanguageId): Promise<void> {
 /**
  * Resolves when the remaining translations of the language are loaded, and rejects if they cannot be loaded.
  */
-export const waitForLocale = (): Promise<void> => remainingBundlePromise
+export const waitForRemainingTranslations = (): Promise<void> => remainingBundlePromise
 
 /** Adds the translations for the diagnosis of errors. Call it before a diagnosis is made. */
-export async function loadDiagnosisMessages(): Promise<void> {
+export async function loadDiagnosisTranslations(): Promise<void> {
   await remainingBundlePromise
   const { loadDiagnosisBundle } = await bundleLoadersByLanguage[getLanguageId()]()
   addTranslations(await loadDiagnosisBundle())
@@ -64,4 +64,5 @@ export async function loadDiagnosisMessages(): Promise<void> {
  * Switches to a language and waits for all translations but those of the diagnosis. Workers use this, as they
  * paint nothing.
  */
-export const loadLocale = (id: LanguageId): Promise<void> => loadInitialMessages(id).then(waitForLocale)
+export const loadLanguageInWorker = (id: LanguageId): Promise<void> =>
+  loadFirstPaintTranslations(id).then(waitForRemainingTranslations)

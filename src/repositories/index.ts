@@ -22,17 +22,17 @@ export {
   isLiveClusterOutput,
   describeReplacement,
 } from './upgrades/identity.ts'
-export { isPlaceholder } from '../core/text/values/placeholders.ts'
-export { exposesSecret } from './edit/exposes-secret.ts'
+export { hasExternalPlaceholder } from '../core/text/values/placeholders.ts'
+export { addsSecretToCommittableFile } from './edit/exposes-secret.ts'
 export { listManualInstructions } from './edit/describe-edits.ts'
-export { findValueBlock, type ValueBlock, listValueBlocks } from './edit/places.ts'
+export { findPlaceOfSetting, type PlaceWithValues, listPlacesWithValues } from './edit/places.ts'
 export { listClustersInFiles, computeEditedFiles, type EditedFilesResult } from './edit/write-back.ts'
 export {
   compareWithRunningClusters,
-  printReleaseSecretsCommand,
+  releaseSecretsCommand,
   describeRunningState,
 } from './upgrades/compare-running.ts'
-export { createStepFile, type StepFile } from './upgrades/step-file.ts'
+export { createUpgradedFile, type UpgradedFile } from './upgrades/step-file.ts'
 export {
   isInIgnoredFolder,
   type FolderEntry,
@@ -49,11 +49,11 @@ export {
   formatNextStep,
   formatSupportStatus,
 } from './upgrades/table-texts.ts'
-export { type ChangedFile, formatChangeMarkdown, truncateToCommentLimit } from './upgrades/markdown.ts'
+export { type ChangedFile, formatPullRequestComment, truncateToCommentLimit } from './upgrades/markdown.ts'
 export type { Hunk } from './upgrades/diff-hunks.ts'
 export {
-  writeReadyUpgrades,
-  writeNextUpgrade,
+  computeFilesForReadyUpgrades,
+  computeFilesForNextUpgrade,
   formatUpgradeMarkdown,
   isUpgradable,
   type UpgradableCluster,
@@ -63,15 +63,15 @@ export {
   formatGroupNote,
   getIncompleteValuesWarning,
   type PlannedChange,
-  formatChangeTitle,
+  formatPlannedChangeTitle,
 } from './upgrades/describe-change.ts'
 export * from './evaluate/index.ts'
 
-export { listPrunableNamespaces } from './upgrades/pruning.ts'
+export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
-export type { ReleaseVersion } from './fields/installer-comparison.ts'
-export { getAppliedValues } from './fields/evaluate-flux.ts'
-export { findImportedDefinition } from './fields/find-definition.ts'
+export type { ReleaseSide } from './fields/installer-comparison.ts'
+export { mergeValuesThatFluxPreserves } from './fields/evaluate-flux.ts'
+export { findInstallerWithoutFolder } from './fields/find-definition.ts'
 export {
   addInstallerEffects,
   describeInstallerChange,

@@ -6,9 +6,9 @@ export interface Precache {
   /** Changes whenever any file of the site does. */
   readonly version: string
   /** The first step of the wizard needs these. Without all of them, the worker is not installed. */
-  readonly shell: readonly string[]
+  readonly firstScreenFiles: readonly string[]
   /** All other files: later steps, the editor, and facts of older charts. */
-  readonly rest: readonly string[]
+  readonly otherFiles: readonly string[]
 }
 
 /** The worker's environment, which tests replace. */
@@ -89,8 +89,9 @@ export function respondFromCache(environment: WorkerEnvironment, request: Reques
   const relativeUrl = request.method === 'GET' ? toRelativeUrl(environment.scope, request.url) : null
   if (relativeUrl === null) return null
   if (relativeUrl === teamRulesUrl) return fetchTeamRules(environment, request)
-  const { shell, rest } = environment.precache
-  const isPrecached = isImmutable(relativeUrl) || shell.includes(relativeUrl) || rest.includes(relativeUrl)
+  const { firstScreenFiles, otherFiles } = environment.precache
+  const isPrecached =
+    isImmutable(relativeUrl) || firstScreenFiles.includes(relativeUrl) || otherFiles.includes(relativeUrl)
   if (!isPrecached) return request.mode === 'navigate' ? fetchOrFallBack(environment, request) : null
   return findCachedResponse(environment, relativeUrl).then(
     (response) => response ?? fetchOrFallBack(environment, request),
@@ -188,7 +189,7 @@ export async function fillCache(
  * `fill` is the index from which the worker caches the next files; it replies on the enclosed port.
  * `take-over` activates a waiting worker.
  */
-export type Message = { readonly fill: number } | 'take-over'
+export type ServiceWorkerMessage = { readonly fill: number } | 'take-over'
 
 /** The reply to `fill`. */
 export interface FillCacheReply {

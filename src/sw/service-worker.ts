@@ -4,7 +4,7 @@ import {
   fillCache,
   findNextUncachedIndex,
   type FillCacheReply,
-  type Message,
+  type ServiceWorkerMessage,
   type Precache,
   type WorkerEnvironment,
 } from './cache.ts'
@@ -24,7 +24,7 @@ const environment: WorkerEnvironment = {
 }
 
 async function install(): Promise<void> {
-  if (!(await fillCache(environment, environment.precache.shell)))
+  if (!(await fillCache(environment, environment.precache.firstScreenFiles)))
     throw new Error('The page could not be kept')
 }
 
@@ -41,7 +41,7 @@ async function cleanUpCaches(): Promise<void> {
 const filesPerBatch = 12
 
 async function cacheNextBatch(startIndex: number, port: MessagePort | undefined): Promise<void> {
-  const relativeUrls = [...environment.precache.shell, ...environment.precache.rest]
+  const relativeUrls = [...environment.precache.firstScreenFiles, ...environment.precache.otherFiles]
   const endIndex = startIndex + filesPerBatch
   const isComplete = await fillCache(environment, relativeUrls.slice(startIndex, endIndex))
   const nextIndex = await findNextUncachedIndex(environment, relativeUrls, endIndex)
@@ -58,7 +58,7 @@ self.addEventListener('fetch', (event) => {
   if (response) event.respondWith(response)
 })
 self.addEventListener('message', (event) => {
-  const message = event.data as Message
+  const message = event.data as ServiceWorkerMessage
   if (message === 'take-over') {
     event.waitUntil(self.skipWaiting())
     return

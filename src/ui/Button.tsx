@@ -4,7 +4,7 @@ import { Icon, type IconName } from './Icon.tsx'
 // The buttons of the page: with text, with only an icon, and links that look like buttons.
 
 /** Joins class names and skips empty ones. */
-export const classNames = (...names: readonly (string | false | null | undefined)[]): string =>
+export const joinClassNames = (...names: readonly (string | false | null | undefined)[]): string =>
   names.filter(Boolean).join(' ')
 
 const iconPixelsByButtonSize = { medium: 16, small: 14 }
@@ -13,7 +13,7 @@ export interface ButtonProps extends React.ComponentProps<'button'> {
   readonly variant?: 'plain' | 'primary' | 'quiet' | 'link'
   readonly size?: 'medium' | 'small'
   readonly icon?: IconName
-  readonly iconEnd?: IconName | undefined
+  readonly trailingIcon?: IconName | undefined
 }
 
 /** A native button with `type="button"` by default. */
@@ -21,7 +21,7 @@ export function Button({
   variant = 'plain',
   size = 'medium',
   icon,
-  iconEnd,
+  trailingIcon,
   className,
   children,
   ...rest
@@ -31,11 +31,11 @@ export function Button({
     <button
       type="button"
       {...rest}
-      className={classNames(styles['button'], styles[variant], styles[size], className)}
+      className={joinClassNames(styles['button'], styles[variant], styles[size], className)}
     >
       {icon && <Icon name={icon} size={iconSize} />}
       {children}
-      {iconEnd && <Icon name={iconEnd} size={iconSize} />}
+      {trailingIcon && <Icon name={trailingIcon} size={iconSize} />}
     </button>
   )
 }
@@ -53,7 +53,7 @@ export function ButtonLink({
   ...rest
 }: ButtonLinkProps): React.JSX.Element {
   return (
-    <a {...rest} className={classNames(styles['button'], styles[variant], className)}>
+    <a {...rest} className={joinClassNames(styles['button'], styles[variant], className)}>
       {children}
     </a>
   )
@@ -73,7 +73,7 @@ export function IconButton({ icon, label, className, ...rest }: IconButtonProps)
       title={label}
       {...rest}
       aria-label={label}
-      className={classNames(styles['iconButton'], className)}
+      className={joinClassNames(styles['iconButton'], className)}
     >
       <Icon name={icon} />
     </button>

@@ -1,5 +1,5 @@
 import { Fragment, useId, useLayoutEffect, useRef, useState } from 'react'
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import styles from './Combobox.module.css'
 import { TextInput, type TextInputProps } from './Field.tsx'
 import { Icon } from './Icon.tsx'
@@ -25,7 +25,7 @@ interface ComboboxProps extends Omit<TextInputProps, 'value' | 'onChange' | 'onS
   readonly listLabel: string
   readonly onSelect: (id: string) => void
   /** Whether the user must choose one of the options. Enter then takes the first one. */
-  readonly isClosed?: boolean
+  readonly requiresOption?: boolean
 }
 
 /** The index while no option is active. */
@@ -35,7 +35,7 @@ const noIndex = -1
  * A text input with a list. Arrow keys open the list and move, Enter selects, Escape closes only the list.
  */
 export function Combobox(props: ComboboxProps): React.JSX.Element {
-  const { options, listLabel, onChange, onSelect, onBlur, isClosed: requiresOption, ...inputProps } = props
+  const { options, listLabel, onChange, onSelect, onBlur, requiresOption, ...inputProps } = props
   const listId = useId()
   const [isOpenRequested, setOpenRequested] = useState(false)
   const [keyboardIndex, setKeyboardIndex] = useState(noIndex)
@@ -120,7 +120,7 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
                 role="option"
                 tabIndex={-1}
                 aria-selected={isSelected}
-                className={classNames(styles['option'], index === activeIndex && styles['active'])}
+                className={joinClassNames(styles['option'], index === activeIndex && styles['active'])}
                 onClick={() => selectOption(id)}
               >
                 {content}

@@ -2,12 +2,12 @@ import { Fragment } from 'react'
 import styles from './Commands.module.css'
 import { t } from '../i18n/index.ts'
 import { CopyButton } from './ExportButtons.tsx'
-import { copyNames } from './messages.ts'
+import { copyButtonAriaLabels } from './messages.ts'
 
 // Shows shell commands with a copy button, alone or as the numbered steps of a procedure.
 
 /** Commands to run together. */
-export interface CommandBox {
+export interface CommandBlockProps {
   readonly text: string
   /** Describes the expected output. */
   readonly note?: string | undefined
@@ -44,18 +44,18 @@ const renderExpectedOutput = (expectedOutput: string | undefined): React.ReactNo
   expectedOutput && <p className={styles['note']}>{expectedOutput}</p>
 
 /** Commands with a copy button and the expected output. */
-export const CommandBlock = ({ text, note }: CommandBox): React.JSX.Element => (
+export const CommandBlock = ({ text, note }: CommandBlockProps): React.JSX.Element => (
   <div className={styles['command']}>
     {renderCode(text)}
     <div className={styles['copy']}>
-      <CopyButton getText={() => text} contentName={copyNames.command(getFirstLine(text))} />
+      <CopyButton getText={() => text} contentName={copyButtonAriaLabels.command(getFirstLine(text))} />
     </div>
     {renderExpectedOutput(note)}
   </div>
 )
 
 /** Commands that are folded under a name, so that they do not push the other steps out of view. */
-interface FoldedScriptProps extends CommandBox {
+interface FoldedScriptProps extends CommandBlockProps {
   /** Says what the script does. */
   readonly title: string
   /** These stay visible while the script is folded. */
@@ -72,7 +72,7 @@ const FoldedScript = ({ title, text, mutatingCommands, note }: FoldedScriptProps
       {renderCode(text)}
     </details>
     <div className={styles['copy']}>
-      <CopyButton getText={() => text} contentName={copyNames.command(title)} />
+      <CopyButton getText={() => text} contentName={copyButtonAriaLabels.command(title)} />
     </div>
     {mutatingCommands.length > 0 && (
       <figure className={styles['excerpt']}>
@@ -105,7 +105,7 @@ interface StepTable {
   readonly rows: readonly (readonly string[])[]
 }
 
-type StepPart = string | { readonly warning: string } | CommandBox | FoldedScriptProps | StepTable
+type StepPart = string | { readonly warning: string } | CommandBlockProps | FoldedScriptProps | StepTable
 
 function TableView({ head, rows }: StepTable): React.JSX.Element {
   return (

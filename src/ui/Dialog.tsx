@@ -9,12 +9,12 @@ interface DialogProps {
   readonly onClose: () => void
   /** Buttons at the bottom, with the primary one last. */
   readonly actions?: React.ReactNode
-  readonly wide?: boolean
+  readonly isWide?: boolean
   readonly children: React.ReactNode
 }
 
 /** A native modal dialog that is open while mounted. Closing it restores the focus. */
-export function Dialog({ title, onClose, actions, wide, children }: DialogProps): React.JSX.Element {
+export function Dialog({ title, onClose, actions, isWide, children }: DialogProps): React.JSX.Element {
   const dialogRef = useRef<HTMLDialogElement>(null)
   const titleId = useId()
   useEffect(() => {
@@ -29,7 +29,7 @@ export function Dialog({ title, onClose, actions, wide, children }: DialogProps)
       ref={dialogRef}
       aria-labelledby={titleId}
       className={styles['dialog']}
-      data-wide={wide || undefined}
+      data-wide={isWide || undefined}
       onCancel={(event) => {
         event.preventDefault()
         onClose()

@@ -1,7 +1,7 @@
 import { createContext, use, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Button, type ButtonProps } from './Button.tsx'
 import styles from './CopyButton.module.css'
-import { copyNames, copyText } from './messages.ts'
+import { copyButtonAriaLabels, copyButtonLabels } from './messages.ts'
 import { isLoading, waitForPendingLoads } from './pending-loads.ts'
 import { StatusRegion, VisuallyHidden } from './Text.tsx'
 import { stopClickPropagation, writeClipboard } from './write-clipboard.ts'
@@ -50,7 +50,7 @@ function useLoadedProps<Props>(props: Props): () => Promise<Props> {
 
 /** Copies a text and confirms it for a moment. */
 export function CopyButton(props: CopyButtonProps): React.JSX.Element {
-  const { getText, contentName, variant, size = 'small', label = copyText.idle(), disabled } = props
+  const { getText, contentName, variant, size = 'small', label = copyButtonLabels.idle(), disabled } = props
   const [outcome, setOutcome] = useState<Outcome>('idle')
   const waitForProps = useLoadedProps(props)
   const onExport = use(OnExportContext)
@@ -79,16 +79,16 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
         size={size}
         onClick={copy}
         disabled={disabled}
-        aria-label={contentName && copyNames[outcome](contentName)}
+        aria-label={contentName && copyButtonAriaLabels[outcome](contentName)}
         className={linkClassName}
       >
         {/* The style sheet reserves the width of both data attributes, so that nothing moves. */}
-        <span className={styles['label']} data-idle={label} data-copied={copyText.copied()}>
-          {outcome === 'idle' ? label : copyText[outcome]()}
+        <span className={styles['label']} data-idle={label} data-copied={copyButtonLabels.copied()}>
+          {outcome === 'idle' ? label : copyButtonLabels[outcome]()}
         </span>
       </Button>
       <VisuallyHidden>
-        <StatusRegion text={outcome === 'idle' ? '' : copyText[outcome]()} />
+        <StatusRegion text={outcome === 'idle' ? '' : copyButtonLabels[outcome]()} />
       </VisuallyHidden>
     </>
   )

@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import styles from './Field.module.css'
 import arrowFrameStyles from './ArrowFrame.module.css'
 import { Icon } from './Icon.tsx'
@@ -60,7 +60,7 @@ export function TextInput({ invalid, mono, unit, className, ...rest }: TextInput
       spellCheck={false}
       {...rest}
       aria-invalid={invalid || undefined}
-      className={classNames(textInputStyles['input'], mono && textInputStyles['mono'], className)}
+      className={joinClassNames(textInputStyles['input'], mono && textInputStyles['mono'], className)}
     />
   )
   if (!unit) return input
@@ -74,7 +74,7 @@ export function TextInput({ invalid, mono, unit, className, ...rest }: TextInput
 
 /** A text input for numbers: no spinner, no changes by the mouse wheel, and typed text is kept as it is. */
 export function NumberInput({ className, ...rest }: TextInputProps): React.JSX.Element {
-  return <TextInput inputMode="numeric" {...rest} className={classNames(styles['number'], className)} />
+  return <TextInput inputMode="numeric" {...rest} className={joinClassNames(styles['number'], className)} />
 }
 
 interface SelectOption {
@@ -94,7 +94,7 @@ export function SelectInput({ options, invalid, className, ...rest }: SelectInpu
       <select
         {...rest}
         aria-invalid={invalid || undefined}
-        className={classNames(styles['select'], className)}
+        className={joinClassNames(styles['select'], className)}
       >
         {options.map(({ value, label }) => (
           <option key={value} value={value}>

@@ -2,13 +2,13 @@ import { useRef } from 'react'
 import { Button } from './Button.tsx'
 
 interface ChooserProps {
-  readonly title: string
+  readonly label: string
   readonly onChoose: (files: readonly File[]) => Promise<void>
-  readonly isFolder?: true
+  readonly shouldChooseFolder?: true
 }
 
 /** A button that opens the browser's dialog for choosing files, or a folder. */
-export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.JSX.Element {
+export function FileChooser({ label, onChoose, shouldChooseFolder }: ChooserProps): React.JSX.Element {
   const inputRef = useRef<HTMLInputElement>(null)
   const handleChange = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
     const files = [...(target.files ?? [])]
@@ -16,7 +16,7 @@ export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.
     // Allows the same file to be selected again after it was edited.
     target.value = ''
   }
-  const folderProps = isFolder && { webkitdirectory: '' }
+  const folderProps = shouldChooseFolder && { webkitdirectory: '' }
   return (
     <>
       <input
@@ -24,12 +24,12 @@ export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.
         type="file"
         multiple
         hidden
-        aria-label={title}
+        aria-label={label}
         onChange={handleChange}
         {...folderProps}
       />
       <Button size="small" onClick={() => inputRef.current?.click()}>
-        {title}
+        {label}
       </Button>
     </>
   )

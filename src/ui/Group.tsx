@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import styles from './Group.module.css'
 import { Icon } from './Icon.tsx'
 import { PanelRow } from './Panel.tsx'
@@ -12,17 +12,17 @@ interface GroupProps {
   /** Shows the title only to screen readers, because the content explains itself. */
   readonly hideTitle?: boolean | undefined
   /** A few words after the title. */
-  readonly note?: string | undefined
+  readonly subtitle?: string | undefined
   /** At the end of the title line: a hint or a button. */
   readonly aside?: React.ReactNode
   readonly children: React.ReactNode
 }
 
 /** A titled section of a page. */
-export function Group({ title, hideTitle, note, aside, children }: GroupProps): React.JSX.Element {
+export function Group({ title, hideTitle, subtitle, aside, children }: GroupProps): React.JSX.Element {
   const id = useId()
   return (
-    <section aria-labelledby={id} className={classNames(styles['group'], hideTitle && styles['plain'])}>
+    <section aria-labelledby={id} className={joinClassNames(styles['group'], hideTitle && styles['plain'])}>
       {hideTitle ? (
         <h2 id={id}>
           <VisuallyHidden>{title}</VisuallyHidden>
@@ -30,7 +30,7 @@ export function Group({ title, hideTitle, note, aside, children }: GroupProps): 
       ) : (
         <div className={styles['head']}>
           <h2 id={id}>{title}</h2>
-          {note && <small>{note}</small>}
+          {subtitle && <small>{subtitle}</small>}
           {aside && <div className={styles['aside']}>{aside}</div>}
         </div>
       )}
@@ -46,7 +46,7 @@ interface LabelledRowProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   /** Id of the input that the title labels; unset for a group of inputs. */
   readonly htmlFor?: string | undefined
   /** A tag after the title. */
-  readonly mark?: React.ReactNode
+  readonly badge?: React.ReactNode
   /** Small buttons after the title. The line keeps room for them. */
   readonly actions?: React.ReactNode
   /** One line of help. */
@@ -61,9 +61,9 @@ interface LabelledRowProps extends Omit<React.ComponentProps<'div'>, 'title'> {
 
 /** A question and its control in one row, or below each other if they do not fit. */
 export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
-  const { title, titleId, htmlFor, mark, actions, note, noteId, wide, below, children, ...rest } = props
+  const { title, titleId, htmlFor, badge, actions, note, noteId, wide, below, children, ...rest } = props
   return (
-    <PanelRow {...rest} className={classNames(styles['decision'], wide && styles['wide'])}>
+    <PanelRow {...rest} className={joinClassNames(styles['decision'], wide && styles['wide'])}>
       <div className={styles['words']}>
         <div className={styles['title']}>
           {htmlFor ? (
@@ -73,7 +73,7 @@ export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
           ) : (
             <span id={titleId}>{title}</span>
           )}
-          {mark && <> {mark}</>}
+          {badge && <> {badge}</>}
           {actions}
         </div>
         {note && <small id={noteId}>{note}</small>}
@@ -87,9 +87,9 @@ export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
 interface FoldProps {
   readonly title: string
   /** A tag after the title. */
-  readonly mark?: React.ReactNode
+  readonly badge?: React.ReactNode
   /** Sums up the content, in the title line. */
-  readonly value: React.ReactNode
+  readonly summary: React.ReactNode
   /** Highlights the summary, because the user has changed the default. */
   readonly isSet?: boolean
   readonly open: boolean
@@ -103,8 +103,8 @@ interface FoldProps {
 /** A collapsible row that shows a summary of its content. */
 export function Fold({
   title,
-  mark,
-  value,
+  badge,
+  summary,
   isSet,
   open,
   onToggle,
@@ -118,9 +118,9 @@ export function Fold({
         <Icon name={open ? 'chevron-down' : 'chevron-right'} size={14} />
         <span>
           {title}
-          {mark && <> {mark}</>}
+          {badge && <> {badge}</>}
         </span>
-        <span className={classNames(styles['value'], isSet && styles['isSet'])}>{value}</span>
+        <span className={joinClassNames(styles['value'], isSet && styles['isSet'])}>{summary}</span>
       </button>
       {!open && whileClosed && <div className={styles['closed']}>{whileClosed}</div>}
       {open && (

@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import checkListStyles from './CheckList.module.css'
 import styles from './ListInput.module.css'
 
@@ -59,7 +59,7 @@ export function YamlInput({ value, errorLine, className, ...rest }: YamlInputPro
   const rowCount = Math.max(2, (value || (rest.placeholder ?? '')).split('\n').length)
   const isInvalid = errorLine !== undefined && errorLine !== null
   return (
-    <div className={classNames(styles['frame'], isInvalid && styles['invalid'], className)}>
+    <div className={joinClassNames(styles['frame'], isInvalid && styles['invalid'], className)}>
       <div className={styles['numbers']} aria-hidden="true">
         {Array.from({ length: rowCount }, (_, index) => (
           // eslint-disable-next-line react/no-array-index-key

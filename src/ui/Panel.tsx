@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
 import styles from './Panel.module.css'
 
@@ -6,12 +6,12 @@ import styles from './Panel.module.css'
 
 /** A box with a border around related content. It has no padding, so the content must bring its own. */
 export function Panel({ className, ...rest }: React.ComponentProps<'div'>): React.JSX.Element {
-  return <div {...rest} className={classNames(styles['panel'], className)} />
+  return <div {...rest} className={joinClassNames(styles['panel'], className)} />
 }
 
 /** A row of a panel with a line above, except for the first. Text comes first, then actions. */
 export function PanelRow({ className, ...rest }: React.ComponentProps<'div'>): React.JSX.Element {
-  return <div {...rest} className={classNames(styles['row'], className)} />
+  return <div {...rest} className={joinClassNames(styles['row'], className)} />
 }
 
 /** The colour and icon of a status text; `plain` is neutral. */
@@ -30,9 +30,9 @@ interface StatusTextProps {
 }
 
 /** A short status, such as a warning, with the icon and the colour of its tone. */
-export function VerdictLine({ tone, children }: StatusTextProps): React.JSX.Element {
+export function StatusText({ tone, children }: StatusTextProps): React.JSX.Element {
   return (
-    <span className={classNames(styles['verdict'], styles[tone])}>
+    <span className={joinClassNames(styles['verdict'], styles[tone])}>
       <Icon name={iconsByTone[tone]} size={15} />
       <span>{children}</span>
     </span>

@@ -15,7 +15,7 @@ export interface PartsColumn {
 
 interface PartsTableProps {
   readonly caption: string
-  readonly part: string
+  readonly firstColumnTitle: string
   /** The columns after the first one. */
   readonly columns: readonly PartsColumn[]
   /** One `PartsRow` for each part. */
@@ -33,19 +33,24 @@ interface PartsRowProps {
   /** Full-width content below the row, such as errors and findings. */
   readonly below?: React.ReactNode
   /** Receives the element below the row, into which the cells can render through a React portal. */
-  readonly belowRef?: React.Ref<HTMLTableCellElement>
+  readonly portalTargetRef?: React.Ref<HTMLTableCellElement>
   /** Whether the row is the selected option. */
   readonly isChosen?: boolean
 }
 
 /** A table with a column for each question. If it is narrow, its rows become blocks. */
-export function PartsTable({ caption, part, columns, children }: PartsTableProps): React.JSX.Element {
+export function PartsTable({
+  caption,
+  firstColumnTitle,
+  columns,
+  children,
+}: PartsTableProps): React.JSX.Element {
   return (
     <div className={styles['frame']}>
       <table className={styles['table']} aria-label={caption}>
         <thead>
           <tr>
-            <th scope="col">{part}</th>
+            <th scope="col">{firstColumnTitle}</th>
             {columns.map(({ id, title, note }) => (
               <th key={id} scope="col">
                 {title} {note && <InputHeadings subtitle={note} />}
@@ -61,7 +66,7 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
 
 /** The row of one part, with optional content below it. */
 export function PartsRow(props: PartsRowProps): React.JSX.Element {
-  const { id, columns, title, note, cells, below, belowRef, isChosen } = props
+  const { id, columns, title, note, cells, below, portalTargetRef, isChosen } = props
   return (
     <tbody data-part={id} className={isChosen ? styles['chosen'] : undefined}>
       <tr>
@@ -78,9 +83,9 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
           </td>
         ))}
       </tr>
-      {(below || belowRef) && (
+      {(below || portalTargetRef) && (
         <tr className={styles['below']}>
-          <td ref={belowRef} colSpan={columns.length + 1}>
+          <td ref={portalTargetRef} colSpan={columns.length + 1}>
             {below}
           </td>
         </tr>

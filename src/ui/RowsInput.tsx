@@ -1,6 +1,6 @@
 import { Fragment, useRef } from 'react'
 import { flushSync } from 'react-dom'
-import { Button, classNames, IconButton } from './Button.tsx'
+import { Button, joinClassNames, IconButton } from './Button.tsx'
 import { SelectInput, TextInput } from './Field.tsx'
 import { messages } from './messages.ts'
 import styles from './RowsInput.module.css'
@@ -80,7 +80,7 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
       onBlur={({ currentTarget, relatedTarget }) => onBlur(!currentTarget.contains(relatedTarget))}
     >
       {rows.length > 0 && (
-        <ul className={classNames(hasLongKey && styles['longKeys'])}>
+        <ul className={joinClassNames(hasLongKey && styles['longKeys'])}>
           {rows.map((row, rowIndex) => (
             // Rows have no other identity than their position, because their keys change while typing.
             // eslint-disable-next-line react/no-array-index-key
@@ -96,7 +96,7 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
               />
               <IconButton
                 icon="close"
-                label={messages.remove(rowNoun, rowIndex + 1)}
+                label={messages.removeRow(rowNoun, rowIndex + 1)}
                 onClick={() => actions.removeRow(rowIndex)}
               />
             </li>
@@ -109,7 +109,7 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
         className={styles['add'] ?? ''}
         onClick={() => actions.addRow(rows.length)}
       >
-        {messages.add(rowNoun)}
+        {messages.addRow(rowNoun)}
       </Button>
     </fieldset>
   )
@@ -152,7 +152,7 @@ function RowCells(props: RowCellsProps): React.ReactNode {
       value: row.cells[columnIndex] ?? '',
       invalid: invalidCell?.row === rowIndex && invalidCell.column === columnIndex,
       'aria-label':
-        columns.length > 1 ? messages.cellOf(rowNoun, rowNumber, title) : `${rowNoun} ${rowNumber}`,
+        columns.length > 1 ? messages.cellLabel(rowNoun, rowNumber, title) : `${rowNoun} ${rowNumber}`,
       onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
         actions.replaceRow(rowIndex, { ...row, cells: row.cells.with(columnIndex, target.value) }),
     }
@@ -167,7 +167,7 @@ function RowCells(props: RowCellsProps): React.ReactNode {
           mono
           readOnly={isDefaultKey}
           placeholder={row.defaultText ?? column.getRowPlaceholder?.(row.cells) ?? column.placeholder}
-          className={classNames(
+          className={joinClassNames(
             (isDefault || isDefaultKey) && styles['default'],
             column.isWide && styles['wide'],
           )}

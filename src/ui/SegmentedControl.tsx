@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import styles from './Choices.module.css'
 
 // A segmented control: a row of buttons of which one is selected.
@@ -35,7 +35,7 @@ export function SegmentedControl(props: SegmentedControlProps): React.JSX.Elemen
       aria-label={label}
       aria-labelledby={labelledBy}
       aria-describedby={describedBy}
-      className={classNames(styles['group'], isDefault && styles['default'], className)}
+      className={joinClassNames(styles['group'], isDefault && styles['default'], className)}
     >
       {options.map((option) => (
         <label key={option.value} className={styles['segment']}>

@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { messages } from './messages.ts'
 import styles from './Stepper.module.css'
@@ -10,11 +10,11 @@ interface StepperProps {
   /** The typed text, which may not be a number; empty if the default applies. */
   readonly value: string
   /** Shown as the placeholder. */
-  readonly fallback: string
+  readonly defaultText: string
   readonly onChange: (text: string) => void
   /** The minimum for the buttons and arrow keys. */
-  readonly least?: number
-  readonly invalid?: boolean
+  readonly min?: number
+  readonly isInvalid?: boolean
   readonly describedBy?: string | undefined
   readonly onFocus?: () => void
   readonly onBlur?: () => void
@@ -22,18 +22,7 @@ interface StepperProps {
 
 /** An input for a small number, with a minus and a plus button. Any other number can be typed. */
 export function Stepper(props: StepperProps): React.JSX.Element {
-  const {
-    id,
-    label,
-    value,
-    fallback: defaultText,
-    onChange,
-    least: min = 0,
-    invalid,
-    describedBy,
-    onFocus,
-    onBlur,
-  } = props
+  const { id, label, value, defaultText, onChange, min = 0, isInvalid, describedBy, onFocus, onBlur } = props
   const shownText = value.trim() || defaultText
   const count = /^\d+$/.test(shownText) ? Number(shownText) : null
   const lowerCount = count !== null && count > min ? count - 1 : null
@@ -52,12 +41,12 @@ export function Stepper(props: StepperProps): React.JSX.Element {
     changeCount(event.key === 'ArrowUp' ? higherCount : lowerCount)
   }
   return (
-    <span className={classNames(styles['stepper'], invalid && styles['invalid'])}>
+    <span className={joinClassNames(styles['stepper'], isInvalid && styles['invalid'])}>
       <button
         type="button"
         // The arrow keys do the same in the input.
         tabIndex={-1}
-        aria-label={messages.less(label)}
+        aria-label={messages.decrease(label)}
         disabled={lowerCount === null}
         onClick={() => onButtonClick(lowerCount)}
       >
@@ -70,7 +59,7 @@ export function Stepper(props: StepperProps): React.JSX.Element {
         autoComplete="off"
         aria-label={label}
         aria-valuenow={count ?? undefined}
-        aria-invalid={invalid || undefined}
+        aria-invalid={isInvalid || undefined}
         aria-describedby={describedBy}
         value={value}
         placeholder={defaultText}
@@ -82,7 +71,7 @@ export function Stepper(props: StepperProps): React.JSX.Element {
       <button
         type="button"
         tabIndex={-1}
-        aria-label={messages.moreOf(label)}
+        aria-label={messages.increase(label)}
         disabled={higherCount === null}
         onClick={() => onButtonClick(higherCount)}
       >

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Combobox } from './Combobox.tsx'
 import type { TextInputProps } from './Field.tsx'
 import { messages } from './messages.ts'
-import { VerdictLine } from './Panel.tsx'
+import { StatusText } from './Panel.tsx'
 import styles from './SuggestInput.module.css'
 
 interface SuggestedValue {
@@ -36,7 +36,7 @@ export function SuggestInput({ suggestions, ...inputProps }: SuggestInputProps):
       <>
         <span className={styles['value']}>{value}</span>{' '}
         <span className={styles['note']}>
-          {isDiscouraged ? <VerdictLine tone="warning">{note}</VerdictLine> : note}
+          {isDiscouraged ? <StatusText tone="warning">{note}</StatusText> : note}
         </span>
       </>
     ),

@@ -1,4 +1,4 @@
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import styles from './Tabs.module.css'
 
 // A list of tabs and the panel of the selected tab, with the roles and keys that ARIA specifies.
@@ -8,25 +8,20 @@ const buildPanelElementId = (idPrefix: string, tabId: string): string => `${idPr
 
 interface TabPanelProps {
   /** Must be the same as that of the `Tabs`. */
-  readonly name: string
-  readonly id: string
+  readonly idPrefix: string
+  readonly tabId: string
   readonly className?: string | undefined
   readonly children: React.ReactNode
 }
 
 /** Content of the selected tab. */
-export function TabPanel({
-  name: idPrefix,
-  id: tabId,
-  className,
-  children,
-}: TabPanelProps): React.JSX.Element {
+export function TabPanel({ idPrefix, tabId, className, children }: TabPanelProps): React.JSX.Element {
   return (
     <div
       role="tabpanel"
       id={buildPanelElementId(idPrefix, tabId)}
       aria-labelledby={buildTabElementId(idPrefix, tabId)}
-      className={classNames(styles['panel'], className)}
+      className={joinClassNames(styles['panel'], className)}
     >
       {children}
     </div>
@@ -37,28 +32,22 @@ interface Tab {
   readonly id: string
   readonly title: string
   /** The title may be of any length, so it is shortened if the tabs do not fit. */
-  readonly mayShorten?: boolean
+  readonly canShorten?: boolean
   /** A number that is shown after the title. Null reserves space until the number is known. */
   readonly count?: number | null
 }
 
 interface TabsProps {
   /** The start of the element IDs of the tabs and panels. It must be unique on the page. */
-  readonly name: string
+  readonly idPrefix: string
   readonly label: string
   readonly tabs: readonly Tab[]
-  readonly selected: string
+  readonly selectedId: string
   readonly onSelect: (id: string) => void
 }
 
 /** Tabs that can be switched with the arrow keys, Home and End. Use `TabPanel` for the content. */
-export function Tabs({
-  name: idPrefix,
-  label,
-  tabs,
-  selected: selectedId,
-  onSelect,
-}: TabsProps): React.JSX.Element {
+export function Tabs({ idPrefix, label, tabs, selectedId, onSelect }: TabsProps): React.JSX.Element {
   const onKeyDown = (event: React.KeyboardEvent<HTMLButtonElement>): void => {
     const currentIndex = tabs.findIndex((tab) => tab.id === selectedId)
     const isRightToLeft = getComputedStyle(event.currentTarget).direction === 'rtl'
@@ -71,7 +60,7 @@ export function Tabs({
   }
   return (
     <div role="tablist" aria-label={label} className={styles['tabs']}>
-      {tabs.map(({ id, title, count, mayShorten: canShorten }) => (
+      {tabs.map(({ id, title, count, canShorten }) => (
         <button
           key={id}
           type="button"
@@ -81,7 +70,7 @@ export function Tabs({
           aria-controls={buildPanelElementId(idPrefix, id)}
           tabIndex={id === selectedId ? 0 : -1}
           title={canShorten ? title : undefined}
-          className={classNames(styles['tab'], canShorten && styles['shortened'])}
+          className={joinClassNames(styles['tab'], canShorten && styles['shortened'])}
           onClick={() => onSelect(id)}
           onKeyDown={onKeyDown}
         >

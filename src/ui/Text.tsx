@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import type { Severity } from '../core/index.ts'
-import { classNames } from './Button.tsx'
+import { joinClassNames } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
 import { findingCountText, messages } from './messages.ts'
 import { resolveSourceUrl } from './source-url.ts'
@@ -21,11 +21,11 @@ export function VisuallyHidden({ as: Element = 'span', children }: VisuallyHidde
   return <Element className={visuallyHiddenStyles['hidden']}>{children}</Element>
 }
 
-export interface WordsProps {
+export interface RichTextProps {
   /** A message with tags, such as `Press <key>F8</key> to go on`. Tags cannot be nested. */
   readonly text: string
   /** The functions that render the content of each tag. The content of other tags stays plain text. */
-  readonly marks: Readonly<Record<string, (content: string) => React.ReactNode>>
+  readonly renderersByTag: Readonly<Record<string, (content: string) => React.ReactNode>>
 }
 
 /** Matches an element such as `<key>F8</key>`. */
@@ -35,7 +35,7 @@ const elementPattern = /<(?<tag>\w+)>(?<content>.*?)<\/\k<tag>>/g
  * Renders a message that contains elements, so that translations can place them freely. Never use it for text
  * from users.
  */
-export function RichText({ text, marks: renderersByTag }: WordsProps): React.JSX.Element {
+export function RichText({ text, renderersByTag }: RichTextProps): React.JSX.Element {
   const parts: React.ReactNode[] = []
   let plainTextStart = 0
   for (const match of text.matchAll(elementPattern)) {
@@ -62,11 +62,11 @@ interface FindingCountBadgeProps {
 const countRenderers = { hidden: (content: string) => <VisuallyHidden>{content}</VisuallyHidden> }
 
 /** Number of findings of a severity. Renders nothing for zero. */
-export function Count({ severity, count }: FindingCountBadgeProps): React.JSX.Element | null {
+export function FindingCountBadge({ severity, count }: FindingCountBadgeProps): React.JSX.Element | null {
   if (count === 0) return null
   return (
-    <span className={classNames(styles['count'], styles[severity])}>
-      <RichText text={findingCountText[severity](count)} marks={countRenderers} />
+    <span className={joinClassNames(styles['count'], styles[severity])}>
+      <RichText text={findingCountText[severity](count)} renderersByTag={countRenderers} />
     </span>
   )
 }
@@ -97,7 +97,7 @@ export function Kbd({ children }: { readonly children: React.ReactNode }): React
 const afterInnerDotPattern = /(?<=\.)(?=\S)/
 
 /** Lets the paths in a text wrap after their dots. */
-export const Breakable = ({ text }: { readonly text: string }): React.ReactNode =>
+export const BreakAfterDots = ({ text }: { readonly text: string }): React.ReactNode =>
   text.split(afterInnerDotPattern).map((part, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
     <Fragment key={index}>
@@ -113,7 +113,7 @@ export const Breakable = ({ text }: { readonly text: string }): React.ReactNode 
 export function PathCode({ path }: { readonly path: string }): React.JSX.Element {
   return (
     <code className={styles['path']}>
-      <Breakable text={path} />
+      <BreakAfterDots text={path} />
     </code>
   )
 }
@@ -164,7 +164,7 @@ interface TagProps {
 /** A small coloured label after a title, with a text such as "Platform" or "deprecated". */
 export function Tag({ tone, title, children }: TagProps): React.JSX.Element {
   return (
-    <span className={classNames(tagStyles['tag'], tagStyles[tone])} title={title}>
+    <span className={joinClassNames(tagStyles['tag'], tagStyles[tone])} title={title}>
       {children}
     </span>
   )

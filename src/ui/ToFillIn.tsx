@@ -11,7 +11,7 @@ interface MissingValueMarkerProps {
 }
 
 /** Puts a frame and a label on an empty input whose value only the user knows. */
-export function ToFillIn({ id, label, children }: MissingValueMarkerProps): React.JSX.Element {
+export function MissingValueMarker({ id, label, children }: MissingValueMarkerProps): React.JSX.Element {
   // The elements are the same with and without the label, so that the input keeps the focus.
   return (
     <span className={label === null ? styles['plain'] : styles['frame']}>

@@ -10,13 +10,13 @@ export const messages = {
   suggestions: () => t`Suggestions`,
   closeDialog: () => t`Close`,
   why: () => t`Why`,
-  add: (rowNoun: string) => t`Add ${rowNoun}`,
-  remove: (rowNoun: string, rowNumber: number) => t`Remove ${rowNoun} ${rowNumber}`,
+  addRow: (rowNoun: string) => t`Add ${rowNoun}`,
+  removeRow: (rowNoun: string, rowNumber: number) => t`Remove ${rowNoun} ${rowNumber}`,
   /** The accessible name of an input in a table, such as "label 2: key". */
-  cellOf: (rowNoun: string, rowNumber: number, columnTitle: string) =>
+  cellLabel: (rowNoun: string, rowNumber: number, columnTitle: string) =>
     t`${rowNoun} ${rowNumber}: ${columnTitle}`,
-  less: (pluralNoun: string) => t`Fewer ${pluralNoun}`,
-  moreOf: (pluralNoun: string) => t`More ${pluralNoun}`,
+  decrease: (pluralNoun: string) => t`Fewer ${pluralNoun}`,
+  increase: (pluralNoun: string) => t`More ${pluralNoun}`,
 }
 
 export const severityNames: Readonly<Record<Severity, () => string>> = {
@@ -33,14 +33,14 @@ export const findingCountText: Readonly<Record<Severity, (count: number) => stri
 }
 
 /** The visible text of a Copy button before a click, after a success and after a failure. */
-export const copyText = {
+export const copyButtonLabels = {
   idle: () => t`Copy`,
   copied: () => t`Copied`,
   failed: () => t`Copy failed`,
 }
 
 /** The texts of a Copy button for screen readers, which also say what is copied. */
-export const copyNames = {
+export const copyButtonAriaLabels = {
   idle: (contentName: string) => t`Copy ${contentName}`,
   copied: (contentName: string) => t`Copied ${contentName}`,
   failed: (contentName: string) => t`Failed to copy ${contentName}`,

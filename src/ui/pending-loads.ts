@@ -6,7 +6,7 @@ import { useDeferredValue, useLayoutEffect } from 'react'
 const pendingLoads = new Set<Promise<unknown>>()
 
 /** Makes Copy, Download and Share wait for a load. The caller reports its failure. */
-export function trackLoad<Result>(load: Promise<Result>): Promise<Result> {
+export function holdExportsDuringLoad<Result>(load: Promise<Result>): Promise<Result> {
   pendingLoads.add(load)
   return load.finally(() => pendingLoads.delete(load))
 }
@@ -45,6 +45,6 @@ function startManualLoad(): () => void {
   const load = new Promise<void>((resolve) => {
     resolveLoad = resolve
   })
-  void trackLoad(load)
+  void holdExportsDuringLoad(load)
   return () => resolveLoad?.()
 }

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadVersion } from '../../../src/core/chart/load-version.ts'
-import type { PackedFile, OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
+import { loadChartOfMinor } from '../../../src/core/chart/load-version.ts'
+import type { ChartPackageFile, OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import type { Manifest, RenderResult } from '../../../src/core/chart/render/chart.ts'
 import type { Json } from '../../../src/core/text/json.ts'
 import { isSameJson } from '../../../src/core/text/values/tree.ts'
@@ -17,7 +17,7 @@ export type TemplateDigests = Readonly<Record<string, string>>
 
 const digestsFile = join(import.meta.dirname, 'template-digests.json')
 
-export const computeDigests = (files: readonly PackedFile[]): TemplateDigests =>
+export const computeDigests = (files: readonly ChartPackageFile[]): TemplateDigests =>
   Object.fromEntries(
     files
       .filter(({ name }) => name.startsWith('templates/'))
@@ -48,7 +48,7 @@ export async function listChangedOutputs(
   minor: string,
   inputs: readonly Input[],
 ): Promise<string[]> {
-  const builtIn = await loadVersion(minor)
+  const builtIn = await loadChartOfMinor(minor)
   if (!builtIn) throw new Error(`${minor} is not built in`)
   const changedFiles = inputs.flatMap(({ values: text, release, kubeVersion }) => {
     const parsed = readValues(text)

@@ -1,4 +1,4 @@
-import type { Availability, OptionRow } from '../../../src/core/chart/facts/kubernetes-options.ts'
+import type { OptionAvailability, OptionRow } from '../../../src/core/chart/facts/kubernetes-options.ts'
 
 /** What one release says about a feature gate or a flag. */
 export interface Seen {
@@ -17,7 +17,7 @@ export function addRelease(
   release: ReadonlyMap<string, Seen>,
   { oldest, minor }: { readonly oldest: number; readonly minor: number },
 ): readonly OptionRow[] {
-  const table = new Map<string, Availability>()
+  const table = new Map<string, OptionAvailability>()
   for (const { names, ...known } of rows)
     for (const name of names.split(' '))
       table.set(name, release.has(name) ? known : { ...known, last: known.last ?? minor - 1 })
@@ -33,7 +33,7 @@ export function addRelease(
   return grouped(table)
 }
 
-function grouped(table: ReadonlyMap<string, Availability>): readonly OptionRow[] {
+function grouped(table: ReadonlyMap<string, OptionAvailability>): readonly OptionRow[] {
   const groups = new Map<string, OptionRow>()
   for (const name of [...table.keys()].toSorted()) {
     const { first, last, lockedFrom, lockedTo } = table.get(name) ?? {}

@@ -1,4 +1,4 @@
-import { loadVersion } from '../../../src/core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../../src/core/chart/load-version.ts'
 import { buildRuleInput } from '../../../src/core/checks/rule-input.ts'
 import { buildExampleConfig } from '../../../src/core/checks/engine/example-config.ts'
 import { runRules } from '../../../src/core/checks/engine/findings.ts'
@@ -12,7 +12,7 @@ async function found(rule: Rule): Promise<readonly Finding[]> {
   const all = await Promise.all(
     rule.examples.bad.map(async (example) => {
       const config = buildExampleConfig(rule, example)
-      const version = await loadVersion(config.chart, config.cluster.previous?.chart)
+      const version = await loadChartOfMinor(config.chart, config.cluster.previous?.chart)
       return version ? runRules(buildRuleInput(config, version)) : []
     }),
   )

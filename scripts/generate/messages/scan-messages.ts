@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
-import { symptomChoices } from '../../../src/diagnosis/choices.ts'
+import { symptomChoiceGroups } from '../../../src/diagnosis/choices.ts'
 import { defects } from '../../../src/core/chart/facts/defects.ts'
 import { proFeatures } from '../../../src/core/chart/facts/pro-features.ts'
 import { symptoms } from '../../../src/diagnosis/symptoms/index.ts'
 import { rules } from '../../../src/core/checks/rules/index.ts'
 import { buildMessageKey, type Translations } from '../../../src/i18n/index.ts'
 import { distros, intents, licences, platforms } from '../../../src/wizard/form/conditions.ts'
-import { syncedTableTitles } from '../../../src/wizard/steps/workloads/synced-kinds.ts'
+import { syncedKindsTableTitles } from '../../../src/wizard/steps/workloads/synced-kinds.ts'
 import { helpTables } from '../../../src/wizard/help/index.ts'
-import { steps } from '../../../src/wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../../src/wizard/steps/index.ts'
 import { listStepFields, valueEditingSteps } from '../../../src/wizard/steps/field-index.ts'
 import { allPresets, availablePresetOptions } from '../../../src/wizard/steps/start/presets.ts'
 import { backingStores } from '../../../src/wizard/steps/backing-store/stores.ts'
@@ -140,17 +140,17 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     data: symptoms,
     keys: ['meaning', 'title', 'outputIfConfirmed', 'warningText', 'text'],
   },
-  { file: 'src/diagnosis/choices', data: symptomChoices, keys: ['title'] },
+  { file: 'src/diagnosis/choices', data: symptomChoiceGroups, keys: ['title'] },
   { file: 'src/core/chart/facts/defects', data: defects, keys: ['title', 'workaround'] },
   { file: 'src/core/chart/facts', data: proFeatures, keys: ['name', 'freeAlternative'] },
   { file: 'src/wizard/help', data: helpTables, keys: ['title', 'help'] },
   {
     file: 'src/wizard/steps',
-    data: [steps, valueEditingSteps],
+    data: [wizardStepOutlines, valueEditingSteps],
     keys: ['title', 'help', 'needs', 'hostRequirementText', 'unit', 'note', 'rowTitle', ...optionsWithNames],
   },
   { file: 'src/wizard/steps/start', data: [allPresets, availablePresetOptions], keys: ['title', 'summary'] },
-  { file: 'src/wizard/steps/workloads', data: syncedTableTitles, keys: ['title', 'rowTitle'] },
+  { file: 'src/wizard/steps/workloads', data: syncedKindsTableTitles, keys: ['title', 'rowTitle'] },
   {
     file: 'src/wizard/steps/backing-store',
     data: backingStores,

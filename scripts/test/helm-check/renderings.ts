@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { CorpusCase } from '../../../src/core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../../src/core/chart/corpus/compare-case.ts'
 import { decodeBase64 } from '../../../src/core/text/go/encodings.ts'
 import { fromYaml } from '../../../src/core/text/go/read-yaml.ts'
 import { isObject, type JsonObject } from '../../../src/core/text/json.ts'
@@ -11,12 +11,12 @@ import { getAtPath, setAtPath } from '../../../src/core/text/values/tree.ts'
 import { readValues } from '../../../src/core/text/values/yaml.ts'
 
 /** The input of a run: a recorded case without its result. */
-export interface Input extends Pick<CorpusCase, 'id' | 'release' | 'kubeVersion' | 'values'> {
+export interface Input extends Pick<RecordedHelmCase, 'id' | 'release' | 'kubeVersion' | 'values'> {
   /** The version of the release, if a source checkout has another one. */
   readonly chartVersion?: string
 }
 
-type Expected = CorpusCase['expect']
+type Expected = RecordedHelmCase['expect']
 interface Document {
   readonly source: string
   readonly object: JsonObject | null
@@ -88,7 +88,7 @@ export function renderWithHelm(
 }
 
 /** Results of the vCluster chart as a recorded case. The config is stored separately from its Secret. */
-export function recordOf(input: Input, rendering: Rendering, chartVersion: string): CorpusCase {
+export function recordOf(input: Input, rendering: Rendering, chartVersion: string): RecordedHelmCase {
   const { id, release, kubeVersion, values } = input
   const given = { id, source: 'recorded', chartVersion, release, kubeVersion, values }
   if (!rendering.ok) return { ...given, expect: { error: rendering.error, errorKind: rendering.kind } }

@@ -1,12 +1,12 @@
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { useDelivery } from '../export/delivery.ts'
+import { useGeneratedFiles } from '../export/delivery.ts'
 import { messages as exportMessages } from '../export/messages.ts'
-import { downloadParcel } from '../export/save.ts'
+import { startDownload } from '../export/save.ts'
 import { downloadUserFilePatches } from './upgrade-files.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
-import { useFileChange } from './use-file-change.ts'
-import { readsValuesFile } from './plan-input.ts'
+import { useUserFileChangePlan } from './use-file-change.ts'
+import { doCommandsUseGeneratedValues } from './plan-input.ts'
 
 // The download button in the footer of "Apply", the last step of the wizard when the user changes a running
 // virtual cluster.
@@ -19,8 +19,8 @@ const installerFilesKind = 'tool'
  * read.
  */
 export default function ApplyFooter(): React.JSX.Element | null {
-  const fileChange = useFileChange()
-  const { files, problem, request } = useDelivery(installerFilesKind)
+  const fileChange = useUserFileChangePlan()
+  const { files, problem, request } = useGeneratedFiles(installerFilesKind)
   if (fileChange && fileChange.patches.length > 0) {
     return (
       <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
@@ -29,11 +29,11 @@ export default function ApplyFooter(): React.JSX.Element | null {
     )
   }
   // The file change is undefined while it is computed, and null if the user has no files open.
-  const shouldOfferValuesFile = fileChange === null && readsValuesFile(request.config)
+  const shouldOfferValuesFile = fileChange === null && doCommandsUseGeneratedValues(request.config)
   if (!shouldOfferValuesFile) return null
   const canDownload = problem === null
   // The step already shows the options for secrets, so the download need not ask for them.
-  const downloadFiles = (): void => void downloadParcel(installerFilesKind, { isChoiceShown: true })
+  const downloadFiles = (): void => void startDownload(installerFilesKind, { areSecretOptionsShown: true })
   return (
     <Button icon="download" disabled={!canDownload} onClick={downloadFiles}>
       {canDownload ? exportMessages.download(files) : t`Download the files`}

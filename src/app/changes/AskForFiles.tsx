@@ -1,20 +1,19 @@
 import { useState } from 'react'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import { resolveInstaller } from '../../core/index.ts'
+import { resolveInstaller, type RunningReleaseState } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { withOwnSecrets } from '../../wizard/summary/keep-secrets.ts'
+import { fillReceivedWithLocalSecrets } from '../../wizard/summary/keep-secrets.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { dispatch, dispatchEdit } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { readPickedFiles } from '../import/many-files.ts'
+import { readChosenFilesOrFolder } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
-import type { RunningReleaseState } from '../../core/config.ts'
 
 // To offer a patch for a running virtual cluster, the page needs the files that install it. After a reload or
 // from a link, it has only the values, so this panel asks for the files.
@@ -23,13 +22,13 @@ interface UserFilesChooserProps {
   readonly runningRelease: RunningReleaseState
 }
 
-export function AskForFiles({ runningRelease }: UserFilesChooserProps): React.JSX.Element {
+export function UserFilesChooser({ runningRelease }: UserFilesChooserProps): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
   // The label identifies the release within a folder, so it is set only if a folder was opened.
   const wasOpenedFromFolder = runningRelease.label !== undefined
 
   async function handlePickedFiles(pickedFiles: readonly File[]): Promise<void> {
-    const files = await readPickedFiles(pickedFiles)
+    const files = await readChosenFilesOrFolder(pickedFiles)
     if (!files) return
     try {
       const hasMatchingCluster = await tryOpenUserFiles(files)
@@ -47,8 +46,8 @@ export function AskForFiles({ runningRelease }: UserFilesChooserProps): React.JS
           : t`Choose your files to get a patch. Without them, the steps say what to change manually.`}
       </p>
       <div>
-        <FileChooser title={t`Choose a folder`} onChoose={handlePickedFiles} isFolder />
-        <FileChooser title={t`Choose files`} onChoose={handlePickedFiles} />
+        <FileChooser label={t`Choose a folder`} onChoose={handlePickedFiles} shouldChooseFolder />
+        <FileChooser label={t`Choose files`} onChoose={handlePickedFiles} />
         {wasOpenedFromFolder && (
           <Button variant="link" onClick={() => runKeepingFocus(() => detachFromFolder(runningRelease))}>
             {t`Continue without them`}
@@ -75,8 +74,8 @@ function detachFromFolder(runningRelease: RunningReleaseState): void {
  * its names, version and values.
  */
 async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
-  const { findConfiguredCluster } = await import('../../repositories/edit/file-change.ts')
-  const clusterInFiles = await findConfiguredCluster(files, getWizardState().config)
+  const { findRunningClusterInFiles } = await import('../../repositories/edit/file-change.ts')
+  const clusterInFiles = await findRunningClusterInFiles(files, getWizardState().config)
   // The config is read again, because the user may have edited it during the search.
   const { config } = getWizardState()
   const runningRelease = config.cluster.previous
@@ -89,7 +88,7 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   )
   // Links and drafts have placeholders instead of secrets, so take the real ones from the files.
   const configWithRealSecrets = { ...config, overrides: values }
-  const { overrides } = withOwnSecrets(config, configWithRealSecrets)
+  const { overrides } = fillReceivedWithLocalSecrets(config, configWithRealSecrets)
   const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
   setUserFiles(files)
   dispatch({ type: 'edit-without-follow-ups', patch: { overrides, cluster: { previous: releaseFromFiles } } })

@@ -21,11 +21,11 @@ interface FleetScopeProps {
 const maxShownNames = 4
 
 /** Puts `FleetScopeRows` into a panel of their own, if they have anything to show. */
-export function ChangeScope({ fileChange }: FleetScopeProps): React.JSX.Element | null {
+export function FleetScopePanel({ fileChange }: FleetScopeProps): React.JSX.Element | null {
   if (!fileChange || !isFileShared(fileChange)) return null
   return (
     <Panel>
-      <ChangeScopeRows fileChange={fileChange} />
+      <FleetScopeRows fileChange={fileChange} />
     </Panel>
   )
 }
@@ -33,7 +33,7 @@ export function ChangeScope({ fileChange }: FleetScopeProps): React.JSX.Element 
 /**
  * Shows the choice between one and all virtual clusters, and below it the effects on the others that change.
  */
-export function ChangeScopeRows({ fileChange }: FleetScopeProps): React.JSX.Element | null {
+export function FleetScopeRows({ fileChange }: FleetScopeProps): React.JSX.Element | null {
   const { shouldChangeWholeFleet } = useUserFiles()
   const [selectedPlan, ...otherPlans] = fileChange?.clusterPlans ?? []
   if (!fileChange || !selectedPlan || !isFileShared(fileChange)) return null
@@ -93,13 +93,13 @@ function isFileShared({ clusterPlans, relativeLabels }: FileChangePlan): boolean
 }
 
 /** Joins the effects, errors and warnings of one virtual cluster's change into a paragraph. */
-function describeEffects({ input, plan }: ClusterPlan): string {
+function describeEffects({ planInput, plan }: ClusterPlan): string {
   const hasNothingToDo = plan.steps.length === 0
   if (hasNothingToDo) return t`No changes to the running cluster`
   const sentences = new Set<string>()
   const isUpgradeImpossible = plan.upgrades.length === 0
   if (isUpgradeImpossible) sentences.add(t`This virtual cluster cannot be changed in this way.`)
-  for (const effect of listChangeEffects(input.runningRelease, input.newRelease)) {
+  for (const effect of listChangeEffects(planInput.runningRelease, planInput.newRelease)) {
     sentences.add(summariseEffect(effect.name))
   }
   for (const finding of [...plan.findings.errors, ...plan.findings.warnings]) {

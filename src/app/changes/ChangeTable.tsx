@@ -1,7 +1,7 @@
 import type { Path } from '../../core/index.ts'
-import { Breakable, VisuallyHidden } from '../../ui/Text.tsx'
+import { BreakAfterDots, VisuallyHidden } from '../../ui/Text.tsx'
 import { formatQuantityWithSpace } from '../../wizard/form/words.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
@@ -78,8 +78,13 @@ export function WideRow({ children }: { readonly children: React.ReactNode }): R
 export function SettingLink({ path }: { readonly path: Path | null }): React.JSX.Element {
   if (!path) return <>{messages.vclusterVersionRow()}</>
   return (
-    <button type="button" className={styles['name']} title={path.join('.')} onClick={() => openField(path)}>
-      <Breakable text={findSettingTitle(path)} />
+    <button
+      type="button"
+      className={styles['name']}
+      title={path.join('.')}
+      onClick={() => goToSettingField(path)}
+    >
+      <BreakAfterDots text={findSettingTitle(path)} />
     </button>
   )
 }

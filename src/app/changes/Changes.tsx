@@ -1,28 +1,27 @@
 import { Suspense, useState } from 'react'
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { confirmFacts, installerTraitsById } from '../../core/index.ts'
+import { buildConfirmingPatch, installerTraitsById, type RunningReleaseState } from '../../core/index.ts'
 import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { ReleaseFields } from '../base/components/ReleaseFields.tsx'
-import { setMoreSectionOpen, useMoreSectionOpen } from '../base/routing/open-fact.ts'
+import { setStartStepSectionOpen, useStartStepSectionOpen } from '../base/routing/open-fact.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import styles from './Changes.module.css'
-import { ChangeScopeRows } from './ChangeScope.tsx'
-import { UncheckedInstallerFields } from './InstallerFields.tsx'
+import { FleetScopeRows } from './ChangeScope.tsx'
+import { UncheckedInstallerFieldList } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
 import { NewFindings } from './NewFindings.tsx'
 import { TargetVersion } from './TargetVersion.tsx'
-import { UnknownEffect } from './UnknownEffect.tsx'
-import { useFileChange } from './use-file-change.ts'
+import { MissingValuesPanel } from './UnknownEffect.tsx'
+import { useUserFileChangePlan } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import { WhatChanges } from './WhatChanges.tsx'
-import type { RunningReleaseState } from '../../core/config.ts'
 
 // The first step of the wizard when the user edits a running virtual cluster. It compares the running release
 // with the configuration in the form, and lists each change with its effect.
@@ -32,12 +31,12 @@ const chooseRunningClusterRoute = 'runs-now'
 
 export default function Changes(): React.JSX.Element {
   const release = useWizard((state) => state.config.release)
-  const headingRef = useStepTitle('start', messages.pageTitle(release.name))
+  const headingRef = useStepHeadingRef('start', messages.pageTitle(release.name))
   // The analysis compares the running values with the new ones. It is null while the charts load.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const runningRelease = useWizard(({ config }) => config.cluster.previous)
   // These two exist only if the user's own files, such as a Flux folder, are open.
-  const fileChange = useFileChange()
+  const fileChange = useUserFileChangePlan()
   const installerReport = useInstallerReport()
 
   const settingRows = analysis
@@ -57,11 +56,11 @@ export default function Changes(): React.JSX.Element {
           <RunningReleaseLine runningRelease={runningRelease} />
           <Panel>
             <TargetVersion runningRelease={runningRelease} />
-            {hasChangedSettings && <ChangeScopeRows fileChange={fileChange} />}
+            {hasChangedSettings && <FleetScopeRows fileChange={fileChange} />}
           </Panel>
         </>
       )}
-      {analysis?.hasMissingValues && <UnknownEffect />}
+      {analysis?.hasMissingValues && <MissingValuesPanel />}
       {analysis ? (
         <WhatChanges
           analysis={analysis}
@@ -76,7 +75,7 @@ export default function Changes(): React.JSX.Element {
           <NewFindings runningRelease={runningRelease} />
         </Suspense>
       )}
-      <UncheckedInstallerFields report={installerReport} />
+      <UncheckedInstallerFieldList report={installerReport} />
       <ReleaseSection />
     </div>
   )
@@ -102,7 +101,7 @@ function RunningReleaseLine({
 
 /** Records that the release name and namespace are the real ones. The ID `name` stands for both. */
 function confirmReleaseNames(): void {
-  dispatchEdit((config) => confirmFacts(config, ['name']))
+  dispatchEdit((config) => buildConfirmingPatch(config, ['name']))
 }
 
 /** Asks for the release name and namespace, which the commands need and a values file does not contain. */
@@ -112,17 +111,17 @@ function ReleaseSection(): React.JSX.Element {
   // The section starts open if the name is unconfirmed. That is kept as state, because typing a name confirms
   // it, and the section must not close while the user types.
   const [isAskingForName, setAskingForName] = useState(!isNameConfirmed)
-  const wasOpenedByUser = useMoreSectionOpen()
+  const wasOpenedByUser = useStartStepSectionOpen()
   const isOpen = wasOpenedByUser || isAskingForName
   return (
     <Panel>
       <Fold
         title={messages.releaseSectionTitle()}
-        value={isNameConfirmed ? `${namespace}/${name}` : messages.nameNotConfirmed()}
+        summary={isNameConfirmed ? `${namespace}/${name}` : messages.nameNotConfirmed()}
         open={isOpen}
         onToggle={() => {
           setAskingForName(false)
-          setMoreSectionOpen(!isOpen)
+          setStartStepSectionOpen(!isOpen)
         }}
       >
         <ReleaseFields />

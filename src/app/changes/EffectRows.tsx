@@ -7,9 +7,13 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { type Finding, isPathPrefix, type Path } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { type Tone, VerdictLine } from '../../ui/Panel.tsx'
-import { Breakable } from '../../ui/Text.tsx'
-import { buildFindingKey, FindingCard, formatWayForwardTitle } from '../base/components/FindingCard.tsx'
+import { type Tone, StatusText } from '../../ui/Panel.tsx'
+import { BreakAfterDots } from '../../ui/Text.tsx'
+import {
+  buildFindingKey,
+  FindingCard,
+  formatUpgradeWorkaroundTitle,
+} from '../base/components/FindingCard.tsx'
 import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -20,7 +24,7 @@ import { messages } from './messages.ts'
 // The table of changes groups the changed settings by their effect, such as "restarts pods". This file
 // renders the rows of one group.
 
-export const groupTones: Readonly<Record<EffectGroup, Tone>> = {
+export const tonesByEffectGroup: Readonly<Record<EffectGroup, Tone>> = {
   // The user must revert the change.
   'take-back': 'error',
   // The upgrade would be refused.
@@ -42,7 +46,7 @@ interface EffectGroupRowsProps {
   readonly rows: readonly ChangedValueRow[]
 }
 
-export function EffectRows({ analysis, group, rows }: EffectGroupRowsProps): React.JSX.Element | null {
+export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps): React.JSX.Element | null {
   const findings = useWizard(({ view }) => view.findings)
   if (rows.length === 0) return null
   const groupTitle = formatEffectGroupTitle(group, analysis.effects)
@@ -56,7 +60,7 @@ export function EffectRows({ analysis, group, rows }: EffectGroupRowsProps): Rea
     return (
       <tbody aria-label={groupTitle}>
         <WideRow>
-          <VerdictLine tone={groupTones[group]}>{groupTitle}</VerdictLine>
+          <StatusText tone={tonesByEffectGroup[group]}>{groupTitle}</StatusText>
           <p>{groupNote}</p>
           <div className={styles['findings']}>
             {errors.map((finding) => (
@@ -132,8 +136,8 @@ function EffectCell(props: SettingRowProps): React.JSX.Element {
   const { headline, text } = describeEffect(props)
   return (
     <>
-      {headline !== null && <VerdictLine tone={groupTones[row.group]}>{headline}</VerdictLine>}
-      {text !== '' && <p>{row.isMigratedSetting ? <Breakable text={text} /> : text}</p>}
+      {headline !== null && <StatusText tone={tonesByEffectGroup[row.group]}>{headline}</StatusText>}
+      {text !== '' && <p>{row.isMigratedSetting ? <BreakAfterDots text={text} /> : text}</p>}
       {row.furtherExplanations.length > 0 && (
         <details>
           <summary>{messages.showMore()}</summary>
@@ -179,7 +183,7 @@ function EffectButtons({ row }: { readonly row: ChangedValueRow }): React.JSX.El
       )}
       {upgradeWorkaround && (
         <Button variant="link" onClick={() => navigate('install')}>
-          {formatWayForwardTitle(upgradeWorkaround)}
+          {formatUpgradeWorkaroundTitle(upgradeWorkaround)}
         </Button>
       )}
     </div>

@@ -8,8 +8,8 @@ import {
   isHarmful,
 } from '../../repositories/fields/installer-report.ts'
 import { Group } from '../../ui/Group.tsx'
-import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
-import { Breakable } from '../../ui/Text.tsx'
+import { Panel, PanelRow, type Tone, StatusText } from '../../ui/Panel.tsx'
+import { BreakAfterDots } from '../../ui/Text.tsx'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
 import { ChangeRow, ChangeTable } from './ChangeTable.tsx'
@@ -32,7 +32,7 @@ export function chooseInstallerTone(change: InstallerChange): Tone {
 /**
  * The table rows for the installer's fields that make the change behave differently than its values suggest.
  */
-export function InstallerRows({ changes }: Pick<InstallerReport, 'changes'>): React.JSX.Element | null {
+export function InstallerFieldRows({ changes }: Pick<InstallerReport, 'changes'>): React.JSX.Element | null {
   if (changes.length === 0) return null
   return (
     <tbody>
@@ -41,14 +41,14 @@ export function InstallerRows({ changes }: Pick<InstallerReport, 'changes'>): Re
           key={`${change.object} ${change.field}`}
           name={
             <code>
-              <Breakable text={change.field} />
+              <BreakAfterDots text={change.field} />
             </code>
           }
           before={change.before}
           after={change.after}
           effect={
             <>
-              <VerdictLine tone={chooseInstallerTone(change)}>{change.explanation}</VerdictLine>
+              <StatusText tone={chooseInstallerTone(change)}>{change.explanation}</StatusText>
               <small>{formatLocation(change)}</small>
             </>
           }
@@ -59,12 +59,12 @@ export function InstallerRows({ changes }: Pick<InstallerReport, 'changes'>): Re
 }
 
 /** Puts `InstallerFieldRows` into a table of their own. */
-export function InstallerEffects({ report }: ReportProps): React.JSX.Element | null {
+export function InstallerFieldTable({ report }: ReportProps): React.JSX.Element | null {
   if (!report || report.changes.length === 0) return null
   return (
     <Panel className={styles['installer']}>
       <ChangeTable>
-        <InstallerRows changes={report.changes} />
+        <InstallerFieldRows changes={report.changes} />
       </ChangeTable>
     </Panel>
   )
@@ -75,7 +75,7 @@ const installersWithOwnFields: readonly InstallerId[] = ['flux', 'argo-cd', 'ter
 /**
  * Lists the installer's fields that the page does not check, or says that it lacks the files to check any.
  */
-export function UncheckedInstallerFields({ report }: ReportProps): React.JSX.Element | null {
+export function UncheckedInstallerFieldList({ report }: ReportProps): React.JSX.Element | null {
   const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
   const areFilesMissing = report === null && installersWithOwnFields.includes(installerId)
   const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
@@ -89,7 +89,7 @@ export function UncheckedInstallerFields({ report }: ReportProps): React.JSX.Ele
         {report?.uncheckedFields.map((field) => (
           <PanelRow key={`${field.object} ${formatUncheckedField(field)}`} className={styles['field']}>
             <code>
-              <Breakable text={formatUncheckedField(field)} />
+              <BreakAfterDots text={formatUncheckedField(field)} />
             </code>
             <small>
               {field.explanation} {formatLocation(field)}

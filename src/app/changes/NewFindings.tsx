@@ -1,20 +1,21 @@
 import { use, useMemo } from 'react'
 import { migrateRunningOverrides } from '../../core/cluster/changes/index.ts'
-import { type DefectWarning, findTriggeredDefects, derive, runningClusterRuleIds } from '../../core/derive.ts'
+import { type DefectWarning, findTriggeredDefects, derive, changeEffectRuleIds } from '../../core/derive.ts'
 import {
   type Catalog,
-  coalesceValues,
+  computeEffectiveValues,
   compareMinors,
   type Finding,
   chartMinorsNewestFirst,
+  type RunningReleaseState,
+  type Config,
 } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
-import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
+import { FindingCard, buildFindingKey, FindingMessage } from '../base/components/FindingCard.tsx'
 import { buildPageEnvironment, useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import type { RunningReleaseState, Config } from '../../core/config.ts'
 import { loadCachedChart } from '../compare/render-sides.ts'
 
 // Shows the errors and warnings that a change would add to a running virtual cluster, and the known defects
@@ -40,7 +41,7 @@ export function NewFindings({
           <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
         ))}
         {[...oldestMinorByDefect].map(([defect, chartMinor]) => (
-          <FindingNote
+          <FindingMessage
             key={defect.title}
             severity="warning"
             title={messages.intermediateVersionDefect(chartMinor, translate(defect.title))}
@@ -57,7 +58,7 @@ export function NewFindings({
  * changes.
  */
 function shouldListFinding({ severity, rule }: Finding): boolean {
-  const isAboutChangeEffect = runningClusterRuleIds.has(rule)
+  const isAboutChangeEffect = changeEffectRuleIds.has(rule)
   return severity !== 'info' && !isAboutChangeEffect
 }
 
@@ -133,7 +134,7 @@ function listDefects(
   config: Config,
 ): readonly DefectWarning[] {
   const migratedOverrides = migrateRunningOverrides(runningRelease.values, catalog).values
-  const effectiveValues = coalesceValues(catalog.defaults, migratedOverrides)
+  const effectiveValues = computeEffectiveValues(catalog.defaults, migratedOverrides)
   const environment = { kubeVersion: config.cluster.kubeVersion, namespace: config.release.namespace }
   return findTriggeredDefects(catalog.chartVersion, effectiveValues, environment).map(
     ({ warning }) => warning,

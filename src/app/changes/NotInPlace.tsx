@@ -2,9 +2,9 @@ import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import type { Plan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { openReplacementCluster } from '../import/open-release.ts'
-import { CorrectionButton } from './RequiredFixes.tsx'
+import { StepFixButton } from './RequiredFixes.tsx'
 import styles from './Changes.module.css'
 
 interface CannotUpgradePanelProps {
@@ -16,20 +16,20 @@ interface CannotUpgradePanelProps {
  * Shown instead of the upgrade commands if a running virtual cluster cannot be changed in this way. It offers
  * to revert the change, or to start a new virtual cluster.
  */
-export function NotInPlace({ analysis, plan }: CannotUpgradePanelProps): React.JSX.Element {
+export function CannotUpgradePanel({ analysis, plan }: CannotUpgradePanelProps): React.JSX.Element {
   const worstEffect = analysis.describeWorstEffect()
   // A step with edits reverts one setting.
   const revertingSteps = plan.steps.filter(({ edits }) => edits !== undefined)
   const messageBoxClass = styles['same']
   return (
     <Panel className={messageBoxClass}>
-      <VerdictLine tone="error">{worstEffect.title}</VerdictLine>
+      <StatusText tone="error">{worstEffect.title}</StatusText>
       <p>
         {worstEffect.detail} {t`There are no commands until this change is reverted.`}
       </p>
       {revertingSteps.map((step) => (
         <p key={step.id}>
-          <CorrectionButton step={step} />
+          <StepFixButton step={step} />
         </p>
       ))}
       {revertingSteps.length === 0 && (

@@ -1,6 +1,6 @@
 import {
   isRecoveryStep,
-  listChangingLines,
+  listMutatingCommands,
   type PlanStep,
   type RunbookBlock,
   type RunbookCommandBlock,
@@ -121,7 +121,7 @@ function toCommandPart(
   note: string | undefined,
 ): StepParts[number] {
   if (!isLongScript(command)) return { text: command.text, note }
-  return { text: command.text, note, title, mutatingCommands: listChangingLines(command) }
+  return { text: command.text, note, title, mutatingCommands: listMutatingCommands(command) }
 }
 
 /**

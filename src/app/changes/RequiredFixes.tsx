@@ -4,7 +4,7 @@ import { t } from '../../i18n/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { buildFindingKey, FindingCard } from '../base/components/FindingCard.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
@@ -36,7 +36,7 @@ export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Elem
       {hasButtons && (
         <div className={styles['buttons']}>
           {stepsWithFix.map((step) => (
-            <CorrectionButton key={step.id} step={step} />
+            <StepFixButton key={step.id} step={step} />
           ))}
           {needsNewCluster && (
             <Button onClick={openReplacementCluster}>{t`Start a new cluster with these values`}</Button>
@@ -51,7 +51,7 @@ export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Elem
 }
 
 /** A button that makes the edits of a step in the form. Nothing is shown if the step has none. */
-export function CorrectionButton({ step }: { readonly step: PlanStep }): React.JSX.Element | null {
+export function StepFixButton({ step }: { readonly step: PlanStep }): React.JSX.Element | null {
   const { title, edits = [] } = step
   const [firstEdit] = edits
   if (!firstEdit) return null
@@ -79,5 +79,5 @@ function hasUnavoidableEffect({ steps, effects }: Plan): boolean {
 function buildSettingLinks({ paths }: Finding) {
   const [mainPath] = paths
   if (!mainPath) return []
-  return [{ title: t`Go to setting`, onClick: () => openField(mainPath) }]
+  return [{ title: t`Go to setting`, onClick: () => goToSettingField(mainPath) }]
 }

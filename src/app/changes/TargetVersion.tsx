@@ -4,9 +4,11 @@ import {
   compareMinors,
   formatChartTitle,
   getLatestPatchCatalog,
-  isLaterPatch,
-  isPackageId,
+  isLaterPatchOfSameMinor,
+  isUploadedChartId,
   chartMinorsNewestFirst,
+  type RunningReleaseState,
+  type Config,
 } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -20,7 +22,6 @@ import {
 } from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import type { RunningReleaseState, Config } from '../../core/config.ts'
 
 // The row in which the user selects the vCluster version to upgrade to. It also says which one is
 // recommended.
@@ -44,7 +45,7 @@ export function TargetVersion({
   // selection is queued until it can be applied, but is shown at once.
   const selectedChartId = useQueuedAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
-  const isPackage = isPackageId(selectedChartId)
+  const isPackage = isUploadedChartId(selectedChartId)
   const packageOptions = isPackage
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []
@@ -97,7 +98,7 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
   dispatch(
     [
       { type: 'edit', patch: patchFlagEdit },
-      { type: 'answer', control: 'chart', answer: chartId },
+      { type: 'answer', question: 'chart', answer: chartId },
     ],
     // The side effects of both actions are recorded for this control.
     { controlId: 'chart' },
@@ -137,5 +138,5 @@ function listVersionOptions(
 }
 
 function isBehindPatch(version: string, patchVersion: string): boolean {
-  return version !== patchVersion && !isLaterPatch(version, patchVersion)
+  return version !== patchVersion && !isLaterPatchOfSameMinor(version, patchVersion)
 }

@@ -1,5 +1,5 @@
 import { Button } from '../../ui/Button.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { navigate } from '../base/routing/route.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
@@ -11,11 +11,11 @@ const runningValuesRoute = 'runs-now'
  * Asks for the running values if the page was opened from a URL that left some of them out. The effects of a
  * change cannot be determined without them, so this panel takes their place.
  */
-export function UnknownEffect(): React.JSX.Element {
+export function MissingValuesPanel(): React.JSX.Element {
   const messageBoxClass = styles['same']
   return (
     <Panel className={messageBoxClass}>
-      <VerdictLine tone="warning">{messages.unknownEffectTitle()}</VerdictLine>
+      <StatusText tone="warning">{messages.unknownEffectTitle()}</StatusText>
       <p>
         {messages.omittedValuesWarning()}{' '}
         <Button variant="link" onClick={() => navigate(runningValuesRoute)}>

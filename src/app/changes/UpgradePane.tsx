@@ -6,23 +6,23 @@ import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { openOutputTab, getOutputTab } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
-import { UseSecret } from '../export/UseSecret.tsx'
-import { AskForFiles } from './AskForFiles.tsx'
-import { ChangeScope } from './ChangeScope.tsx'
+import { SecretReferenceOffer } from '../export/UseSecret.tsx'
+import { UserFilesChooser } from './AskForFiles.tsx'
+import { FleetScopePanel } from './ChangeScope.tsx'
 import { PlanSteps } from './PlanSteps.tsx'
-import { InstallerEffects } from './InstallerFields.tsx'
+import { InstallerFieldTable } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
-import { NotInPlace } from './NotInPlace.tsx'
+import { CannotUpgradePanel } from './NotInPlace.tsx'
 import { RequiredFixes } from './RequiredFixes.tsx'
-import { UnknownEffect } from './UnknownEffect.tsx'
+import { MissingValuesPanel } from './UnknownEffect.tsx'
 import { buildPullRequestText } from './upgrade-files.ts'
-import { useFileChange } from './use-file-change.ts'
+import { useUserFileChangePlan } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import styles from './UpgradePane.module.css'
 import { UpgradeSummary, UpgradeVersionSequence } from './UpgradeOverview.tsx'
 import { HostVersionQuestion, InstallVersionQuestion } from './UpgradeQuestions.tsx'
-import type { Config, RunningReleaseState } from '../../core/config.ts'
-import { readsValuesFile, buildPagePlanInput } from './plan-input.ts'
+import type { Config, RunningReleaseState } from '../../core/index.ts'
+import { doCommandsUseGeneratedValues, buildPagePlanInput } from './plan-input.ts'
 
 // The content of "Apply", the last page of the wizard when the user changes a running virtual cluster. It
 // shows the plan that takes the running release to the configuration in the form.
@@ -32,19 +32,19 @@ interface UpgradePaneProps {
    * The controls and steps for secrets. Shown only if the commands read the values file that the page
    * generates.
    */
-  readonly secrets: React.ReactNode
+  readonly secretsPanel: React.ReactNode
 }
 
 /** The output tab that shows the diff of the user's files. */
 const yourFilesTabId = 'tool'
 
-export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.Element {
+export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.JSX.Element {
   // The analysis compares the running values with the new ones.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
   // This is the resulting edit of the user's own files: undefined while it is computed, null if none are
   // open.
-  const fileChange = useFileChange()
+  const fileChange = useUserFileChangePlan()
   const installerReport = useInstallerReport()
   const areUserFilesOpen = Boolean(fileChange)
   useYourFilesTab(areUserFilesOpen)
@@ -57,23 +57,23 @@ export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.El
   if (!analysis || !runningRelease || fileChange === undefined) {
     return <p aria-busy="true">{messages.calculatingChanges()}</p>
   }
-  if (analysis.hasMissingValues) return <UnknownEffect />
+  if (analysis.hasMissingValues) return <MissingValuesPanel />
 
   const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
-  const areFilesEditedAutomatically = fileChange?.instructions.length === 0
-  const panelWithoutUserFiles = readsValuesFile(config) ? (
-    secrets
+  const areFilesEditedAutomatically = fileChange?.manualInstructions.length === 0
+  const panelWithoutUserFiles = doCommandsUseGeneratedValues(config) ? (
+    secretsPanel
   ) : (
-    <AskForFiles runningRelease={runningRelease} />
+    <UserFilesChooser runningRelease={runningRelease} />
   )
   return (
     <div className={styles['pane']}>
       {plan && !isUpgradeImpossible(analysis, plan) && <UpgradeSummary plan={plan} otherPlans={otherPlans} />}
-      <InstallerEffects report={installerReport} />
+      <InstallerFieldTable report={installerReport} />
       {!areUserFilesOpen && panelWithoutUserFiles}
       {/* This offers to replace the passwords in the values with references to a Secret. */}
-      {!areFilesEditedAutomatically && <UseSecret />}
-      <ChangeScope fileChange={fileChange} />
+      {!areFilesEditedAutomatically && <SecretReferenceOffer />}
+      <FleetScopePanel fileChange={fileChange} />
       {plan && (
         <PlanSection
           analysis={analysis}
@@ -113,7 +113,7 @@ function planUpgradeIfPossible(
     return { ...selectedClusterPlan.plan, stepsForDisplay: fileChange.steps }
   }
   const planInput = buildPagePlanInput(analysis, config)
-  return readsValuesFile(config) ? buildPlan(planInput) : planManualUpgrade(planInput)
+  return doCommandsUseGeneratedValues(config) ? buildPlan(planInput) : planManualUpgrade(planInput)
 }
 
 /**
@@ -153,7 +153,7 @@ function PlanSection({ analysis, plan, fileChange, runningRelease }: PlanSection
       {canUpgrade ? (
         <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} />
       ) : (
-        <NotInPlace analysis={analysis} plan={plan} />
+        <CannotUpgradePanel analysis={analysis} plan={plan} />
       )}
     </>
   )

@@ -9,13 +9,13 @@ import {
 import { findInstallerHeadline, type InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
-import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, PanelRow, type Tone, StatusText } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import styles from './Changes.module.css'
 import { ChangeRow, ChangeTable, SettingLink } from './ChangeTable.tsx'
-import { EffectRows, groupTones, isProblemGroup } from './EffectRows.tsx'
-import { chooseInstallerTone, InstallerRows } from './InstallerFields.tsx'
+import { EffectGroupRows, tonesByEffectGroup, isProblemGroup } from './EffectRows.tsx'
+import { chooseInstallerTone, InstallerFieldRows } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
 
 // The section "What changes" for a running virtual cluster. It has a headline with the worst effect, a table
@@ -47,9 +47,9 @@ export function WhatChanges(props: WhatChangesProps): React.JSX.Element | null {
         {areEffectsKnown && <Headline {...props} />}
         {hasTable && (
           <ChangeTable>
-            <InstallerRows changes={installerReport.changes} />
+            <InstallerFieldRows changes={installerReport.changes} />
             {effectGroups.map((group) => (
-              <EffectRows
+              <EffectGroupRows
                 key={group}
                 analysis={analysis}
                 group={group}
@@ -70,7 +70,7 @@ function Headline({ analysis, rowsWorstFirst, installerReport }: WhatChangesProp
   const { text, tone } = chooseHeadline(analysis, worstRow.group, installerReport)
   return (
     <PanelRow>
-      <VerdictLine tone={tone}>{text}</VerdictLine>
+      <StatusText tone={tone}>{text}</StatusText>
     </PanelRow>
   )
 }
@@ -90,13 +90,13 @@ function chooseHeadline(
   if (installerHeadline !== null && worstInstallerChange) {
     return { text: installerHeadline, tone: chooseInstallerTone(worstInstallerChange) }
   }
-  return { text: analysis.describeWorstEffect().title, tone: groupTones[worstGroup] }
+  return { text: analysis.describeWorstEffect().title, tone: tonesByEffectGroup[worstGroup] }
 }
 
 function NoChanges(): React.JSX.Element {
   return (
     <div className={styles['same']}>
-      <VerdictLine tone="ok">{messages.noChanges()}</VerdictLine>
+      <StatusText tone="ok">{messages.noChanges()}</StatusText>
       <p>{messages.noChangesHelp()}</p>
     </div>
   )
@@ -128,7 +128,7 @@ function ChangedDefaults({ analysis }: { readonly analysis: ChangeAnalysis }): R
   return (
     <Fold
       title={messages.otherChangedDefaults(analysis.newRelease.catalog.minor)}
-      value={changedDefaults.length}
+      summary={changedDefaults.length}
       open={isOpen}
       onToggle={() => setOpen(!isOpen)}
     >

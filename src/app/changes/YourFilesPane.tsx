@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import { isPrivateFile } from '../../core/exchange/installers/index.ts'
+import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
-import { useCopyableText } from '../output/FileActions.tsx'
-import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
+import { useRegisterTabText } from '../output/FileActions.tsx'
+import { FileDiffs, ManualEditInstructions } from '../base/components/FileDiffs.tsx'
 import { downloadUserFilePatches } from './upgrade-files.ts'
-import { useFileChange } from './use-file-change.ts'
+import { useUserFileChangePlan } from './use-file-change.ts'
 import styles from './UpgradePane.module.css'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
@@ -13,7 +13,7 @@ import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 // install it.
 
 export default function YourFilesPane(): React.JSX.Element {
-  const fileChange = useFileChange()
+  const fileChange = useUserFileChangePlan()
   useCopyAndDownloadButtons(fileChange?.patches ?? [])
   const isStillComputing = fileChange === undefined
   if (isStillComputing) return busyPlaceholder
@@ -22,8 +22,8 @@ export default function YourFilesPane(): React.JSX.Element {
     return <p className={styles['empty']}>{t`Your files are not open. Choose them in the Apply step.`}</p>
   }
   // If the page cannot edit the files reliably, it says how to edit them by hand instead.
-  const manualInstructions = fileChange.instructions
-  if (manualInstructions.length > 0) return <Instructions sentences={manualInstructions} />
+  const manualInstructions = fileChange.manualInstructions
+  if (manualInstructions.length > 0) return <ManualEditInstructions sentences={manualInstructions} />
   if (fileChange.files.length === 0) return <p className={styles['empty']}>{explainEmptyDiff(fileChange)}</p>
   return (
     <div className={styles['files']}>
@@ -46,7 +46,7 @@ function useCopyAndDownloadButtons(patches: FileChangePlan['patches']): void {
     if (!firstPatch) return null
     return () => firstPatch.text
   }, [firstPatch])
-  useCopyableText(getTextToCopy, startPatchDownload)
+  useRegisterTabText(getTextToCopy, startPatchDownload)
 }
 
 function startPatchDownload(): void {
@@ -77,7 +77,7 @@ function describeResult({ steps, patches, files }: FileChangePlan): string {
       t`The change is applied in ${patches.length} steps, each with its own file. Download saves all of these files, and Copy takes only the first.`,
     )
   }
-  const hasFileWithSecrets = files.some(({ name }) => isPrivateFile(name))
+  const hasFileWithSecrets = files.some(({ name }) => isInSecretsFolder(name))
   if (hasFileWithSecrets) sentences.push(t`The patch contains secrets: delete it afterwards.`)
   return sentences.join(' ')
 }

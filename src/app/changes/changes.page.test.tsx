@@ -1,8 +1,8 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
-import { buildStartingValues } from '../../wizard/steps/start/write.ts'
+import { applyPatch, defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
+import { generateStartingPointValues } from '../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, savedBy } from '../page.fixture.tsx'
@@ -77,7 +77,7 @@ test(
     } as const
     const overrides = { ...values, logging: { encoding: 'json' } }
     const { user, step } = await openPage({
-      config: apply(defaultConfig, { chart: '0.36', overrides, release, cluster: { previous } }),
+      config: applyPatch(defaultConfig, { chart: '0.36', overrides, release, cluster: { previous } }),
     })
     await step(/^Apply/)
     await screen.findByText('Set logging.encoding to "json".')
@@ -103,7 +103,7 @@ test(
 
 test('the name and the tool of a running cluster can be corrected', async () => {
   const previous = { chart: defaultConfig.chart, values: {} }
-  const page = await openPage({ config: apply(defaultConfig, { cluster: { previous } }) })
+  const page = await openPage({ config: applyPatch(defaultConfig, { cluster: { previous } }) })
   await screen.findByRole('button', { name: /^Name, purpose and tool.*not confirmed/ })
   await page.user.type(screen.getByRole('textbox', { name: 'Name' }), '2')
   await page.user.selectOptions(screen.getByRole('combobox', { name: 'Installed with' }), 'Flux')
@@ -112,7 +112,7 @@ test('the name and the tool of a running cluster can be corrected', async () => 
 
 async function openRunning(chart: string, values: JsonObject) {
   const page = await openPage({
-    config: apply(defaultConfig, { chart, overrides: values, cluster: { previous: { chart, values } } }),
+    config: applyPatch(defaultConfig, { chart, overrides: values, cluster: { previous: { chart, values } } }),
   })
   const target = await screen.findByRole('combobox', { name: 'Target version' })
   return { ...page, choose: (minor: string) => page.user.selectOptions(target, minor) }
@@ -202,7 +202,7 @@ test('a larger disk is a warning that leads to its steps', async () => {
 })
 
 test('more etcd members lead to a second cluster, and to no command', { timeout: 60_000 }, async () => {
-  const values = buildStartingValues({ presetId: 'ha', presetOptions: [] }, defaultConfig)
+  const values = generateStartingPointValues({ presetId: 'ha', presetOptions: [] }, defaultConfig)
   const { user, step, config } = await openRunning(defaultConfig.chart, values)
   await step(/^High availability/)
   await user.click(await screen.findByRole('radio', { name: /^Two/ }))

@@ -1,4 +1,8 @@
-import { buildChangeRows, type ChangedValueRow, findLossTitle } from '../../core/cluster/changes/index.ts'
+import {
+  buildChangeRows,
+  type ChangedValueRow,
+  findSeriousConsequenceTitle,
+} from '../../core/cluster/changes/index.ts'
 import { describePlanRestarts, type Plan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
@@ -24,7 +28,7 @@ export function describePlan(plan: Plan, otherPlans: readonly Plan[] = []): stri
   const sentences = [describeChangedValues(rows)]
   if (requiredUpgrades.length > 1) sentences.push(t`It takes ${requiredUpgrades.length} upgrades.`)
   // This names the worst thing that the change removes or stops, such as "Replicated Services are deleted".
-  const worstLoss = findLossTitle(rows, effects)
+  const worstLoss = findSeriousConsequenceTitle(rows, effects)
   if (worstLoss !== null) sentences.push(`${worstLoss}.`)
   sentences.push(describePlanRestarts([plan, ...otherPlans]))
   return sentences.filter(Boolean).join(' ')

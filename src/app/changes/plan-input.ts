@@ -1,7 +1,6 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
-import type { Config } from '../../core/config.ts'
-import { resolveInstaller } from '../../core/index.ts'
-import { type PlanInput, commandTakesValuesFile } from '../../core/operate/plan/plan.ts'
+import { type Config, resolveInstaller } from '../../core/index.ts'
+import { type PlanInput, canPlanPassValuesFile } from '../../core/operate/plan/plan.ts'
 import { messages } from './messages.ts'
 
 // The web page and the command line share the code that plans an upgrade. This file prepares its input from
@@ -33,8 +32,8 @@ export function buildPagePlanInput(
  * Whether the upgrade commands read the values file that the page generates, so that the user's own files are
  * not needed.
  */
-export function readsValuesFile(config: Config): boolean {
+export function doCommandsUseGeneratedValues(config: Config): boolean {
   // The label identifies the release within a folder, so it is set only if a folder was opened.
   const wasOpenedFromFolder = config.cluster.previous?.label !== undefined
-  return !wasOpenedFromFolder && commandTakesValuesFile({ installer: resolveInstaller(config) })
+  return !wasOpenedFromFolder && canPlanPassValuesFile({ installer: resolveInstaller(config) })
 }

@@ -1,15 +1,15 @@
 import type { ChangeAnalysis, RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { isPrivateFile } from '../../core/exchange/installers/index.ts'
+import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import type { Plan } from '../../core/operate/plan/plan.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { downloadFile } from '../../ui/ExportButtons.tsx'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { reportInvalidInputs } from '../export/report-invalid-inputs.ts'
-import { saveZip } from '../export/save-zip.ts'
-import { getCurrentFileChange } from './use-file-change.ts'
-import { checkInstaller } from './use-installer-report.ts'
+import { warnIfExportOmitsInputs } from '../export/report-invalid-inputs.ts'
+import { downloadZip } from '../export/save-zip.ts'
+import { getUserFileChangePlan } from './use-file-change.ts'
+import { buildCurrentInstallerReport } from './use-installer-report.ts'
 
 // Builds the downloads and texts with which the user changes a running virtual cluster: a values file for
 // each upgrade, patches for the user's own files, and a description for a pull request.
@@ -29,15 +29,15 @@ export async function downloadUpgradeValues(plan: Plan): Promise<void> {
   const files = await Promise.all(
     plan.files.map(async ({ name, state: release }) => ({ name, text: await buildValuesFile(release) })),
   )
-  await saveZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
+  await downloadZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
   // Invalid text in a form field is missing from the download, so the user is warned.
-  reportInvalidInputs()
+  warnIfExportOmitsInputs()
 }
 
 /** Downloads the patches that make the change in the user's files. */
 export async function downloadUserFilePatches(): Promise<void> {
   await downloadFileOrZip(await waitForPatches(), 'patches')
-  reportInvalidInputs()
+  warnIfExportOmitsInputs()
 }
 
 /**
@@ -51,7 +51,7 @@ export async function downloadChangedUserFiles(): Promise<void> {
     return patch.files.map(({ name, after }) => ({ name: folder + name, text: after }))
   })
   await downloadFileOrZip(files, 'files')
-  reportInvalidInputs()
+  warnIfExportOmitsInputs()
 }
 
 /**
@@ -63,22 +63,22 @@ export async function buildPullRequestText(
   plan: Plan,
   fileChange: FileChangePlan | null,
 ): Promise<string> {
-  const { formatChangeMarkdown } = await import('../../repositories/upgrades/markdown.ts')
+  const { formatPullRequestComment } = await import('../../repositories/upgrades/markdown.ts')
   const changedFiles = fileChange ? listPublishableFiles(fileChange) : [await compareValuesFiles(analysis)]
   const releaseNames = fileChange
-    ? fileChange.clusterPlans.map(({ input }) => input.config.release.name)
+    ? fileChange.clusterPlans.map(({ planInput }) => planInput.config.release.name)
     : [getWizardState().config.release.name]
-  const installerReport = (await checkInstaller()) ?? emptyInstallerReport
+  const installerReport = (await buildCurrentInstallerReport()) ?? emptyInstallerReport
   const unreadableSourceNotes: readonly string[] = []
-  return formatChangeMarkdown(
+  return formatPullRequestComment(
     {
       name: releaseNames.join(', '),
       from: analysis.runningRelease,
       to: analysis.newRelease,
       effects: analysis.effects,
       plan,
-      missing: unreadableSourceNotes,
-      installer: installerReport,
+      unreadableValuesNotes: unreadableSourceNotes,
+      installerReport,
     },
     changedFiles,
   )
@@ -89,7 +89,7 @@ export async function buildPullRequestText(
  * files are marked, so that the Markdown leaves out their lines.
  */
 function listPublishableFiles({ files, clusterPlans }: FileChangePlan) {
-  const publicFiles = files.filter(({ name }) => !isPrivateFile(name))
+  const publicFiles = files.filter(({ name }) => !isInSecretsFolder(name))
   const isSecretInvolved = clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
   // The type of the mark allows only true and undefined.
   return publicFiles.map((file) => ({ ...file, hasValuesFromSecret: isSecretInvolved || undefined }))
@@ -106,15 +106,15 @@ async function compareValuesFiles({ runningRelease, newRelease }: ChangeAnalysis
 /** Returns the text of the values file for one version of the release, with the user's comments. */
 async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
   const { config } = getWizardState()
-  const { createStepFile } = await import('../../repositories/upgrades/step-file.ts')
+  const { createUpgradedFile } = await import('../../repositories/upgrades/step-file.ts')
   // If another chart installs vCluster as a subchart, the user's text is not reused.
   const parentChart = config.cluster.previous?.installer?.wrapper
   const canReuseUserText = parentChart === undefined && config.text !== ''
-  const file = await createStepFile(canReuseUserText ? config.text : null, {
-    release: config.release.name,
+  const file = await createUpgradedFile(canReuseUserText ? config.text : null, {
+    releaseName: config.release.name,
     catalog,
     values: overrides,
-    wrapper: parentChart,
+    wrapperChartKey: parentChart,
   })
   return file.text
 }
@@ -127,7 +127,7 @@ async function waitForPatches(): Promise<readonly Patch[]> {
     // The page has already reported what failed to load.
     return []
   }
-  const fileChange = await getCurrentFileChange()
+  const fileChange = await getUserFileChangePlan()
   return fileChange?.patches ?? []
 }
 
@@ -137,7 +137,7 @@ async function downloadFileOrZip(files: readonly TextFile[], zipNameSuffix: stri
   if (!firstFile) return
   const needsZip = files.length > 1 || firstFile.name.includes('/')
   if (needsZip) {
-    await saveZip(`${buildDownloadBaseName()}-${zipNameSuffix}.zip`, files)
+    await downloadZip(`${buildDownloadBaseName()}-${zipNameSuffix}.zip`, files)
   } else {
     downloadFile(firstFile.name, firstFile.text, 'application/octet-stream')
   }

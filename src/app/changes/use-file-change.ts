@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'react'
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
-import { trackLoad } from '../../ui/pending-loads.ts'
+import { holdExportsDuringLoad } from '../../ui/pending-loads.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import { mayEditFiles, type UserFiles, useUserFiles } from '../base/state/own-files.ts'
+import { canOfferFilePatch, type UserFilesState, useUserFiles } from '../base/state/own-files.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import { buildPagePlanInput } from './plan-input.ts'
 import { shallow } from 'zustand/shallow'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
-import type { Config } from '../../core/config.ts'
+import type { Config } from '../../core/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Turns the edits that the user made to a running virtual cluster into a `FileChangePlan`: patches for the
 // user's own files, with the upgrade steps. It is computed in the background, and shared by all components.
 
 /** Everything on which the result depends. */
-interface FileChangeRequest extends UserFiles {
+interface FileChangeRequest extends UserFilesState {
   readonly config: Config
   /** The comparison of the running values with the new ones. */
   readonly analysis: ChangeAnalysis | null
@@ -38,42 +38,42 @@ class OutdatedError extends Error {}
  * one.
  * @returns null if the user's files are not open, and undefined until the first plan is ready
  */
-export function useFileChange(): FileChangePlan | null | undefined {
+export function useUserFileChangePlan(): FileChangePlan | null | undefined {
   const config = useWizard((state) => state.config)
   const analysis = useWizard(({ view }) => view.runningChanges)
   const userFiles = useUserFiles()
   const [fileChange, setFileChange] = useState<FileChangePlan | null>()
   useEffect(() => {
-    if (!analysis || !mayEditFiles(config, userFiles.files)) return undefined
+    if (!analysis || !canOfferFilePatch(config, userFiles.files)) return undefined
     let isCurrent = true
-    void getCurrentFileChange().then((newFileChange) => {
+    void getUserFileChangePlan().then((newFileChange) => {
       if (isCurrent) setFileChange(newFileChange)
     })
     return () => {
       isCurrent = false
     }
   }, [config, analysis, userFiles])
-  return mayEditFiles(config, userFiles.files) ? fileChange : null
+  return canOfferFilePatch(config, userFiles.files) ? fileChange : null
 }
 
 /** Returns the plan for the current state of the page; null if the user's files are not open. */
-export function getCurrentFileChange(): Promise<FileChangePlan | null> {
+export function getUserFileChangePlan(): Promise<FileChangePlan | null> {
   const { config, view } = getWizardState()
   const request: FileChangeRequest = { config, analysis: view.runningChanges, ...useUserFiles.getState() }
   if (latestComputation && shallow(latestComputation.request, request)) return latestComputation.result
   const result = computeFileChange(request).catch((error: unknown) => {
-    if (error instanceof OutdatedError) return getCurrentFileChange()
+    if (error instanceof OutdatedError) return getUserFileChangePlan()
     reportLoadFailure(error)
     return null
   })
   // Tracking makes the Copy and Download buttons wait for the result.
-  latestComputation = { request, result: trackLoad(result) }
+  latestComputation = { request, result: holdExportsDuringLoad(result) }
   return latestComputation.result
 }
 
 async function computeFileChange(request: FileChangeRequest): Promise<FileChangePlan | null> {
   const { config, analysis, files, shouldChangeWholeFleet } = request
-  if (!analysis || analysis.hasMissingValues || !mayEditFiles(config, files)) return null
+  if (!analysis || analysis.hasMissingValues || !canOfferFilePatch(config, files)) return null
   const { findFilesToEdit, planFileChange } = await import('../../repositories/edit/file-change.ts')
   const filesToEdit = await findFilesToEdit(files, config)
   if (!filesToEdit) return null

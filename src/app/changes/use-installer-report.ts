@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { InstallerReport } from '../../repositories/fields/installer-report.ts'
-import { trackLoad } from '../../ui/pending-loads.ts'
+import { holdExportsDuringLoad } from '../../ui/pending-loads.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
+import { canOfferFilePatch, useUserFiles } from '../base/state/own-files.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 
 // Reports how the fields of the user's installer, such as those of a Flux HelmRelease, affect the change to a
@@ -24,7 +24,7 @@ export function useInstallerReport(): InstallerReport | null | undefined {
       if (isCurrent) setReport(newReport)
     }
     // Tracking makes the Copy and Download buttons wait for the report.
-    trackLoad(checkInstaller(files)).then(storeIfCurrent, reportLoadFailure)
+    holdExportsDuringLoad(buildCurrentInstallerReport(files)).then(storeIfCurrent, reportLoadFailure)
     return () => {
       isCurrent = false
     }
@@ -33,9 +33,11 @@ export function useInstallerReport(): InstallerReport | null | undefined {
 }
 
 /** Builds the report for the current state of the page; null if the user's files are not open. */
-export async function checkInstaller(files = useUserFiles.getState().files): Promise<InstallerReport | null> {
+export async function buildCurrentInstallerReport(
+  files = useUserFiles.getState().files,
+): Promise<InstallerReport | null> {
   const { config, view } = getWizardState()
-  if (!view.runningChanges || !mayEditFiles(config, files)) return null
+  if (!view.runningChanges || !canOfferFilePatch(config, files)) return null
   const { checkRunningInstaller } = await import('../../repositories/fields/check-running.ts')
   return checkRunningInstaller(files, config, view.runningChanges)
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { type ChangeEffect, summariseEffect } from '../../core/cluster/changes/index.ts'
 import {
-  writeNextUpgrade,
+  computeFilesForNextUpgrade,
   formatUpgradeMarkdown,
   describeUncheckedField,
   getUncheckedFieldsTitle,
@@ -17,7 +17,7 @@ import { Icon, type IconName } from '../../ui/Icon.tsx'
 import { navigate } from '../base/routing/route.ts'
 import styles from './ClusterDetail.module.css'
 import { useClusters } from '../base/state/clusters.ts'
-import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
+import { FileDiffs, ManualEditInstructions } from '../base/components/FileDiffs.tsx'
 import { openFromFiles } from '../import/import-session.ts'
 import { messages } from './messages.ts'
 
@@ -62,18 +62,18 @@ function ClusterActions({ cluster }: { readonly cluster: AssessedCluster }): Rea
   return (
     <div className={styles['actions']}>
       {cluster.runningHealth?.state === 'down' && (
-        <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>
+        <ButtonLink href="#broken">{messages.stepsToRepair()}</ButtonLink>
       )}
       {hasFile(cluster) && isUpgradable(cluster) && (
         <CopyButton
           size="medium"
           variant="plain"
-          label={messages.copyRequest()}
+          label={messages.copyForPullRequest()}
           getText={async () => formatUpgradeMarkdown(cluster, await computeNextFileChange(cluster))}
         />
       )}
       <Button variant="link" onClick={openCluster}>
-        {hasFile(cluster) ? messages.openOne(cluster.name) : messages.openValues()}
+        {hasFile(cluster) ? messages.openNamedCluster(cluster.name) : messages.openValuesToPlanChange()}
       </Button>
     </div>
   )
@@ -119,8 +119,8 @@ function chooseEffectIcon({ severity, name }: ChangeEffect): IconName {
 }
 
 function computeNextFileChange(cluster: UpgradableCluster): Promise<EditedFilesResult> {
-  const { files, fleet } = useClusters.getState()
-  return writeNextUpgrade(files, fleet.clusters, cluster)
+  const { files, assessment } = useClusters.getState()
+  return computeFilesForNextUpgrade(files, assessment.clusters, cluster)
 }
 
 /**
@@ -143,7 +143,7 @@ function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): R
   return (
     <div className={styles['files']}>
       <FileDiffs files={change.changedFiles} />
-      {manualInstructions.length > 0 && <Instructions sentences={manualInstructions} />}
+      {manualInstructions.length > 0 && <ManualEditInstructions sentences={manualInstructions} />}
     </div>
   )
 }

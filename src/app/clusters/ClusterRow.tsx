@@ -9,7 +9,7 @@ import {
   formatSupportStatus,
 } from '../../repositories/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { type Tone, VerdictLine } from '../../ui/Panel.tsx'
+import { type Tone, StatusText } from '../../ui/Panel.tsx'
 import { ClusterDetail } from './ClusterDetail.tsx'
 import styles from './Clusters.module.css'
 import { formatShortDate, messages } from './messages.ts'
@@ -58,9 +58,9 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
         </td>
         <td data-part="blockers" data-none={hasNoBlockers}>
           {hasNoBlockers ? (
-            messages.none()
+            messages.noBlockers()
           ) : (
-            <VerdictLine tone="error">{blockerTitles.join(', ')}</VerdictLine>
+            <StatusText tone="error">{blockerTitles.join(', ')}</StatusText>
           )}
         </td>
         <td data-part="next">
@@ -93,7 +93,7 @@ function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
       {versionFromComment && <small className={noteClass}>{describeHeaderVersion(versionFromComment)}</small>}
       {runningStateText && (
         <small className={noteClass}>
-          <VerdictLine tone={chooseHealthTone(cluster)}>{runningStateText}</VerdictLine>
+          <StatusText tone={chooseHealthTone(cluster)}>{runningStateText}</StatusText>
         </small>
       )}
     </>
@@ -111,14 +111,14 @@ function VersionSupport({ cluster: { support } }: ClusterProps): React.ReactNode
   const supportText = support && formatSupportStatus(support, formatShortDate)
   if (!support || !supportText) return '–'
   const tone = tonesBySupportState[support.state]
-  return tone === 'plain' ? supportText : <VerdictLine tone={tone}>{supportText}</VerdictLine>
+  return tone === 'plain' ? supportText : <StatusText tone={tone}>{supportText}</StatusText>
 }
 
 /** The table row of a file that cannot be read, with the reason. */
-export function FaultRow({ fault }: { readonly fault: ImportProblem }): React.JSX.Element {
+export function ImportProblemRow({ fault }: { readonly fault: ImportProblem }): React.JSX.Element {
   const { file, message, hidesNoCluster, isPossiblyValid } = fault
   // A file that we merely cannot evaluate gets a warning, and a broken one an error.
-  const highlightedMessage = <VerdictLine tone={isPossiblyValid ? 'warning' : 'error'}>{message}</VerdictLine>
+  const highlightedMessage = <StatusText tone={isPossiblyValid ? 'warning' : 'error'}>{message}</StatusText>
   return (
     <tbody>
       <tr className={styles['fault']}>

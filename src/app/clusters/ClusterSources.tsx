@@ -4,7 +4,7 @@ import { Panel, PanelRow } from '../../ui/Panel.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useWizard } from '../base/state/store.ts'
-import { describeAge, isHostReadingOld, useAge } from '../host/describe-host.ts'
+import { describeAge, areHostFactsOld, useAgeMs } from '../host/describe-host.ts'
 import styles from './Clusters.module.css'
 import { messages } from './messages.ts'
 
@@ -25,9 +25,9 @@ export function ClusterSources(): React.JSX.Element {
 function HostClusterRow(): React.JSX.Element {
   const hostFacts = useWizard(({ config }) => config.host)
   const readAtTimestamp = hostFacts?.reading?.at ?? 0
-  const outputAge = useAge(readAtTimestamp)
+  const outputAge = useAgeMs(readAtTimestamp)
   const runningClusters = hostFacts?.virtualClusters
-  const isOutputOld = Boolean(runningClusters) && isHostReadingOld(outputAge)
+  const isOutputOld = Boolean(runningClusters) && areHostFactsOld(outputAge)
   return (
     <PanelRow>
       <Icon name="terminal" />
@@ -48,7 +48,7 @@ function HostClusterRow(): React.JSX.Element {
 
 /** Says how many virtual clusters the opened files install, and from which folder or zip they came. */
 function GitFilesRow(): React.JSX.Element {
-  const { source: folderOrZipName, files, fleet: assessment } = useClusters()
+  const { folderOrZipName, files, assessment } = useClusters()
   return (
     <PanelRow>
       <Icon name="open" />

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { adviseVersion, isOnlyForNewClusters, chartMinorsNewestFirst } from '../../core/index.ts'
 import {
   formatFileCounts,
-  writeReadyUpgrades,
+  computeFilesForReadyUpgrades,
   type AssessedCluster,
   type ImportProblem,
 } from '../../repositories/index.ts'
@@ -12,13 +12,13 @@ import { Kbd } from '../../ui/Text.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { notify } from '../base/state/notices.ts'
 import { formatRecommendedMinor, getTodayIsoDate } from '../base/state/version-advice.ts'
-import { isSlashShortcut } from '../base/components/shortcut-keys.ts'
-import { saveZip } from '../export/save-zip.ts'
+import { isSearchShortcut } from '../base/components/shortcut-keys.ts'
+import { downloadZip } from '../export/save-zip.ts'
 import styles from './Clusters.module.css'
 import { FilterableClusterTable } from './FilterableClusterTable.tsx'
 import { messages } from './messages.ts'
 import { ClusterSources } from './ClusterSources.tsx'
-import { useComparedClusters } from './use-compared.ts'
+import { useClustersInFilesOrRunning } from './use-compared.ts'
 
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what
 // blocks each upgrade, and the next safe step.
@@ -27,9 +27,9 @@ const pathSeparatorPattern = /[/\\]/
 const relativePathSegments = new Set(['', '.', '..'])
 
 export default function Clusters(): React.JSX.Element {
-  const { files, read: readFileCount, fleet: assessment } = useClusters()
+  const { files, readFileCount, assessment } = useClusters()
   const clustersInFiles = files.length > 0 ? assessment.clusters : null
-  const clusters = useComparedClusters(clustersInFiles)
+  const clusters = useClustersInFilesOrRunning(clustersInFiles)
   const { importProblems, unrelatedFileCount } = assessment
   const fileCountsText = formatFileCounts(assessment)
   const [searchText, setSearchText] = useState('')
@@ -112,7 +112,7 @@ function SearchField({ searchText, onChange }: SearchFieldProps): React.JSX.Elem
   const inputRef = useRef<HTMLInputElement>(null)
   useEffect(() => {
     const focusOnSlash = (event: KeyboardEvent): void => {
-      if (!isSlashShortcut(event)) return
+      if (!isSearchShortcut(event)) return
       event.preventDefault()
       inputRef.current?.focus()
     }
@@ -163,12 +163,15 @@ function DownloadUpgradesButton({
 
 async function downloadUpgrades(clusters: readonly AssessedCluster[]): Promise<void> {
   const openedFiles = useClusters.getState().files
-  const { files: changedFiles, leftOut: skippedNames } = await writeReadyUpgrades(openedFiles, clusters)
+  const { files: changedFiles, leftOut: skippedNames } = await computeFilesForReadyUpgrades(
+    openedFiles,
+    clusters,
+  )
   const zipEntries = changedFiles.map(({ name, after: newText }) => ({
     name: sanitiseFilePath(name),
     text: newText,
   }))
-  await saveZip('upgrades.zip', zipEntries)
+  await downloadZip('upgrades.zip', zipEntries)
   if (skippedNames.length > 0)
     notify({ tone: 'info', text: messages.missingFromZip(skippedNames.join(', ')) })
 }

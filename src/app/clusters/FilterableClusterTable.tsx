@@ -1,9 +1,9 @@
 import { useId, useState } from 'react'
 import type { AssessedCluster, ImportProblem } from '../../repositories/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import styles from './Clusters.module.css'
-import { ClusterRow, FaultRow } from './ClusterRow.tsx'
+import { ClusterRow, ImportProblemRow } from './ClusterRow.tsx'
 import { messages } from './messages.ts'
 
 // The table of virtual clusters, which the user can filter by the state of their upgrade. Files that could
@@ -64,7 +64,7 @@ function UrgentProblems({ clusters, importProblems }: TableContent): React.JSX.E
   if (endOfLifeCount > 0) phrases.push(messages.pastEndOfLife(endOfLifeCount))
   if (blockedCount > 0) phrases.push(messages.needChangeFirst(blockedCount))
   if (unreadableCount > 0) phrases.push(messages.unreadableFiles(unreadableCount))
-  return <p>{phrases.length > 0 && <VerdictLine tone="error">{phrases.join(', ')}</VerdictLine>}</p>
+  return <p>{phrases.length > 0 && <StatusText tone="error">{phrases.join(', ')}</StatusText>}</p>
 }
 
 interface StateFilterButtonsProps {
@@ -117,7 +117,7 @@ function Table({ clusters, importProblems }: TableContent): React.JSX.Element {
         </tr>
       </thead>
       {importProblems.map((problem) => (
-        <FaultRow key={`${problem.file.name} ${problem.message}`} fault={problem} />
+        <ImportProblemRow key={`${problem.file.name} ${problem.message}`} fault={problem} />
       ))}
       {clusters.map((cluster) => {
         const rowId = `${cluster.file.name} ${cluster.namespace}/${cluster.uniqueLabel}`

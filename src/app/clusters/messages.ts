@@ -49,11 +49,11 @@ export const messages = {
     blockers: () => t`Blockers`,
     nextStep: () => t`Next safe step`,
   },
-  none: () => t`none`,
-  toRepair: () => t`Steps to repair`,
-  copyRequest: () => t`Copy for the pull request`,
-  openOne: (clusterName: string) => t`Open ${clusterName}`,
-  openValues: () => t`Open its values to plan a change`,
+  noBlockers: () => t`none`,
+  stepsToRepair: () => t`Steps to repair`,
+  copyForPullRequest: () => t`Copy for the pull request`,
+  openNamedCluster: (clusterName: string) => t`Open ${clusterName}`,
+  openValuesToPlanChange: () => t`Open its values to plan a change`,
 
   // These texts are below the table.
   noMatch: () => t`No cluster or file matches.`,
@@ -75,5 +75,5 @@ export const messages = {
 /** The text of a date in the column "Support": `18 Aug`, or `18 Aug 2027` if it is far from today. */
 export function formatShortDate(isoDate: string): string {
   const distanceMs = Math.abs(Date.parse(isoDate) - Date.now())
-  return formatDisplayDate(isoDate, { hasYear: distanceMs > maxDaysWithoutYear * millisecondsPerDay })
+  return formatDisplayDate(isoDate, { shouldShowYear: distanceMs > maxDaysWithoutYear * millisecondsPerDay })
 }

@@ -14,7 +14,7 @@ const urgencyRanks = { down: 0, partlyWorking: 1, differsFromGit: 2, other: 3 }
  * Returns all virtual clusters, the most urgent first. Equally urgent ones keep their order.
  * @param clustersInFiles null if no files are open
  */
-export function useComparedClusters(
+export function useClustersInFilesOrRunning(
   clustersInFiles: readonly AssessedCluster[] | null,
 ): readonly AssessedCluster[] {
   const hostFacts = useWizard(({ config }) => config.host)

@@ -3,8 +3,8 @@ import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
-import { RichText, type WordsProps, EmptyState } from '../../ui/Text.tsx'
-import { loadFailure, reloadPage } from '../base/loading/load-failure.ts'
+import { RichText, type RichTextProps, EmptyState } from '../../ui/Text.tsx'
+import { loadFailureMessages, saveWorkThenReload } from '../base/loading/load-failure.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard, type WizardState } from '../base/state/store.ts'
 import compareBarStyles from './CompareBar.module.css'
@@ -75,7 +75,7 @@ function useLinkBaselines(): LinkBaselines {
   const isShowingLink = useWizard(({ config }) => link?.config === config)
   return useMemo(
     () => ({
-      draftConfig: link?.yours ?? null,
+      draftConfig: link?.userDraftOfSameRelease ?? null,
       linkConfig: isShowingLink ? null : (link?.config ?? null),
       isShowingLink,
     }),
@@ -93,7 +93,7 @@ function CompareBar({ sides, part }: CompareBarProps): React.JSX.Element {
   const { isReversed } = useComparison()
   const { baseline, from, to } = sides
   // The titles may contain any text, so they are rendered in place of tags and are not part of the message.
-  const renderersByTag: WordsProps['marks'] = {
+  const renderersByTag: RichTextProps['renderersByTag'] = {
     from: () => <strong>{from.title}</strong>,
     to: () => <strong>{to.title}</strong>,
   }
@@ -110,7 +110,7 @@ function CompareBar({ sides, part }: CompareBarProps): React.JSX.Element {
       />
       <p className={compareBarStyles['direction']}>
         <span>
-          <RichText text={messages.direction()} marks={renderersByTag} />
+          <RichText text={messages.direction()} renderersByTag={renderersByTag} />
         </span>
         {baseline === 'version' && (
           <Button size="small" onClick={() => updateComparison({ isReversed: !isReversed })}>
@@ -192,9 +192,9 @@ function MissingChart({ chartMinor, reason }: MissingChartProps): React.JSX.Elem
         </EmptyState>
       ) : (
         <EmptyState icon="warning" title={messages.unreachableChart(chartMinor)}>
-          <p>{loadFailure.text()}</p>
-          <Button size="small" onClick={() => reloadPage()}>
-            {loadFailure.reload()}
+          <p>{loadFailureMessages.text()}</p>
+          <Button size="small" onClick={() => saveWorkThenReload()}>
+            {loadFailureMessages.reload()}
           </Button>
         </EmptyState>
       )}

@@ -2,11 +2,11 @@ import { lazy, Suspense, useMemo, useState } from 'react'
 import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import { DiffLines } from '../../ui/DiffLines.tsx'
 import { EmptyState, VisuallyHidden } from '../../ui/Text.tsx'
 import { isNarrowScreen } from '../base/state/output-view.ts'
-import { useShownTheme } from '../base/state/preferences.ts'
+import { useEffectiveTheme } from '../base/state/preferences.ts'
 import comparePaneStyles from './ComparePane.module.css'
 import {
   describeChangedObjects,
@@ -17,7 +17,7 @@ import {
 } from './describe-differences.ts'
 import styles from './Differences.module.css'
 import { messages } from './messages.ts'
-import { comparePair, SummaryChanges } from './SummaryChanges.tsx'
+import { summariseAndCompareSides, SummaryChanges } from './SummaryChanges.tsx'
 import type { RenderedSides, RenderedSide } from './render-sides.ts'
 
 // The two bodies of the tab "Compare": `ManifestsDiff` for the Kubernetes objects, and `ValuesDiff` for the
@@ -33,7 +33,7 @@ interface DiffProps {
 
 /** Shows the settings that differ, described in plain words. */
 export function ValuesDiff({ sides }: DiffProps): React.JSX.Element {
-  const comparison = useMemo(() => comparePair(sides), [sides])
+  const comparison = useMemo(() => summariseAndCompareSides(sides), [sides])
   return (
     <div className={comparePaneStyles['message']} data-testid="compare-summary">
       {comparison.changes.length > 0 ? (
@@ -56,7 +56,7 @@ export function ManifestsDiff({ sides }: DiffProps): React.JSX.Element {
   const entries = useMemo(() => listObjectEntries(manifestChanges), [manifestChanges])
   const selectedEntry = entries.find(({ key }) => key === selectedKey)
   const shownEntries = useMemo(
-    () => (selectedEntry ? [selectedEntry] : entries.filter((entry) => !entry.isLabelOnly)),
+    () => (selectedEntry ? [selectedEntry] : entries.filter((entry) => !entry.isOnlyChartLabelChanged)),
     [selectedEntry, entries],
   )
   const texts = useMemo(() => buildManifestDiffTexts(shownEntries, sides), [shownEntries, sides])
@@ -125,14 +125,14 @@ interface ObjectListProps {
  * Lets the user select one changed object or all. Objects that differ only in the chart label are collapsed.
  */
 function ObjectList({ entries, selectedKey, onSelect }: ObjectListProps): React.JSX.Element {
-  const changedEntries = entries.filter((entry) => !entry.isLabelOnly)
-  const relabelledEntries = entries.filter((entry) => entry.isLabelOnly)
+  const changedEntries = entries.filter((entry) => !entry.isOnlyChartLabelChanged)
+  const relabelledEntries = entries.filter((entry) => entry.isOnlyChartLabelChanged)
   const renderOption = (entry: ObjectEntry): React.JSX.Element => (
     <ObjectOption
       key={entry.key}
       title={entry.title}
-      changeKind={entry.kind}
-      changeDescription={entry.words}
+      changeKind={entry.changeKind}
+      changeDescription={entry.changeDescription}
       isSelected={entry.key === selectedKey}
       onSelect={() => onSelect(entry.key)}
     />
@@ -176,7 +176,7 @@ function ObjectOption({
   return (
     <label className={styles['row']}>
       <input type="radio" name="compare-object" checked={isSelected} onChange={onSelect} />
-      <span className={classNames(styles['sign'], changeKind && styles[changeKind])} aria-hidden="true">
+      <span className={joinClassNames(styles['sign'], changeKind && styles[changeKind])} aria-hidden="true">
         {changeKind && signsByChangeKind[changeKind]}
       </span>
       <span className={styles['title']}>{title}</span>
@@ -195,7 +195,7 @@ interface DiffViewProps {
 
 /** Shows a plain line-by-line diff until the diff editor has loaded. Phones keep the plain one. */
 function DiffView({ label, scrollResetKey, texts }: DiffViewProps): React.JSX.Element {
-  const theme = useShownTheme()
+  const theme = useEffectiveTheme()
   if (texts.before === texts.after) {
     return (
       <div className={styles['same']}>
@@ -216,7 +216,7 @@ function DiffView({ label, scrollResetKey, texts }: DiffViewProps): React.JSX.El
         <Suspense fallback={plainDiff}>
           <DiffPane
             label={label}
-            subject={scrollResetKey}
+            comparisonKey={scrollResetKey}
             before={texts.before}
             after={texts.after}
             theme={theme}

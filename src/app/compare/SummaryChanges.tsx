@@ -1,6 +1,11 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
 import { deriveManifests } from '../../core/derive.ts'
-import { computeFootprint, isPackageId, dumpValuesYaml, listActionableFindings } from '../../core/index.ts'
+import {
+  computeFootprint,
+  isUploadedChartId,
+  dumpValuesYaml,
+  listActionableFindings,
+} from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PartsRow, PartsTable } from '../../ui/PartsTable.tsx'
 import { DiffLines } from '../../ui/DiffLines.tsx'
@@ -12,8 +17,8 @@ import { buildFindingKey } from '../base/components/FindingCard.tsx'
 import { messages } from '../summary/messages.ts'
 import styles from '../summary/Summary.module.css'
 import {
-  ClosedFold,
-  CopySummary,
+  InitiallyCollapsedSection,
+  CopySummaryButton,
   openSummaryRowControl,
   SummaryRowValue,
   SummaryRows,
@@ -35,7 +40,7 @@ interface SummaryComparison {
 }
 
 /** Summarises both sides and lists the rows that differ, followed by the secrets that differ. */
-export function comparePair(sides: RenderedSides): SummaryComparison {
+export function summariseAndCompareSides(sides: RenderedSides): SummaryComparison {
   const from = addSummary(sides.from)
   const to = addSummary(sides.to)
   const secretChanges = listChangedSecrets(from.view.minimalOverrides, to.view.minimalOverrides)
@@ -47,7 +52,7 @@ function addSummary(side: RenderedSide): SummarisedSide {
     getCatalog: () => side.chart.catalog,
     // A chart from a package renders asynchronously in a worker, so its current manifests are used instead.
     renderManifests: (config) =>
-      isPackageId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
+      isUploadedChartId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
   })
   return { ...side, summary }
 }
@@ -66,18 +71,18 @@ export function SummaryChanges(comparison: SummaryComparison): React.JSX.Element
     <div className={styles['differences']}>
       <ChangedRowsTable {...comparison} />
       <p className={styles['remarks']}>
-        {describeConsequences(comparison)} <CopySummary summary={to.summary} remarks={changeLines} />
+        {describeConsequences(comparison)} <CopySummaryButton summary={to.summary} remarks={changeLines} />
       </p>
       <Panel>
-        <ClosedFold
+        <InitiallyCollapsedSection
           title={messages.changedLines()}
-          value={haveDifferentCharts(comparison) && messages.withDefaults()}
+          summary={haveDifferentCharts(comparison) && messages.withDefaults()}
         >
           <ValuesLineDiff {...comparison} />
-        </ClosedFold>
-        <ClosedFold title={messages.same()} value={unchangedRows.length}>
+        </InitiallyCollapsedSection>
+        <InitiallyCollapsedSection title={messages.unchangedHeading()} summary={unchangedRows.length}>
           <SummaryRows rows={unchangedRows} />
-        </ClosedFold>
+        </InitiallyCollapsedSection>
       </Panel>
     </div>
   )
@@ -97,7 +102,11 @@ function ChangedRowsTable({ from, to, changes }: SummaryComparison): React.JSX.E
     { id: 'after', title: to.title },
   ]
   return (
-    <PartsTable caption={messages.changes()} part={messages.setting()} columns={columns}>
+    <PartsTable
+      caption={messages.changesCaption()}
+      firstColumnTitle={messages.settingColumn()}
+      columns={columns}
+    >
       {changes.map(({ before, after }) => {
         // A secondary text that both sides share is shown once below the title, and not in each cell.
         const isSecondaryTextShared = before.secondaryText === after.secondaryText
@@ -127,7 +136,7 @@ function ChangedRowsTable({ from, to, changes }: SummaryComparison): React.JSX.E
 function ValuesLineDiff(comparison: SummaryComparison): React.JSX.Element {
   const { from, to } = comparison
   const formatValues = ({ view, summary }: SummarisedSide): string => {
-    const values = haveDifferentCharts(comparison) ? redact(view.effective).values : summary.values
+    const values = haveDifferentCharts(comparison) ? redact(view.effectiveValues).values : summary.values
     // Both sides get the key order of the same catalog, so that only their values differ.
     return dumpValuesYaml(to.chart.catalog, values)
   }
@@ -165,12 +174,12 @@ function describeChangedNeeds({ from, to }: SummaryComparison): string | null {
   const addedNeeds = newNeeds.filter((need) => !oldNeeds.includes(need))
   if (!areComparable || addedNeeds.length === 0) return null
   const removedNeeds = oldNeeds.filter((need) => !newNeeds.includes(need))
-  return messages.needs(addedNeeds.join(' · '), removedNeeds.join(' · '))
+  return messages.footprintChange(addedNeeds.join(' · '), removedNeeds.join(' · '))
 }
 
 /** Returns texts such as `3 nodes` and `7 pods`. */
 function listResourceNeeds({ view, summary }: SummarisedSide): readonly string[] {
-  const nodeCount = computeFootprint(view.manifests, view.effective).nodes
-  const virtualClusterCount = summary.count
-  return [messages.nodes(nodeCount), ...formatTotalFootprint(view, virtualClusterCount)]
+  const nodeCount = computeFootprint(view.manifests, view.effectiveValues).requiredNodeCount
+  const virtualClusterCount = summary.clusterCount
+  return [messages.nodeCount(nodeCount), ...formatTotalFootprint(view, virtualClusterCount)]
 }

@@ -1,10 +1,9 @@
 import { act, configure, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, encodeLink } from '../../core/index.ts'
+import { applyPatch, defaultConfig, encodeLink, type Config } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { saveDraft } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 // A comparison suspends until its charts are loaded, which React's `act` around each event would cut short.
 configure({ eventWrapper: (event) => event() })
@@ -69,7 +68,7 @@ test('compares with the user’s version and the link, once the link was edited'
   sessionStorage.clear()
   const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
   const shop = (value: number): Config =>
-    apply(defaultConfig, {
+    applyPatch(defaultConfig, {
       release: { name: 'shop' },
       edits: [{ op: 'set', path: replicas.split('.'), value }],
     })

@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { defaultConfig, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
 import { describeChangedObjects, listObjectEntries, buildManifestDiffTexts } from './describe-differences.ts'
-import type { Config } from '../../core/config.ts'
-import type { RenderedSides, RenderedSide } from './render-sides.ts'
+import { type RenderedSides, type RenderedSide, loadCachedChart } from './render-sides.ts'
 import { decodeSecretManifest } from './decode-secret.ts'
-import { loadCachedChart } from './render-sides.ts'
 
 async function end(changes: Partial<Config>): Promise<RenderedSide> {
   const config = { ...defaultConfig, chart: '0.36', ...changes }
@@ -42,8 +40,10 @@ describe('objects', () => {
       '1 object removed, 3 changed. 5 more differ only in the chart label.',
     )
     const entries = listObjectEntries(changes)
-    const real = entries.filter(({ isLabelOnly }) => !isLabelOnly)
-    expect(real.map(({ kind, title, words }) => [kind, title, words])).toEqual([
+    const real = entries.filter(({ isOnlyChartLabelChanged }) => !isOnlyChartLabelChanged)
+    expect(
+      real.map(({ changeKind, title, changeDescription }) => [changeKind, title, changeDescription]),
+    ).toEqual([
       ['changed', 'Secret vc-config-my-vcluster', '2 fields'],
       ['changed', 'Role vc-my-vcluster', '2 fields'],
       ['changed', 'StatefulSet my-vcluster', '16 fields'],
@@ -52,7 +52,7 @@ describe('objects', () => {
     const { before, after } = buildManifestDiffTexts(real, pair)
     expect(kinds(before)).toEqual(['Secret', 'Role', 'StatefulSet', 'ConfigMap'])
     expect(kinds(after)).toEqual(['Secret', 'Role', 'StatefulSet'])
-    const label = entries.filter(({ isLabelOnly }) => isLabelOnly).slice(0, 1)
+    const label = entries.filter(({ isOnlyChartLabelChanged }) => isOnlyChartLabelChanged).slice(0, 1)
     const texts = buildManifestDiffTexts(label, pair)
     expect(texts.before.replace('vcluster-0.24.2', 'vcluster-0.36.1')).toBe(texts.after)
   })
@@ -61,10 +61,10 @@ describe('objects', () => {
     const size = { statefulSet: { persistence: { volumeClaim: { enabled: true, size: '50Gi' } } } }
     const pair = await pairOf({}, { overrides: { controlPlane: { ...size, backingStore } } })
     const entries = listObjectEntries(changesOf(pair))
-    expect(entries.find(({ kind }) => kind === 'replaced')?.words).toBe(
+    expect(entries.find(({ changeKind }) => changeKind === 'replaced')?.changeDescription).toBe(
       'Kubernetes rejects changes to spec.volumeClaimTemplates',
     )
-    const added = entries.filter(({ kind }) => kind === 'added')
+    const added = entries.filter(({ changeKind }) => changeKind === 'added')
     expect(added.length).toBeGreaterThan(0)
     expect(buildManifestDiffTexts(added, pair).before).toBe('')
     expect(buildManifestDiffTexts(added, pair).after.match(/^---$/gm)).toHaveLength(added.length)

@@ -2,7 +2,7 @@ import {
   type ManifestChanges,
   type ObjectChange,
   type ObjectRef,
-  countObjectChanges,
+  summariseManifestChanges,
 } from '../../core/cluster/changes/index.ts'
 import { getAtPath, type Json, type Manifest, dumpManifests } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
@@ -15,14 +15,14 @@ import { decodeSecretManifest } from './decode-secret.ts'
 /** An object that differs, as an entry of the list. */
 export interface ObjectEntry {
   readonly key: string
-  readonly kind: 'added' | 'removed' | 'changed' | 'replaced'
+  readonly changeKind: 'added' | 'removed' | 'changed' | 'replaced'
   /** For example `StatefulSet my-vcluster`. */
   readonly title: string
   /** For example `2 fields`. */
-  readonly words: string
+  readonly changeDescription: string
   readonly before: ObjectRef | null
   readonly after: ObjectRef | null
-  readonly isLabelOnly: boolean
+  readonly isOnlyChartLabelChanged: boolean
 }
 
 /** Two texts for a line-by-line comparison. */
@@ -36,9 +36,9 @@ export interface TextPair {
  * second sentence.
  */
 export function describeChangedObjects(manifestChanges: ManifestChanges): string {
-  const substantialChanges = manifestChanges.changed.filter((change) => !change.isLabelOnly)
+  const substantialChanges = manifestChanges.changed.filter((change) => !change.isChartLabelOnly)
   const relabelledCount = manifestChanges.changed.length - substantialChanges.length
-  const countsPhrase = countObjectChanges({ ...manifestChanges, changed: substantialChanges })
+  const countsPhrase = summariseManifestChanges({ ...manifestChanges, changed: substantialChanges })
   const sentence = `${countsPhrase.charAt(0).toUpperCase()}${countsPhrase.slice(1)}.`
   if (relabelledCount === 0) return sentence
   return `${sentence} ${t`${relabelledCount} more differ only in the chart label.`}`
@@ -56,12 +56,12 @@ export function listObjectEntries({ added, removed, changed }: ManifestChanges):
 function buildChangedEntry(change: ObjectChange): ObjectEntry {
   return {
     key: buildObjectKey(change.after),
-    kind: change.replaced ? 'replaced' : 'changed',
+    changeKind: change.replacementReason ? 'replaced' : 'changed',
     title: formatObjectTitle(change.after),
-    words: describeObjectChange(change),
+    changeDescription: describeObjectChange(change),
     before: change.before,
     after: change.after,
-    isLabelOnly: change.isLabelOnly,
+    isOnlyChartLabelChanged: change.isChartLabelOnly,
   }
 }
 
@@ -69,12 +69,12 @@ function buildOneSidedEntry(ref: ObjectRef, changeKind: 'added' | 'removed'): Ob
   const isAdded = changeKind === 'added'
   return {
     key: buildObjectKey(ref),
-    kind: changeKind,
+    changeKind,
     title: formatObjectTitle(ref),
-    words: isAdded ? t`added` : t`removed`,
+    changeDescription: isAdded ? t`added` : t`removed`,
     before: isAdded ? null : ref,
     after: isAdded ? ref : null,
-    isLabelOnly: false,
+    isOnlyChartLabelChanged: false,
   }
 }
 
@@ -87,13 +87,13 @@ function formatObjectTitle({ kind, name }: ObjectRef): string {
 }
 
 function describeObjectChange(change: ObjectChange): string {
-  const isRejectedByKubernetes = change.replaced === 'refused'
+  const isRejectedByKubernetes = change.replacementReason === 'refused'
   if (isRejectedByKubernetes) {
     const rejectedPaths = change.rejectedFields.map(({ path }) => path.join('.'))
     return t`Kubernetes rejects changes to ${rejectedPaths.join(', ')}`
   }
-  if (change.replaced) return t`replaces ${formatObjectTitle(change.before)}`
-  if (change.isLabelOnly) return t`chart label`
+  if (change.replacementReason) return t`replaces ${formatObjectTitle(change.before)}`
+  if (change.isChartLabelOnly) return t`chart label`
   const changedFieldCount = change.changes.length
   return changedFieldCount === 1 ? t`1 field` : t`${changedFieldCount} fields`
 }

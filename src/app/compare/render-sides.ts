@@ -1,7 +1,7 @@
 import { use, useMemo } from 'react'
 import { derive } from '../../core/derive.ts'
 import type { LoadedChart, DerivedView } from '../../core/index.ts'
-import { loadAnyChart } from '../base/loading/chart-version.ts'
+import { loadBuiltInOrPackagedChart } from '../base/loading/chart-version.ts'
 import { buildPageEnvironment, type WizardState } from '../base/state/store.ts'
 import type { ComparisonSide, ComparisonSides } from './sides.ts'
 
@@ -75,7 +75,7 @@ export function loadCachedChart(minor: string): Promise<ChartLoadResult> {
 
 async function loadChart(minor: string): Promise<ChartLoadResult> {
   try {
-    const chart = await loadAnyChart(minor)
+    const chart = await loadBuiltInOrPackagedChart(minor)
     return chart ? { ok: true, chart } : { ok: false, reason: 'unknown' }
   } catch {
     // There is no retry, because browsers do not request a failed script again until the page is reloaded.

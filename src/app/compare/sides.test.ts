@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { defaultConfig, chartMinorsNewestStableFirst } from '../../core/index.ts'
+import { defaultConfig, chartMinorsNewestStableFirst, type Config } from '../../core/index.ts'
 import { buildComparisonSides, type ComparisonSelection } from './sides.ts'
-import type { Config } from '../../core/config.ts'
 
 const config: Config = { ...defaultConfig, chart: '0.36', overrides: { logging: { encoding: 'json' } } }
 const old: Config = { ...config, chart: '0.24' }

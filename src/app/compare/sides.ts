@@ -1,6 +1,10 @@
 import { create } from 'zustand'
-import type { RunningReleaseState, Config } from '../../core/config.ts'
-import { chartMinorsNewestStableFirst, chartMinorsNewestFirst } from '../../core/index.ts'
+import {
+  type RunningReleaseState,
+  type Config,
+  chartMinorsNewestStableFirst,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 // The model of the tab "Compare". It holds the selected baseline, and builds the two configurations that are

@@ -3,14 +3,14 @@ import {
   switchToWorstPlacement,
   type Failure,
   listFailedNodes,
-  type PlannedInstallation,
+  type InstallationModel,
   judgeWorstCaseSurvival,
 } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
 import { openWhatIf } from '../base/state/what-if.ts'
-import { isValuesFileFaulty } from './file-problem.ts'
+import { hasValuesFileProblem } from './file-problem.ts'
 import { chooseDiagramHeadline, isUnableToRun, describeNodeFailure } from './headline.ts'
 import { usePlannedInstallation, useSimulatedFailure } from './installation.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
@@ -33,7 +33,7 @@ export default function Diagram(): React.JSX.Element {
   // All inputs are deferred alike, so that the headline always describes the pods that are shown.
   const machinePlan = useDeferredSelector(selectMachinePlan)
   const readiness = useDeferredSelector(selectReadiness)
-  const hasValuesError = useDeferredSelector(isValuesFileFaulty)
+  const hasValuesError = useDeferredSelector(hasValuesFileProblem)
   const installation = usePlannedInstallation()
   const footprint = useDeferredSelector(selectResourceFootprint)
   if (machinePlan)
@@ -50,7 +50,7 @@ export default function Diagram(): React.JSX.Element {
 
 interface PodDiagramProps {
   /** The planned pods and their nodes; null while the chart is loading, and if Helm rejects the values. */
-  readonly installation: PlannedInstallation | null
+  readonly installation: InstallationModel | null
   /** The CPU, memory and storage that the pods request. */
   readonly footprint: Footprint
   readonly readiness: Readiness
@@ -111,13 +111,13 @@ const PodDiagram = memo(function PodDiagram({
 })
 
 interface WorkingPlan {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly footprint: Footprint
 }
 
 /** Remembers the last installation that was not null, together with its footprint. */
 function useLastWorkingPlan(
-  installation: PlannedInstallation | null,
+  installation: InstallationModel | null,
   footprint: Footprint,
 ): WorkingPlan | null {
   const [lastPlan, setLastPlan] = useState(installation && { installation, footprint })
@@ -126,7 +126,7 @@ function useLastWorkingPlan(
   return lastPlan
 }
 
-function useWorstPlacement(installation: PlannedInstallation | null): WorstPlacement | null {
+function useWorstPlacement(installation: InstallationModel | null): WorstPlacement | null {
   return useMemo(() => {
     if (!installation) return null
     return {
@@ -144,7 +144,7 @@ interface NodeFailureSimulation {
   readonly clearFailure: () => void
 }
 
-function useNodeFailureSimulation(installation: PlannedInstallation | null): NodeFailureSimulation {
+function useNodeFailureSimulation(installation: InstallationModel | null): NodeFailureSimulation {
   const { failure: anyFailure, selectFailure } = useSimulatedFailure(installation)
   const [isZoneDown, setZoneDown] = useState(false)
   const failure = anyFailure && 'nodes' in anyFailure ? anyFailure : null

@@ -46,7 +46,7 @@ test.each([
 ])('%d bytes are %s', (bytes, text) => expect(formatShortBytes(bytes)).toBe(text))
 
 test('lists the figures', () =>
-  expect(listFootprintFigures(etcd({})).map(({ value, unit }) => `${value} ${unit}`.trim())).toEqual([
+  expect(listFootprintFigures(etcd({})).map(({ value, label }) => `${value} ${label}`.trim())).toEqual([
     '3 pods',
     '0 CPU',
     '0 memory',

@@ -25,7 +25,7 @@ const notesByContainerRole = { main: undefined, init: messages.initContainer, si
 
 export default function FootprintDialog({ footprint, onClose }: FootprintDialogProps): React.JSX.Element {
   return (
-    <Dialog title={messages.footprint()} onClose={onClose} wide>
+    <Dialog title={messages.footprint()} onClose={onClose} isWide>
       <div className={styles['parts']}>
         <p className={styles['lead']}>{messages.introduction()}</p>
         <WorkloadTable footprint={footprint} />

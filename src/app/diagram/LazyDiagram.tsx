@@ -29,23 +29,23 @@ const slotMarkers = {
 }
 
 interface LazyDiagramProps {
-  readonly isForPhones?: boolean
+  readonly isOnlyForNarrowScreens?: boolean
 }
 
-export function LazyDiagram({ isForPhones = false }: LazyDiagramProps): React.ReactNode {
+export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.ReactNode {
   const slotId = useId()
   // The build renders the slot. A browser keeps it only if it is already in the page's HTML.
   const [hasSlot] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
-  const isNarrowScreen = useIsNarrowScreen({ isEnabled: isForPhones })
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })
   // The results of the build stop applying when the page has computed its own, or has other values.
   const areBuildResultsValid = usePrecomputedResults() !== undefined
 
   if (areBuildResultsValid && hasSlot) {
-    const marker = isForPhones ? slotMarkers.filledByScript : slotMarkers.filledByBuild
+    const marker = isOnlyForNarrowScreens ? slotMarkers.filledByScript : slotMarkers.filledByBuild
     return <StaticDiagramSlot id={slotId} marker={marker} />
   }
-  if (isForPhones && !isNarrowScreen) return null
+  if (isOnlyForNarrowScreens && !isNarrowScreen) return null
   return <Diagram />
 }
 

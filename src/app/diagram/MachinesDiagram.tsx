@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import {
-  describeMachineFailure,
+  listMachineFailureEffects,
   summariseMachineResilience,
   formatMachineTitle,
 } from '../../core/cluster/failures/index.ts'
@@ -98,7 +98,7 @@ function describeMachines(
 ): { readonly headline: DiagramHeadline; readonly failureDetail: string } {
   // A failure is always described by two effects, in this order.
   const [apiEffect, workloadsEffect] =
-    failedNames.length > 0 ? describeMachineFailure(machinePlan, failedNames) : []
+    failedNames.length > 0 ? listMachineFailureEffects(machinePlan, failedNames) : []
   if (apiEffect && workloadsEffect) {
     return {
       headline: { tone: apiEffect.tone, title: `${apiEffect.title}: ${apiEffect.text}` },

@@ -1,5 +1,5 @@
 import type { SimulatedComponent } from '../../core/cluster/failures/index.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { messages } from './messages.ts'
@@ -76,7 +76,7 @@ interface NodeGridProps {
 export function NodeGrid({ rows, columns, isLarge }: NodeGridProps): React.JSX.Element {
   const maxChipsPerCell = Math.min(maxChipsInWideCell, Math.floor(maxChipsAcrossGrid / columns.length))
   return (
-    <div className={classNames(styles['grid'], isLarge && styles['large'])}>
+    <div className={joinClassNames(styles['grid'], isLarge && styles['large'])}>
       {columns.map((column, index) => (
         // The index is the key, because a faulty values file may give two machines the same name.
         // oxlint-disable-next-line react/no-array-index-key
@@ -98,7 +98,7 @@ function Column({ rows, column, maxChipsPerCell }: ColumnProps): React.JSX.Eleme
   const { kind, fullName, failureLabel, cells, onClick } = column
   const contentsText = formatColumnContents(rows, cells)
   const hasCrowdedPods = cells.some(({ state }) => state === 'crowded')
-  const className = classNames(
+  const className = joinClassNames(
     styles['column'],
     classNamesByColumnKind[kind],
     hasCrowdedPods && styles['risk'],
@@ -173,7 +173,7 @@ function Cell({ row, cell, maxChips }: CellProps): React.JSX.Element {
   const { instanceCount, state } = cell
   // The chips are highlighted while the user is at a form field of their component.
   const isHighlighted = useLastFocusedField(({ podComponent }) => podComponent === row.component)
-  const className = classNames(
+  const className = joinClassNames(
     styles['chips'],
     state ? classNamesByCellState[state] : styles[row.component],
     row.embeddedStore && styles['tall'],
@@ -222,7 +222,7 @@ function Chip({ row: { component, embeddedStore }, instanceCount, note }: ChipPr
         {!embeddedStore && noteElement}
       </span>
       {embeddedStore && (
-        <span className={classNames(styles['line'], styles['note'])}>
+        <span className={joinClassNames(styles['line'], styles['note'])}>
           <span>{embeddedStore}</span>
           {noteElement}
         </span>

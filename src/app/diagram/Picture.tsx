@@ -1,12 +1,12 @@
-import { Button, classNames } from '../../ui/Button.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { Button, joinClassNames } from '../../ui/Button.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { editValues } from '../base/state/edit-values.ts'
-import { type FileProblem, useFileProblem } from './file-problem.ts'
+import { handleEditorTextChange } from '../base/state/edit-values.ts'
+import { type FileProblem, useValuesFileProblem } from './file-problem.ts'
 import type { DiagramHeadline } from './headline.ts'
 import { messages } from './messages.ts'
 import styles from './Picture.module.css'
-import { revealLine } from '../base/routing/reveal-in-output.ts'
+import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
 // The frame around the diagram: a headline above it and one line below it, at a fixed height. If the values
 // file has a problem, that replaces the headline.
@@ -26,7 +26,7 @@ interface DiagramFrameProps {
 
 export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
   const { headline, headlineButton, isStale, isBusy, failureDetail, footer, children } = props
-  const fileProblem = useFileProblem()
+  const fileProblem = useValuesFileProblem()
   const isSimulatingFailure = failureDetail !== ''
   const usualFooter = isSimulatingFailure ? null : footer
   return (
@@ -40,7 +40,7 @@ export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
         )}
         {headlineButton}
       </div>
-      <div className={classNames(styles['drawing'], isStale && styles['stale'])} inert={isStale}>
+      <div className={joinClassNames(styles['drawing'], isStale && styles['stale'])} inert={isStale}>
         {children}
       </div>
       <div className={styles['foot']}>
@@ -59,7 +59,7 @@ interface HeadlineProps {
 function Headline({ headline: { tone, title }, shouldAnnounce }: HeadlineProps): React.JSX.Element {
   return (
     <p aria-live={shouldAnnounce ? 'polite' : undefined}>
-      {tone === 'plain' ? title : <VerdictLine tone={tone}>{title}</VerdictLine>}
+      {tone === 'plain' ? title : <StatusText tone={tone}>{title}</StatusText>}
     </p>
   )
 }
@@ -67,17 +67,17 @@ function Headline({ headline: { tone, title }, shouldAnnounce }: HeadlineProps):
 function FileProblemHeadline({ line, message, shortMessage }: FileProblem): React.JSX.Element {
   return (
     <p role="alert" title={message}>
-      <VerdictLine tone="error">
+      <StatusText tone="error">
         {line !== null && (
           <>
-            <button type="button" onClick={() => revealLine(line)}>
+            <button type="button" onClick={() => revealInValuesFile(line)}>
               {messages.lineNumber(line)}
             </button>
             {': '}
           </>
         )}
         {shortMessage ?? message}
-      </VerdictLine>
+      </StatusText>
     </p>
   )
 }
@@ -89,7 +89,7 @@ function RepairButtons({ repairedText }: FileProblem): React.JSX.Element {
       {repairedText === undefined ? (
         <span>{messages.showsLastWorkingFile()}</span>
       ) : (
-        <Button variant="link" onClick={() => editValues(repairedText)}>
+        <Button variant="link" onClick={() => handleEditorTextChange(repairedText)}>
           {messages.cleanUpCopiedText()}
         </Button>
       )}

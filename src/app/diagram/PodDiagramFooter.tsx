@@ -1,8 +1,11 @@
 import { useState } from 'react'
-import type { Failure, PlannedInstallation, WorstCaseVerdict } from '../../core/cluster/failures/index.ts'
+import type { Failure, InstallationModel, WorstCaseVerdict } from '../../core/cluster/failures/index.ts'
 import type { Footprint } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { describeUnmetFailures, findUnmetFailures } from '../../wizard/steps/high-availability/failures.ts'
+import {
+  describeMissedFailureTolerance,
+  findMissedFailureTolerance,
+} from '../../wizard/steps/high-availability/failures.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import styles from './Diagram.module.css'
 import { listFootprintFigures } from './figures.ts'
@@ -20,12 +23,12 @@ const FootprintDialog = createLazyComponent(() => import('./FootprintDialog.tsx'
  * survive.
  */
 export interface WorstPlacement {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly verdict: WorstCaseVerdict
 }
 
 interface PodDiagramFooterProps {
-  readonly installation: PlannedInstallation | null
+  readonly installation: InstallationModel | null
   readonly worstPlacement: WorstPlacement | null
   readonly footprint: Footprint
   readonly canSimulate: boolean
@@ -53,15 +56,15 @@ export function PodDiagramFooter({
 /** Returns a caption if the pods survive fewer failures than their number of replicas suggests. */
 function describePlacementRisk({ installation, verdict }: WorstPlacement): string | null {
   const isDownWithoutFailure = verdict.tone === 'error'
-  const missedSurvivalGoal = isDownWithoutFailure ? null : findUnmetFailures(installation)
+  const missedSurvivalGoal = isDownWithoutFailure ? null : findMissedFailureTolerance(installation)
   if (missedSurvivalGoal !== null)
-    return messages.missedGoalCaption(describeUnmetFailures(missedSurvivalGoal))
+    return messages.missedGoalCaption(describeMissedFailureTolerance(missedSurvivalGoal))
   const doPodsShareNode = verdict.crowdedPodNames.length > 0
   return doPodsShareNode ? messages.worstPlacementCaption() : null
 }
 
 interface FailureHintProps {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly onZoneFailure: (failure: Failure) => void
 }
 
@@ -99,8 +102,8 @@ function FootprintFigures({ footprint }: { readonly footprint: Footprint }): Rea
       <div className={styles['footprint']}>
         <ul className={styles['figures']} aria-label={messages.footprint()}>
           {listFootprintFigures(footprint).map((figure) => (
-            <li key={figure.unit} title={figure.title}>
-              <b>{figure.value}</b> {figure.unit}
+            <li key={figure.label} title={figure.tooltip}>
+              <b>{figure.value}</b> {figure.label}
             </li>
           ))}
         </ul>

@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
 import {
-  drainAllNodes,
+  simulateUpgradeOfAllNodes,
   type Failure,
   listFailedNodes,
   predictFailureOutcome,
   placePods,
   type SimulatedComponent,
-  type PlannedInstallation,
+  type InstallationModel,
   type Pod,
   listDirectlyFailedPodNames,
   type SchedulableNode,
@@ -28,7 +28,7 @@ import {
 // simulated failure affects.
 
 interface PodGridProps {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   /** For example `{ nodes: ['1'] }`, `{ drain: '1' }` or `{ upgrade: true }`. */
   readonly failure: Failure | null
   /** Is called with the new failure when the user clicks a node. Without it, nodes cannot be clicked. */
@@ -49,7 +49,7 @@ interface GridContext extends PodGridProps {
   readonly componentWithoutQuorum: SimulatedComponent | undefined
 }
 
-type BackingStore = PlannedInstallation['store']
+type BackingStore = InstallationModel['store']
 
 const embeddedStoreNames: Partial<Record<BackingStore, string>> = {
   sqlite: 'SQLite',
@@ -70,7 +70,7 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
   const initialPods = useMemo(() => placePods(nodes, workloads), [nodes, workloads])
   // An upgrade of the host cluster drains each node, which moves the pods.
   const isHostUpgrade = failure !== null && 'upgrade' in failure
-  const pods = isHostUpgrade ? drainAllNodes(nodes, initialPods).pods : initialPods
+  const pods = isHostUpgrade ? simulateUpgradeOfAllNodes(nodes, initialPods).pods : initialPods
   const rows = buildRows(installation)
   const componentWithoutQuorum = failure ? findLostQuorum(installation, failure)?.component : undefined
   const context: GridContext = { ...props, rows, pods, componentWithoutQuorum }
@@ -80,7 +80,7 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
 }
 
 /** The backing store has a row of its own, unless it is embedded in the control plane. */
-function buildRows({ store, workloads }: PlannedInstallation): readonly GridRow[] {
+function buildRows({ store, workloads }: InstallationModel): readonly GridRow[] {
   const hasEtcdPods = workloads.some(({ component }) => component === 'etcd')
   const storeComponent = hasEtcdPods ? 'etcd' : componentsByExternalStore[store]
   if (storeComponent) {
@@ -116,7 +116,7 @@ function buildNodeColumns(context: GridContext): readonly GridColumn[] {
 
 /** Returns all nodes if they fit. Otherwise it prefers those with pods, and leaves a column for the rest. */
 function chooseShownNodes(
-  { nodes, totalNodeCount, store }: PlannedInstallation,
+  { nodes, totalNodeCount, store }: InstallationModel,
   pods: readonly Pod[],
 ): readonly SchedulableNode[] {
   const pendingColumnCount = pods.some(({ node }) => node === null) ? 1 : 0
@@ -217,7 +217,7 @@ function hasAnyPod(pods: readonly Pod[], podNames: readonly string[]): boolean {
 }
 
 /** Describes in a word what happens to failed pods. */
-function describeRecovery(pods: readonly Pod[], installation: PlannedInstallation, failure: Failure): string {
+function describeRecovery(pods: readonly Pod[], installation: InstallationModel, failure: Failure): string {
   const labels = messages.podAfterFailure
   if ('disks' in failure) return labels.volumeLost()
   if ('restart' in failure) return labels.restarts()

@@ -2,15 +2,15 @@ import { useEffect, useMemo, useRef } from 'react'
 import {
   switchToWorstPlacement,
   type Failure,
-  type FailureRow,
+  type FailureTableRow,
   buildFailureTable,
   isSameFailure,
   listFailedNodes,
-  type PlannedInstallation,
+  type InstallationModel,
 } from '../../core/cluster/failures/index.ts'
 import type { Readiness } from '../../core/index.ts'
-import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { Button, ButtonLink, joinClassNames } from '../../ui/Button.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -35,14 +35,14 @@ import {
 // show the consequences.
 
 interface FailureControlProps {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly failure: Failure | null
   readonly onSelectFailure: (failure: Failure | null) => void
 }
 
 interface FailureTableProps {
-  readonly rows: readonly FailureRow[]
-  readonly selectedRow: FailureRow | undefined
+  readonly rows: readonly FailureTableRow[]
+  readonly selectedRow: FailureTableRow | undefined
   readonly onSelectFailure: (failure: Failure | null) => void
 }
 
@@ -90,8 +90,8 @@ export default function WhatIf(): React.JSX.Element {
 }
 
 /** One row of the table may stand for several failures. */
-function findRowOfFailure(rows: readonly FailureRow[], failure: Failure): FailureRow | undefined {
-  return rows.find(({ covers: rowFailures }) =>
+function findRowOfFailure(rows: readonly FailureTableRow[], failure: Failure): FailureTableRow | undefined {
+  return rows.find(({ equivalentFailures: rowFailures }) =>
     rowFailures.some((rowFailure) => isSameFailure(rowFailure, failure)),
   )
 }
@@ -137,10 +137,10 @@ function closeOnEscape(event: KeyboardEvent): void {
 
 /** Says why nothing is simulated: the checks are still running, or the virtual cluster would not run. */
 function NoSimulationNotice({ readiness }: { readonly readiness: Readiness }): React.JSX.Element {
-  if (!isUnableToRun(readiness)) return <VerdictLine tone="plain">{whatIfMessages.checking()}</VerdictLine>
+  if (!isUnableToRun(readiness)) return <StatusText tone="plain">{whatIfMessages.checking()}</StatusText>
   return (
     <div className={styles['blocked']}>
-      <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
+      <StatusText tone={readiness.tone}>{readiness.title}</StatusText>
       <p>
         {readiness.detail} {whatIfMessages.cannotSimulateYet()}
       </p>
@@ -228,7 +228,7 @@ function ZoneSwitches({
  */
 function FailureTable({ rows, selectedRow, onSelectFailure }: FailureTableProps): React.JSX.Element {
   // All rows have the same effects in the same order, so the first row supplies the column titles.
-  const columnTitles = rows[0]?.answers.map(({ title }) => title) ?? []
+  const columnTitles = rows[0]?.effects.map(({ title }) => title) ?? []
   return (
     <section className={styles['all']}>
       <table aria-label={whatIfMessages.allFailures()}>
@@ -253,9 +253,13 @@ function FailureTable({ rows, selectedRow, onSelectFailure }: FailureTableProps)
                   {row.title}
                 </button>
               </th>
-              {row.answers.map((effect) => (
-                <td key={effect.about} className={classNames(styles[effect.tone])} data-title={effect.title}>
-                  {effect.cell}
+              {row.effects.map((effect) => (
+                <td
+                  key={effect.subject}
+                  className={joinClassNames(styles[effect.tone])}
+                  data-title={effect.title}
+                >
+                  {effect.tableCellText}
                 </td>
               ))}
             </tr>

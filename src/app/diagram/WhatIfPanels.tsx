@@ -2,13 +2,13 @@ import {
   describeFailureEffects,
   type Failure,
   listFailedNodes,
-  type PlannedInstallation,
-  buildSpreadRulePatch,
+  type InstallationModel,
+  buildSpreadConstraintPatch,
   listRecoverySteps,
-  findDomainWithoutSpreadRule,
+  findUnspreadDomainKind,
   isBlockedByTaintedNodes,
 } from '../../core/cluster/failures/index.ts'
-import { type RunningOutcome, predictRunningOutcomes } from '../../core/cluster/host/index.ts'
+import { type RunningClusterHealth, predictHealthAfterNodeFailure } from '../../core/cluster/host/index.ts'
 import { pickStatedReleaseFields } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
@@ -26,7 +26,7 @@ import styles from './WhatIf.module.css'
 type EffectTone = 'ok' | 'warning' | 'error'
 
 interface SimulatedFailureProps {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly failure: Failure | null
 }
 
@@ -35,7 +35,7 @@ const tonesByClusterState = {
   unknown: 'warning',
   partly: 'warning',
   works: 'ok',
-} as const satisfies Readonly<Record<RunningOutcome['state'], EffectTone>>
+} as const satisfies Readonly<Record<RunningClusterHealth['state'], EffectTone>>
 
 /** Matches the placeholder in a command such as `kubectl uncordon NODE`. */
 const nodePlaceholderPattern = /\bNODE\b/
@@ -49,7 +49,7 @@ export function EffectsOnPlannedCluster({ installation, failure }: SimulatedFail
     <section className={styles['result']} aria-label={messages.whatStillWorks()}>
       <dl>
         {describeFailureEffects(installation, failure).map((effect) => (
-          <Effect key={effect.about} title={effect.title} tone={effect.tone} text={effect.text} />
+          <Effect key={effect.subject} title={effect.title} tone={effect.tone} text={effect.text} />
         ))}
       </dl>
     </section>
@@ -66,7 +66,7 @@ export function EffectsOnRunningClusters({
   const hostFacts = useWizard(({ config }) => config.host)
   if (!hostFacts) return null
   const failedNodeNames = new Set(failure ? listFailedNodes(failure) : [])
-  const outcomes = predictRunningOutcomes(hostFacts, failedNodeNames)
+  const outcomes = predictHealthAfterNodeFailure(hostFacts, failedNodeNames)
   if (!outcomes) return null
   return (
     <section className={styles['result']} aria-label={messages.runningClusters()}>
@@ -99,7 +99,7 @@ function Effect({ title, tone, text }: EffectProps): React.JSX.Element {
 }
 
 interface FailureRecoveryStepsProps {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly failure: Failure
 }
 
@@ -146,11 +146,11 @@ export function SpreadRuleAdvice(): React.JSX.Element | null {
   const plannedInstallation = usePlannedInstallation()
   const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
   if (!plannedInstallation) return null
-  const unspreadLevel = findDomainWithoutSpreadRule(plannedInstallation)
+  const unspreadLevel = findUnspreadDomainKind(plannedInstallation)
   if (!unspreadLevel) return null
   const addSpreadRule = (): void => {
     const { config, view } = getWizardState()
-    dispatchEdit(buildSpreadRulePatch(unspreadLevel, plannedInstallation, config, view.effective))
+    dispatchEdit(buildSpreadConstraintPatch(unspreadLevel, plannedInstallation, config, view.effectiveValues))
   }
   return (
     <p className={styles['advice']}>
@@ -168,7 +168,7 @@ export function SpreadRuleAdvice(): React.JSX.Element | null {
 }
 
 function explainMissingSpread(
-  { workloads, nodes }: PlannedInstallation,
+  { workloads, nodes }: InstallationModel,
   unspreadLevel: 'node' | 'zone',
 ): string {
   if (workloads.some((workload) => isBlockedByTaintedNodes(workload, nodes)))

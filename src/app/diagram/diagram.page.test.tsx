@@ -1,11 +1,10 @@
 import { screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { summariseHostCluster, readHost } from '../../core/cluster/host/index.ts'
-import { defaultConfig } from '../../core/index.ts'
+import { summariseHostCluster, parseKubectlOutput } from '../../core/cluster/host/index.ts'
+import { defaultConfig, type Config } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
-import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
-import type { Config } from '../../core/config.ts'
+import { generateStartingPointFile } from '../../wizard/steps/start/write.ts'
 
 const threeOfEach: Config = {
   ...defaultConfig,
@@ -65,7 +64,10 @@ test('without anti-affinity, the diagram and What if put all replicas on one nod
 
 test('switching a node off shows the same results as the table', async () => {
   const cluster = { ...defaultConfig.cluster, platform: 'eks', nodes: 3, zones: 3 } as const
-  const { values } = writeStartingPoint({ presetId: 'ha', presetOptions: [] }, { ...defaultConfig, cluster })
+  const { values } = generateStartingPointFile(
+    { presetId: 'ha', presetOptions: [] },
+    { ...defaultConfig, cluster },
+  )
   const { user } = await openPage({ config: { ...defaultConfig, cluster, overrides: values } })
   const shown = await picture()
   const node = { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' }
@@ -104,7 +106,7 @@ team        pod/crm-0   1/1     Running   0          5d    10.0.0.1   worker-02
 `
 
 test('shows the real nodes by name, and what is left of the virtual clusters on them', async () => {
-  const read = readHost(output)
+  const read = parseKubectlOutput(output)
   if (!read.ok) throw new Error(read.message)
   const cluster = { ...defaultConfig.cluster, ...summariseHostCluster(read.facts) }
   const { user } = await openPage({ config: { ...defaultConfig, host: read.facts, cluster } })
@@ -117,7 +119,7 @@ test('shows the real nodes by name, and what is left of the virtual clusters on 
 })
 
 test('invents no node if none of the real ones can run the pods', async () => {
-  const read = readHost(output.replaceAll('Ready    <none>', 'NotReady <none>'))
+  const read = parseKubectlOutput(output.replaceAll('Ready    <none>', 'NotReady <none>'))
   if (!read.ok) throw new Error(read.message)
   const cluster = { ...defaultConfig.cluster, ...summariseHostCluster(read.facts) }
   await openPage({ config: { ...defaultConfig, host: read.facts, cluster } })
@@ -167,7 +169,7 @@ test('says that DNS is down without the node of its only pod', async () => {
 test('shows two known nodes, and the pods that wait for a third', async () => {
   const { config } = await visitPage()
   const shown = await picture()
-  const read = readHost(output.slice(0, output.indexOf('\n\n')))
+  const read = parseKubectlOutput(output.slice(0, output.indexOf('\n\n')))
   if (!read.ok) throw new Error(read.message)
   dispatchEdit({ host: read.facts, cluster: { ...config().cluster, ...summariseHostCluster(read.facts) } })
   await within(shown).findByRole('figure', { name: 'Pending: Control plane, etcd' })

@@ -2,7 +2,7 @@ import {
   type Failure,
   listFailedNodes,
   predictFailureOutcome,
-  type PlannedInstallation,
+  type InstallationModel,
 } from '../../core/cluster/failures/index.ts'
 import { messages, whatIfMessages } from './messages.ts'
 
@@ -30,7 +30,7 @@ const onlyDigitsPattern = /^\d+$/
  * @param failureName is used for any failure other than nodes that stop responding
  */
 export function formatFailureTitle(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure | null,
   failureName = '',
 ): string {
@@ -50,7 +50,7 @@ export function formatFailureTitle(
  * one node.
  */
 export function describeFailedNodes(
-  { nodes, zones }: PlannedInstallation,
+  { nodes, zones }: InstallationModel,
   failure: Failure,
 ): FailedNodesPhrase {
   const failedNodeNames = listFailedNodes(failure)

@@ -8,8 +8,8 @@ import { formatLocalNumber, t } from '../../i18n/index.ts'
 interface FootprintFigure {
   readonly value: string
   /** The text after the number, such as `pods` or `memory`. */
-  readonly unit: string
-  readonly title: string
+  readonly label: string
+  readonly tooltip: string
 }
 
 const bytesPerGi = 2 ** 30
@@ -21,15 +21,15 @@ export function listFootprintFigures(footprint: Footprint): readonly FootprintFi
   return [
     {
       value: formatShortNumber(podCount),
-      unit: podCount === 1 ? t`pod` : t`pods`,
-      title: t`Pods of the control plane, etcd and CoreDNS. Tenant pods are not included.`,
+      label: podCount === 1 ? t`pod` : t`pods`,
+      tooltip: t`Pods of the control plane, etcd and CoreDNS. Tenant pods are not included.`,
     },
-    { value: formatShortNumber(cpuCores), unit: 'CPU', title: t`CPU requests of these pods` },
-    { value: formatShortBytes(memoryBytes), unit: t`memory`, title: t`Memory requests of these pods` },
+    { value: formatShortNumber(cpuCores), label: 'CPU', tooltip: t`CPU requests of these pods` },
+    { value: formatShortBytes(memoryBytes), label: t`memory`, tooltip: t`Memory requests of these pods` },
     {
       value: storageBytes === 0 ? '' : formatShortBytes(storageBytes),
-      unit: storageBytes === 0 ? t`no disk` : t`disk`,
-      title: t`Total size of all volume claims`,
+      label: storageBytes === 0 ? t`no disk` : t`disk`,
+      tooltip: t`Total size of all volume claims`,
     },
   ]
 }

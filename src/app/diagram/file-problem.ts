@@ -8,7 +8,7 @@ import {
   readValues,
   getYamlErrorReason,
 } from '../../core/index.ts'
-import { toEditorText } from '../../editor/text.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
 import { locateFinding } from '../base/routing/place-finding.ts'
 import { getWizardState, useWizard, selectValuesText, type WizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
@@ -41,7 +41,7 @@ const textUpToColonPattern = /^.+?: /
 const clauseEndPattern = /[:.] |\.$/
 
 /** Checks whether the text cannot be parsed, or has values that Helm rejects or that will not start. */
-export function isValuesFileFaulty(state: WizardState): boolean {
+export function hasValuesFileProblem(state: WizardState): boolean {
   const isUnparsable = state.config.invalidText !== null
   return isUnparsable || state.view.helmRejections.length > 0 || findFirstValuesError(state) !== undefined
 }
@@ -50,8 +50,8 @@ export function isValuesFileFaulty(state: WizardState): boolean {
  * Returns the problem of the file, or null if it has none. The result is updated only when the user pauses,
  * so it may lag behind their typing.
  */
-export function useFileProblem(): FileProblem | null {
-  const configWithProblem = useWizard((state) => (isValuesFileFaulty(state) ? state.config : null))
+export function useValuesFileProblem(): FileProblem | null {
+  const configWithProblem = useWizard((state) => (hasValuesFileProblem(state) ? state.config : null))
   const [problem, setProblem] = useState<FileProblem | null>(null)
   useEffect(() => {
     let isCancelled = false
@@ -91,9 +91,9 @@ function findFirstValuesError({ view }: WizardState): Finding | undefined {
 }
 
 /** The diagram can show pods that find no node, and a component that has 0 replicas. */
-function canDiagramShowError(path: Path, { effective, nodeShortage }: WizardState['view']): boolean {
+function canDiagramShowError(path: Path, { effectiveValues, nodeShortage }: WizardState['view']): boolean {
   if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
-  return path.at(-1) === 'replicas' && getAtPath(effective, path) === 0
+  return path.at(-1) === 'replicas' && getAtPath(effectiveValues, path) === 0
 }
 
 /**
@@ -102,7 +102,7 @@ function canDiagramShowError(path: Path, { effective, nodeShortage }: WizardStat
 function describeValuesProblem(state: WizardState): FileProblem | null {
   const error = findFirstValuesError(state)
   if (!error) return null
-  const editorText = toEditorText(selectValuesText(state))
+  const editorText = stripBomAndCrlf(selectValuesText(state))
   const yamlLocator = createYamlLocator(editorText)
   const line = locateFinding(yamlLocator, error)?.startLine
   if (!line) return null
@@ -134,7 +134,11 @@ async function describeSyntaxProblem(invalidText: string): Promise<FileProblem |
     // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)
   if (repairResult) {
-    const { question: questionForUser, damage: repairedDamages, file: repairedText } = repairResult
+    const {
+      unrepairableDamage: questionForUser,
+      repairedDamage: repairedDamages,
+      textWithoutRemovedLines: repairedText,
+    } = repairResult
     if (questionForUser) return { line: null, message: questionForUser.message, isUnparsable: true }
     const [firstDamage] = repairedDamages
     if (firstDamage) return { line: null, message: firstDamage.message, isUnparsable: true, repairedText }

@@ -6,8 +6,8 @@ import { t } from '../../i18n/index.ts'
 
 type Workload = Footprint['workloads'][number]
 /** The number of nodes or zones that one scheduling rule requires or prefers. */
-type SpreadDemand = Workload['demands'][number]
-type UncountedKind = Footprint['uncounted'][number]['kind']
+type SpreadDemand = Workload['spreadNeeds'][number]
+type UncountedKind = Footprint['uncountedObjects'][number]['kind']
 
 const reasonsByRuleKind = {
   'anti-affinity': () => t`required anti-affinity keeps them apart`,
@@ -24,8 +24,8 @@ const sentencesByUncountedKind: Readonly<Record<UncountedKind, (name: string) =>
 
 /** Explains how many nodes and zones are required and recommended. The list is empty if nothing runs. */
 export function describeNodeAndZoneNeeds(footprint: Footprint): readonly string[] {
-  const { workloads, nodes: requiredNodeCount, zones: requiredZoneCount } = footprint
-  const { nodes: recommendedNodeCount, zones: recommendedZoneCount } = footprint.advised
+  const { workloads, requiredNodeCount, requiredZoneCount } = footprint
+  const { nodes: recommendedNodeCount, zones: recommendedZoneCount } = footprint.recommendedCounts
   if (requiredNodeCount === 0) return []
 
   const sentences = workloads.flatMap(describeRequiredSpread)
@@ -49,7 +49,9 @@ export function describeNodeAndZoneNeeds(footprint: Footprint): readonly string[
 function describeRequiredSpread(workload: Workload): readonly string[] {
   const sentences: string[] = []
   for (const domain of ['node', 'zone'] as const) {
-    const requirements = workload.demands.filter((demand) => demand.isRequired && demand.domain === domain)
+    const requirements = workload.spreadNeeds.filter(
+      (demand) => demand.isRequired && demand.domain === domain,
+    )
     const [highestRequirement] = requirements.toSorted((a, b) => b.count - a.count)
     if (highestRequirement) sentences.push(describeRequirement(workload, highestRequirement))
   }
@@ -58,7 +60,7 @@ function describeRequiredSpread(workload: Workload): readonly string[] {
 
 function describeRequirement(
   { replicas, name }: Workload,
-  { domain, count, by: ruleKind }: SpreadDemand,
+  { domain, count, ruleKind }: SpreadDemand,
 ): string {
   const reason = reasonsByRuleKind[ruleKind]()
   return domain === 'node'
@@ -78,7 +80,7 @@ function describePreferredSpread(workload: Workload): string | null {
 }
 
 function isSpreadOnlyPreferred(workload: Workload, domain: 'node' | 'zone'): boolean {
-  const domainDemands = workload.demands.filter((demand) => demand.domain === domain)
+  const domainDemands = workload.spreadNeeds.filter((demand) => demand.domain === domain)
   return domainDemands.length > 0 && domainDemands.every(({ isRequired }) => !isRequired)
 }
 
@@ -95,7 +97,7 @@ function keepsMajorityAfterZoneLoss({ kind, replicas }: Workload, zoneCount: num
 
 /** Lists what the footprint does not include, starting with objects from this configuration. */
 export function describeUncountedResources({
-  uncounted: uncountedObjects,
+  uncountedObjects,
   storage: storageBytes,
 }: Footprint): readonly string[] {
   const sentences = uncountedObjects.map(({ kind, name }) => sentencesByUncountedKind[kind](name))

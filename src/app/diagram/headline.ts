@@ -5,8 +5,8 @@ import {
   predictFailureOutcome,
   placePods,
   type SimulatedComponent,
-  type PlannedInstallation,
-  countPodsNeededForApi,
+  type InstallationModel,
+  countPodsNeededToServe,
   type WorstCaseVerdict,
 } from '../../core/cluster/failures/index.ts'
 import type { Readiness } from '../../core/index.ts'
@@ -62,7 +62,7 @@ export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCase
 }
 
 /** Returns the headline and the line below the diagram while nodes are down. */
-export function describeNodeFailure(installation: PlannedInstallation, failure: Failure): NodeFailureTexts {
+export function describeNodeFailure(installation: InstallationModel, failure: Failure): NodeFailureTexts {
   const { api, dns } = predictFailureOutcome(installation, failure)
   const failedNames = describeFailedNodes(installation, failure).text
   const headlines = messages.nodeFailureHeadlines
@@ -88,19 +88,16 @@ export function describeNodeFailure(installation: PlannedInstallation, failure: 
   return { tone: 'ok', title: headlines.apiRecovers(failedNames, maxSeconds), detail }
 }
 
-function explainWhyApiIsDown(installation: PlannedInstallation, failure: Failure): string {
+function explainWhyApiIsDown(installation: InstallationModel, failure: Failure): string {
   const lostQuorum = findLostQuorum(installation, failure)
   if (lostQuorum)
     return messages.noQuorum(lostQuorum.runningMembers, lostQuorum.totalMembers, lostQuorum.neededMembers)
-  const apiEffect = describeFailureEffects(installation, failure).find((effect) => effect.about === 'api')
+  const apiEffect = describeFailureEffects(installation, failure).find((effect) => effect.subject === 'api')
   return `${apiEffect?.text}.`
 }
 
 /** Counts the etcd members if failed nodes leave too few of them for a quorum; otherwise returns null. */
-export function findLostQuorum(
-  { nodes, workloads }: PlannedInstallation,
-  failure: Failure,
-): LostQuorum | null {
+export function findLostQuorum({ nodes, workloads }: InstallationModel, failure: Failure): LostQuorum | null {
   // Only etcd spreads the data over several replicas.
   const etcdWorkload = workloads.find(
     ({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1,
@@ -111,7 +108,7 @@ export function findLostQuorum(
   const failedNodeNames = listFailedNodes(failure)
   const etcdPods = placePods(nodes, workloads).filter(({ workload }) => workload === etcdWorkload)
   const runningPods = etcdPods.filter(({ node }) => node && !failedNodeNames.includes(node.name))
-  const quorumSize = countPodsNeededForApi(etcdWorkload)
+  const quorumSize = countPodsNeededToServe(etcdWorkload)
   if (runningPods.length >= quorumSize) return null
   return {
     component: etcdWorkload.component,

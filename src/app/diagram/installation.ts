@@ -1,12 +1,12 @@
 import {
   type Failure,
-  modelInstallation,
+  buildInstallationModel,
   listFailedNodes,
-  type PlannedInstallation,
+  type InstallationModel,
   listDirectlyFailedPodNames,
 } from '../../core/cluster/failures/index.ts'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
-import { whatIfAddress, useWhatIfState } from '../base/state/what-if.ts'
+import { whatIfViewId, useWhatIfState } from '../base/state/what-if.ts'
 import { useCurrentPageId } from './what-if-navigation.ts'
 
 // The inputs of the failure simulation: the planned pods with the nodes of the host cluster, and the failure
@@ -17,13 +17,13 @@ interface FailureSelection {
   readonly selectFailure: (failure: Failure | null) => void
 }
 
-const selectInstallation = createDeepEqualSelector(({ config, view }) => modelInstallation(config, view))
+const selectInstallation = createDeepEqualSelector(({ config, view }) => buildInstallationModel(config, view))
 
 /**
  * Returns the planned pods and the nodes on which they can run. It is null while the chart's templates are
  * loading, and if Helm rejects the values.
  */
-export function usePlannedInstallation(): PlannedInstallation | null {
+export function usePlannedInstallation(): InstallationModel | null {
   return useDeferredSelector(selectInstallation)
 }
 
@@ -31,10 +31,10 @@ export function usePlannedInstallation(): PlannedInstallation | null {
  * Returns the selected failure and a function to change it. The failure is null if it was selected on another
  * step of the form, or if it names a node or pod that no longer exists.
  */
-export function useSimulatedFailure(installation: PlannedInstallation | null): FailureSelection {
+export function useSimulatedFailure(installation: InstallationModel | null): FailureSelection {
   const currentPageId = useCurrentPageId()
   const { failure, returnViewId } = useWhatIfState()
-  const isOnWhatIfPage = currentPageId === whatIfAddress
+  const isOnWhatIfPage = currentPageId === whatIfViewId
 
   const selectFailure = (newFailure: Failure | null): void => {
     if (isOnWhatIfPage) {
@@ -51,7 +51,7 @@ export function useSimulatedFailure(installation: PlannedInstallation | null): F
 }
 
 /** Checks that all nodes and pods that the failure names exist. */
-function isFailurePossible(failure: Failure, { nodes, workloads }: PlannedInstallation): boolean {
+function isFailurePossible(failure: Failure, { nodes, workloads }: InstallationModel): boolean {
   const hasNode = (nodeName: string): boolean => nodes.some(({ name }) => name === nodeName)
   const hasPod = (podName: string): boolean =>
     workloads.some((workload) => listPodNames(workload).includes(podName))
@@ -59,7 +59,7 @@ function isFailurePossible(failure: Failure, { nodes, workloads }: PlannedInstal
 }
 
 /** Returns names such as `etcd-0` and `etcd-1`. */
-function listPodNames({ name, replicaCount }: PlannedInstallation['workloads'][number]): readonly string[] {
+function listPodNames({ name, replicaCount }: InstallationModel['workloads'][number]): readonly string[] {
   return Array.from({ length: replicaCount }, (_, ordinal) => `${name}-${ordinal}`)
 }
 

@@ -6,7 +6,7 @@ import { formatShortBytes } from './figures.ts'
 // a virtual cluster needs from the host cluster.
 
 export const selectResourceFootprint = createDeepEqualSelector(({ view }) =>
-  computeFootprint(view.manifests, view.effective),
+  computeFootprint(view.manifests, view.effectiveValues),
 )
 
 /**

@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { navigate, useView } from '../base/routing/route.ts'
-import { whatIfAddress, useWhatIfState } from '../base/state/what-if.ts'
+import { whatIfViewId, useWhatIfState } from '../base/state/what-if.ts'
 
 // Leads the user from the "What if" page back to the page that they came from, and returns the keyboard focus
 // to the button that opened it.
 
-const stepIds = steps.map(({ id }) => id)
+const stepIds = wizardStepOutlines.map(({ id }) => id)
 const [firstStepId = ''] = stepIds
 
 /** This is not React state, because setting it must not render anything before the URL has changed. */
@@ -37,7 +37,7 @@ export function closeWhatIf(): void {
 export function useFocusAfterWhatIfCloses(currentPageId: string): React.RefObject<HTMLButtonElement | null> {
   const buttonRef = useRef<HTMLButtonElement>(null)
   useEffect(() => {
-    const isOnWhatIfPage = currentPageId === whatIfAddress
+    const isOnWhatIfPage = currentPageId === whatIfViewId
     if (isOnWhatIfPage || !shouldFocusWhatIfButton) return
     shouldFocusWhatIfButton = false
     useWhatIfState.setState({ failure: null })

@@ -3,18 +3,18 @@ import { isLinkFragment } from '../base/routing/link-fragment.ts'
 import type { DraftResult } from '../base/state/drafts.ts'
 import { notify } from '../base/state/notices.ts'
 import { findUneditedLink } from '../base/routing/received-link.ts'
-import { subscribeToAddress } from '../base/routing/route.ts'
+import { subscribeToReplacedFragment } from '../base/routing/route.ts'
 import {
-  buildDraftAddressKey,
-  buildDraftKey,
+  buildDraftUrlStorageKey,
+  buildDraftStorageKey,
   readLocalStorage,
   writeLocalStorage,
 } from '../base/state/storage.ts'
-import { setResumedWork } from '../base/state/resumed.ts'
+import { setRestoredConfigInfo } from '../base/state/resumed.ts'
 import { getWizardState, waitForState } from '../base/state/store.ts'
-import { saveTabState } from '../base/state/tab-state.ts'
+import { trySaveTabState } from '../base/state/tab-state.ts'
 import { saveAfterEdits } from './keep-saving.ts'
-import type { Config } from '../../core/config.ts'
+import type { Config } from '../../core/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 import { renewTabId } from './tab-identity.ts'
 
@@ -68,7 +68,7 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
   activeSaving = saving
   loadWriterAndSave(saving)
   saveAfterEdits(saveDraftIfChanged, signal)
-  const unsubscribe = subscribeToAddress((urlFragment) => {
+  const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
     saveDraftIfChanged()
     recordDraftAddress(urlFragment, saving.savedConfig)
   })
@@ -76,10 +76,10 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
 }
 
 /** Saves the current draft for the last time. The next edit is saved as a new draft. */
-export function beginDraft(): void {
+export function saveDraftAndStartNew(): void {
   saveDraftIfChanged()
   // The first step should no longer say that earlier work was restored.
-  setResumedWork(null)
+  setRestoredConfigInfo(null)
   draftId = renewTabId()
 }
 
@@ -107,7 +107,7 @@ function saveDraftIfChanged(): void {
   if (saving.signal.aborted || !saving.writeDraft || !hasUnsavedWork) return
 
   // A reload prefers the state of the tab, so that must never be older than the draft.
-  saveTabState()
+  trySaveTabState()
   const result = saving.writeDraft(draftId, config)
   if (result === 'saved') saving.savedConfig = config
   else if (result !== saving.lastResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
@@ -121,6 +121,6 @@ function recordDraftAddress(urlFragment: string, savedConfig: Config | null): vo
   const { config } = getWizardState()
   const isAddressOfDraft = isLinkFragment(urlFragment) && savedConfig === config && !findUneditedLink(config)
   if (!isAddressOfDraft) return
-  const doesDraftExist = readLocalStorage(buildDraftKey(draftId)) !== null
-  if (doesDraftExist) writeLocalStorage(buildDraftAddressKey(draftId), urlFragment)
+  const doesDraftExist = readLocalStorage(buildDraftStorageKey(draftId)) !== null
+  if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(draftId), urlFragment)
 }

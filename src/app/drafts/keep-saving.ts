@@ -1,6 +1,6 @@
 import { notify } from '../base/state/notices.ts'
 import { subscribe } from '../base/state/store.ts'
-import { saveTabState, describeUnsavedTab } from '../base/state/tab-state.ts'
+import { trySaveTabState, describeUnsavedTab } from '../base/state/tab-state.ts'
 
 // Schedules the automatic saving of the user's work.
 
@@ -41,7 +41,7 @@ function runWhenIdle(callback: () => void): void {
 export function startSavingTabState(signal: AbortSignal): void {
   let wasSaved = true
   const save = (): void => {
-    const isSaved = saveTabState()
+    const isSaved = trySaveTabState()
     if (wasSaved && !isSaved) notify({ tone: 'error', text: describeUnsavedTab() })
     wasSaved = isSaved
   }

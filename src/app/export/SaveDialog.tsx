@@ -1,23 +1,22 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { isSameJson, formatPath, type Readiness } from '../../core/index.ts'
+import { isSameJson, formatPath, type Readiness, type Config } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import type { Delivery } from '../../wizard/delivery/deliver.ts'
-import type { Config } from '../../core/config.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
 import type { FoundSecrets } from '../../wizard/delivery/secrets.ts'
-import { NotASecret, createSecretFinder } from '../base/components/NotASecret.tsx'
-import { InputNotes } from '../base/components/ValuesToCorrect.tsx'
-import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
+import { SecretMarkToggles, getSecretFinder } from '../base/components/NotASecret.tsx'
+import { InvalidInputWarnings } from '../base/components/ValuesToCorrect.tsx'
+import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { describeSecretReason } from '../base/text/secret-reason.ts'
-import { UseSecret } from './UseSecret.tsx'
-import { setExportChoices, useExportChoices } from './choices.ts'
-import { chooseSecrets, useDelivery } from './delivery.ts'
+import { SecretReferenceOffer } from './UseSecret.tsx'
+import { setExportOptions, useExportOptions } from './choices.ts'
+import { confirmSecretHandling, useGeneratedFiles } from './delivery.ts'
 import { messages } from './messages.ts'
-import { saveDelivery } from './save.ts'
+import { downloadWithoutAsking } from './save.ts'
 import styles from './SaveDialog.module.css'
 
 // The dialog that may appear before a download. Its controls for secrets, and the checkbox for the share
@@ -27,7 +26,7 @@ import styles from './SaveDialog.module.css'
 const maxListedItems = 4
 
 interface SaveDialogProps {
-  readonly parcel: DeliveryKind
+  readonly deliveryKind: DeliveryKind
   readonly onClose: () => void
 }
 
@@ -35,11 +34,11 @@ interface SaveDialogProps {
  * Asks for confirmation if the values have errors or a form field has invalid text, which is then missing
  * from the files. It also asks how to handle secrets.
  */
-export default function SaveDialog({ parcel: deliveryKind, onClose }: SaveDialogProps): React.JSX.Element {
-  const generatedFiles = useDelivery(deliveryKind)
+export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): React.JSX.Element {
+  const generatedFiles = useGeneratedFiles(deliveryKind)
   const readiness = useReadiness()
   const errorConsequence = describeErrorConsequence(readiness, generatedFiles.request.config)
-  const invalidInputs = useValuesToCorrect()
+  const invalidInputs = useReportedInvalidInputs()
   const [hadInvalidInputs] = useState(invalidInputs.length > 0)
   const wereInputsCorrected = hadInvalidInputs && invalidInputs.length === 0
   const saveButtonRef = useRef<HTMLButtonElement>(null)
@@ -53,7 +52,7 @@ export default function SaveDialog({ parcel: deliveryKind, onClose }: SaveDialog
   const shouldAnnounceZip = generatedFiles.files.length > 1 && deliveryKind !== 'everything'
   const saveLabel = shouldAnnounceZip ? messages.saveAsZip() : messages.save()
   const saveAndClose = (): void => {
-    void saveDelivery(deliveryKind)
+    void downloadWithoutAsking(deliveryKind)
     onClose()
   }
   const buttons = (
@@ -74,15 +73,15 @@ export default function SaveDialog({ parcel: deliveryKind, onClose }: SaveDialog
       <div className={styles['parts']}>
         {errorConsequence !== null && (
           <div>
-            <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
+            <StatusText tone={readiness.tone}>{readiness.title}</StatusText>
             <p className={styles['hint']}>
               {readiness.detail} {errorConsequence}
             </p>
           </div>
         )}
-        <InputNotes inputs={invalidInputs} onLeave={onClose} />
+        <InvalidInputWarnings inputs={invalidInputs} onLeave={onClose} />
         {wereInputsCorrected && <p>{messages.inputsCorrected()}</p>}
-        <SecretsChoice delivery={generatedFiles} />
+        <SecretHandlingOptions generatedFiles={generatedFiles} />
         {shouldAnnounceZip && (
           <p className={styles['hint']}>{messages.zipContents(formatFileList(generatedFiles))}</p>
         )}
@@ -110,30 +109,34 @@ function formatFileList({ files }: Delivery): string {
 }
 
 interface SecretHandlingOptionsProps {
-  readonly delivery: Delivery
+  readonly generatedFiles: Delivery
   /** If it is set, only the selected option is explained. */
   readonly isBrief?: boolean
 }
 
 /** Lists the secrets in the files, and asks how to handle them. */
-export function SecretsChoice({
-  delivery: generatedFiles,
+export function SecretHandlingOptions({
+  generatedFiles,
   isBrief = false,
 }: SecretHandlingOptionsProps): React.JSX.Element | null {
-  const { found: foundSecrets, choices: offeredHandlings, choice: selectedHandling } = generatedFiles
+  const {
+    foundSecrets,
+    offeredSecretHandlings: offeredHandlings,
+    secretHandling: selectedHandling,
+  } = generatedFiles
   const radioGroupId = useId()
   const config = useWizard((state) => state.config)
   const hasSecrets = offeredHandlings.length > 0
   if (!hasSecrets) {
     // Values that the user marked as "not a secret" are still listed.
-    const valuesMarkedHarmless = foundSecrets.redacted.notSecret
+    const valuesMarkedHarmless = foundSecrets.redactedConfig.notSecret
     return valuesMarkedHarmless ? <SecretLocations {...foundSecrets} /> : null
   }
   return (
     <fieldset className={styles['group']}>
       <legend>{messages.secretsFound(countSecrets(foundSecrets, config))}</legend>
       <SecretLocations {...foundSecrets} />
-      <UseSecret />
+      <SecretReferenceOffer />
       <div className={isBrief ? styles['row'] : undefined}>
         {offeredHandlings.map((handling) => {
           const inputId = `${radioGroupId}-${handling}`
@@ -146,7 +149,7 @@ export function SecretsChoice({
                 name={radioGroupId}
                 value={handling}
                 checked={handling === selectedHandling}
-                onChange={() => chooseSecrets(generatedFiles, handling)}
+                onChange={() => confirmSecretHandling(generatedFiles, handling)}
                 aria-describedby={isBrief ? undefined : descriptionId}
               />
               <label htmlFor={inputId}>{messages.secretHandlingTitles[handling]()}</label>
@@ -168,7 +171,7 @@ function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
   // All secrets in comments or in unparsable text together count as one.
   let count = foundSecrets.isInText ? 1 : 0
   for (const { path } of foundSecrets.inValues) {
-    const findSecretsAtPath = createSecretFinder(config)
+    const findSecretsAtPath = getSecretFinder(config)
     // A value may contain several secrets, and counts as at least one.
     count += Math.max(findSecretsAtPath(path).length, 1)
   }
@@ -182,7 +185,7 @@ function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
 function SecretLocations({
   inValues: secretValues,
   isInText,
-  redacted: redactedConfig,
+  redactedConfig,
 }: FoundSecrets): React.JSX.Element {
   const unlistedCount = secretValues.length - maxListedItems
   const valuesMarkedHarmless = redactedConfig.notSecret ?? []
@@ -193,13 +196,13 @@ function SecretLocations({
     <ul className={styles['places']}>
       {secretValues.slice(0, maxListedItems).map(({ path, reason }) => (
         <li key={formatPath(path)}>
-          <code>{formatPath(path)}</code> ({describeSecretReason(reason)}) <NotASecret path={path} />
+          <code>{formatPath(path)}</code> ({describeSecretReason(reason)}) <SecretMarkToggles path={path} />
         </li>
       ))}
       {unlistedCount > 0 && <li>{messages.andMore(unlistedCount)}</li>}
       {harmlessValues.map(({ path }) => (
         <li key={formatPath(path)}>
-          <code>{formatPath(path)}</code> <NotASecret path={path} />
+          <code>{formatPath(path)}</code> <SecretMarkToggles path={path} />
         </li>
       ))}
       {isInText && <li>{messages.secretOutsideValues()}</li>}
@@ -208,17 +211,17 @@ function SecretLocations({
 }
 
 /** Selects whether each exported file starts with the share link. */
-export function LinkSwitch(): React.JSX.Element {
-  const { shouldEmbedShareLink } = useExportChoices()
-  const installerFiles = useDelivery('tool')
+export function EmbedShareLinkCheckbox(): React.JSX.Element {
+  const { shouldEmbedShareLink } = useExportOptions()
+  const installerFiles = useGeneratedFiles('tool')
   // A link that is wanted is missing only if it would be too long.
-  const isLinkTooLong = shouldEmbedShareLink && installerFiles.request.link === null
+  const isLinkTooLong = shouldEmbedShareLink && installerFiles.request.shareLink === null
   return (
     <label className={styles['line']}>
       <input
         type="checkbox"
         checked={shouldEmbedShareLink}
-        onChange={(event) => setExportChoices({ shouldEmbedShareLink: event.target.checked })}
+        onChange={(event) => setExportOptions({ shouldEmbedShareLink: event.target.checked })}
       />
       <span>
         {messages.embedShareLink()}

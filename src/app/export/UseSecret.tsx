@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { withSecretReferences } from '../../wizard/delivery/secret-references.ts'
+import { buildOverridesWithSecretReferences } from '../../wizard/delivery/secret-references.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -11,10 +11,10 @@ import styles from './SaveDialog.module.css'
  * Offers to replace passwords with references to a Secret, as recommended for Argo CD and Flux. Unlike the
  * other options for secrets, it changes the config, not only the exported files.
  */
-export function UseSecret(): React.JSX.Element | null {
+export function SecretReferenceOffer(): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
   // The overrides are null if no password can be replaced.
-  const overridesWithReferences = useMemo(() => withSecretReferences(config), [config])
+  const overridesWithReferences = useMemo(() => buildOverridesWithSecretReferences(config), [config])
   if (!overridesWithReferences) return null
   return (
     <p className={styles['reference']}>

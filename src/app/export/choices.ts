@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import { resolveDeploymentMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
+import { resolveHostlessMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
 import {
   type Shell,
   type OperatingSystem,
-  type TargetId,
-  targetIds,
+  type DownloadFormatId,
+  downloadFormatIds,
 } from '../../core/exchange/installers/index.ts'
 import { readLocalStorage, writeLocalStorage } from '../base/state/storage.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
@@ -18,7 +18,7 @@ interface ExportOptions {
    * The kind of files to export: those for an installer, such as Helm or Flux, or a format without one, such
    * as plain manifests.
    */
-  readonly target: TargetId
+  readonly target: DownloadFormatId
   readonly shell: Shell
   /** Whether each file starts with a comment that has the share link. */
   readonly shouldEmbedShareLink: boolean
@@ -44,19 +44,19 @@ interface StoredJson {
 
 const useSelectedOptions = create<SelectedOptions>()(readStoredOptions)
 
-export function useExportChoices(): ExportOptions {
+export function useExportOptions(): ExportOptions {
   const options = useSelectedOptions()
   const target = useWizard((state) => resolveTarget(state, options.target))
   return { ...options, target }
 }
 
 /** Returns the current options outside React. */
-export function getExportChoices(): ExportOptions {
+export function getExportOptions(): ExportOptions {
   const options = useSelectedOptions.getState()
   return { ...options, target: resolveTarget(getWizardState(), options.target) }
 }
 
-export function setExportChoices(changes: Partial<SelectedOptions>): void {
+export function setExportOptions(changes: Partial<SelectedOptions>): void {
   useSelectedOptions.setState(changes)
   const { target, shell, shouldEmbedShareLink, ociChart } = useSelectedOptions.getState()
   const json: StoredJson = { state: { target, shell, isLinked: shouldEmbedShareLink, ociChart } }
@@ -67,19 +67,19 @@ export function setExportChoices(changes: Partial<SelectedOptions>): void {
  * Returns the installer that the config names or implies. The selected target wins only if the config leaves
  * the installer open and that target is not an installer, as with plain manifests.
  */
-function resolveTarget({ config }: WizardState, selectedTarget: string | null): TargetId {
+function resolveTarget({ config }: WizardState, selectedTarget: string | null): DownloadFormatId {
   const isNewRelease = config.cluster.previous === null
   const namesInstaller = config.cluster.tool !== undefined
   const isInstallerOpen = isNewRelease && !namesInstaller && hasHostCluster(config)
   if (isInstallerOpen) {
-    const knownTarget = targetIds.find((id) => id === selectedTarget)
+    const knownTarget = downloadFormatIds.find((id) => id === selectedTarget)
     if (knownTarget && !isInstallerId(knownTarget)) return knownTarget
   }
   return resolveInstaller(config).tool
 }
 
 function hasHostCluster(config: WizardState['config']): boolean {
-  return resolveDeploymentMode(config) === null
+  return resolveHostlessMode(config) === null
 }
 
 /**

@@ -1,33 +1,32 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { defaultConfig, encodeAddressBarFragment, memoizePerObject } from '../../core/index.ts'
-import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
-import type { BoundChart, DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
-import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
+import { defaultConfig, encodeAddressBarFragment, memoizePerObject, type Config } from '../../core/index.ts'
+import { buildDelivery, type Delivery } from '../../wizard/delivery/deliver.ts'
+import type { ConfigOperations, DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
+import type { SecretHandling } from '../../wizard/delivery/secrets.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { getShownMemberState } from '../base/state/shown-cluster.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
-import { getExportChoices, useExportChoices } from './choices.ts'
-import type { Config } from '../../core/config.ts'
+import { getExportOptions, useExportOptions } from './choices.ts'
 
 // Generates the files that the page offers for download, from its current state. The result also has the
 // install steps, and lists the secrets in the files.
 
-export interface PageDelivery extends Delivery {
+export interface GeneratedFiles extends Delivery {
   /** The inputs from which the files were generated. */
   readonly request: DeliveryRequest
 }
 
 /** How the user agreed to handle each set of secrets during this visit. This is never saved. */
-export const useSecretAnswers = create<DeliveryRequest['answers']>()(() => ({}))
+export const useConfirmedSecretHandlings = create<DeliveryRequest['secretChoicesByKey']>()(() => ({}))
 
 /** The Install step, its footer and the output tab share the last result of each kind. */
-const lastResultsByKind = new Map<DeliveryKind, PageDelivery>()
+const lastResultsByKind = new Map<DeliveryKind, GeneratedFiles>()
 
 /** These let the generator render and edit configs with the chart that the page has loaded. */
-const configOperations: BoundChart = {
-  derive: deriveConfigView,
-  perform: (config, action) => computeConfigAfterAction(action, config),
+const configOperations: ConfigOperations = {
+  deriveView: deriveConfigView,
+  performAction: (config, action) => computeConfigAfterAction(action, config),
 }
 
 /**
@@ -41,42 +40,42 @@ const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
 })
 
 /** Returns the generated files, and renders the component again when they change. */
-export function useDelivery(kind: DeliveryKind): PageDelivery {
+export function useGeneratedFiles(kind: DeliveryKind): GeneratedFiles {
   // These three calls only subscribe the component to the inputs of the files.
   useWizard((state) => state)
-  useExportChoices()
-  useSecretAnswers()
-  return getCurrentDelivery(kind)
+  useExportOptions()
+  useConfirmedSecretHandlings()
+  return getGeneratedFiles(kind)
 }
 
 /** Returns the generated files outside React. They are generated again only if an input has changed. */
-export function getCurrentDelivery(kind: DeliveryKind): PageDelivery {
+export function getGeneratedFiles(kind: DeliveryKind): GeneratedFiles {
   const request = buildRequest(kind)
   const lastResult = lastResultsByKind.get(kind)
   if (lastResult && shallow(lastResult.request, request)) return lastResult
-  const result: PageDelivery = { ...deliver(request, configOperations), request }
+  const result: GeneratedFiles = { ...buildDelivery(request, configOperations), request }
   lastResultsByKind.set(kind, result)
   return result
 }
 
 /** Remembers how the user wants to handle the secrets in these files. */
-export function chooseSecrets(generatedFiles: Delivery, handling: SecretChoice): void {
-  useSecretAnswers.setState({ [generatedFiles.question]: handling })
+export function confirmSecretHandling(generatedFiles: Delivery, handling: SecretHandling): void {
+  useConfirmedSecretHandlings.setState({ [generatedFiles.secretChoiceKey]: handling })
 }
 
 function buildRequest(kind: DeliveryKind): DeliveryRequest {
   const { config, catalog, view } = getStateToExport(kind)
-  const { target, shell, ociChart, shouldEmbedShareLink } = getExportChoices()
+  const { target, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
   return {
-    parcel: kind,
+    kind,
     config,
     catalog,
     view,
-    target,
+    installerId: target,
     shell,
     ociChart,
-    link: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
-    answers: useSecretAnswers.getState(),
+    shareLink: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
+    secretChoicesByKey: useConfirmedSecretHandlings.getState(),
   }
 }
 

@@ -1,11 +1,11 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { privateFolder, type TargetFile } from '../../core/exchange/installers/index.ts'
+import { secretsFolder, type DownloadFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 
 // The texts of the download buttons, and of the dialog that may appear before a download.
 
 export const messages = {
-  download: ([firstFile, ...otherFiles]: readonly Pick<TargetFile, 'name'>[]) =>
+  download: ([firstFile, ...otherFiles]: readonly Pick<DownloadFile, 'name'>[]) =>
     firstFile && otherFiles.length === 0
       ? t`Download ${firstFile.name}`
       : t`Download ${otherFiles.length + 1} files`,
@@ -40,7 +40,7 @@ export const messages = {
   },
   secretHandlingDescriptions: {
     placeholders: () => t`${secretPlaceholder} takes their place. Replace it before you install.`,
-    separateFiles: () => t`They go into the folder ${privateFolder}, which Git ignores.`,
+    separateFiles: () => t`They go into the folder ${secretsFolder}, which Git ignores.`,
     included: () => t`The files contain them in plain text. If you commit them, they are in Git.`,
   },
 }

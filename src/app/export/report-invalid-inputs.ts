@@ -5,7 +5,10 @@ import { hasInvalidInput } from '../base/state/invalid-inputs.ts'
  * Call this after a copy or download. It warns if a form field has invalid text, which is therefore missing
  * from the file. The warning is imported lazily, because it needs the form code.
  */
-export function reportInvalidInputs(): void {
+export function warnIfExportOmitsInputs(): void {
   if (!hasInvalidInput()) return
-  import('./input-notice.ts').then(({ showInputNotice }) => showInputNotice(), reportLoadFailure)
+  import('./input-notice.ts').then(
+    ({ showInvalidInputWarning }) => showInvalidInputWarning(),
+    reportLoadFailure,
+  )
 }

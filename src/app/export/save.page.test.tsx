@@ -1,12 +1,11 @@
 import { screen, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { decodeLink, defaultConfig } from '../../core/index.ts'
+import { decodeLink, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
-import { getCurrentDelivery, useSecretAnswers } from './delivery.ts'
-import type { Config } from '../../core/config.ts'
+import { getGeneratedFiles, useConfirmedSecretHandlings } from './delivery.ts'
 
-beforeEach(() => useSecretAnswers.setState({}, true))
+beforeEach(() => useConfirmedSecretHandlings.setState({}, true))
 
 const password = 'hunter2secret'
 const dataSource = `postgres://vc:${password}@db.example:5432/vc`
@@ -132,9 +131,9 @@ test('a delivery that is known does not read the values again, not even for its 
     ...defaultConfig,
     overrides: new Proxy<Config['overrides']>({ telemetry: { enabled: false } }, { ownKeys }),
   })
-  const first = getCurrentDelivery('tool')
-  expect(first.request.link).not.toBeNull()
+  const first = getGeneratedFiles('tool')
+  expect(first.request.shareLink).not.toBeNull()
   ownKeys.mockClear()
-  expect(getCurrentDelivery('tool')).toBe(first)
+  expect(getGeneratedFiles('tool')).toBe(first)
   expect(ownKeys).not.toHaveBeenCalled()
 })

@@ -1,15 +1,15 @@
-import type { TargetFile } from '../../core/exchange/installers/index.ts'
-import { getActiveFleet, assessReadiness } from '../../core/index.ts'
+import type { DownloadFile } from '../../core/exchange/installers/index.ts'
+import { getFleetIfSupported, assessReadiness } from '../../core/index.ts'
 import { downloadFile } from '../../ui/ExportButtons.tsx'
 import type { DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
-import { collectValuesToCorrect } from '../base/form/form.ts'
+import { revealAndListInvalidInputs } from '../base/form/form.ts'
 import { notify } from '../base/state/notices.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { listFleetNames } from '../base/state/shown-cluster.ts'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { chooseSecrets, getCurrentDelivery, type PageDelivery } from './delivery.ts'
-import { saveZip } from './save-zip.ts'
+import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from './delivery.ts'
+import { downloadZip } from './save-zip.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 // Handles the download buttons. They offer the values file, the manifests, the files for the selected
@@ -17,14 +17,14 @@ import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 interface DownloadOptions {
   /** True if the page already shows the ways to handle secrets, so that no dialog needs to ask. */
-  readonly isChoiceShown?: boolean
+  readonly areSecretOptionsShown?: boolean
 }
 
 /**
  * Downloads the files. It opens a dialog instead if the values have errors, a form field has invalid text, or
  * the user has not decided how to handle secrets.
  */
-export async function downloadParcel(kind: DeliveryKind, options: DownloadOptions = {}): Promise<void> {
+export async function startDownload(kind: DeliveryKind, options: DownloadOptions = {}): Promise<void> {
   try {
     await waitUntilReady()
   } catch {
@@ -32,14 +32,14 @@ export async function downloadParcel(kind: DeliveryKind, options: DownloadOption
     return
   }
   const hasErrors = haveValuesErrors()
-  const generatedFiles = getCurrentDelivery(kind)
-  const mustAskAboutSecrets = !options.isChoiceShown && hasUnconfirmedSecrets(generatedFiles)
-  const hasInvalidInputs = collectValuesToCorrect().length > 0
+  const generatedFiles = getGeneratedFiles(kind)
+  const mustAskAboutSecrets = !options.areSecretOptionsShown && hasUnconfirmedSecrets(generatedFiles)
+  const hasInvalidInputs = revealAndListInvalidInputs().length > 0
   if (hasErrors || mustAskAboutSecrets || hasInvalidInputs) {
-    openDialog({ name: 'save', parcel: kind })
+    openDialog({ name: 'save', deliveryKind: kind })
     return
   }
-  return saveDelivery(kind)
+  return downloadWithoutAsking(kind)
 }
 
 function haveValuesErrors(): boolean {
@@ -51,19 +51,19 @@ function haveValuesErrors(): boolean {
 }
 
 /** Checks whether the files have secrets, and handle them in a way to which the user has not agreed yet. */
-function hasUnconfirmedSecrets(generatedFiles: PageDelivery): boolean {
-  const hasSecrets = generatedFiles.choices.length > 0
-  const confirmedHandling = generatedFiles.request.answers[generatedFiles.question]
-  return hasSecrets && confirmedHandling !== generatedFiles.choice
+function hasUnconfirmedSecrets(generatedFiles: GeneratedFiles): boolean {
+  const hasSecrets = generatedFiles.offeredSecretHandlings.length > 0
+  const confirmedHandling = generatedFiles.request.secretChoicesByKey[generatedFiles.secretChoiceKey]
+  return hasSecrets && confirmedHandling !== generatedFiles.secretHandling
 }
 
 /** Downloads a single file directly, and several as a zip. */
-export async function saveDelivery(kind: DeliveryKind): Promise<void> {
-  const generatedFiles = getCurrentDelivery(kind)
+export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
+  const generatedFiles = getGeneratedFiles(kind)
   const { request, problem, files } = generatedFiles
   if (problem !== null) return notify({ tone: 'error', text: problem })
   // Downloading confirms the current way to handle secrets, so the dialog does not ask again.
-  chooseSecrets(generatedFiles, generatedFiles.choice)
+  confirmSecretHandling(generatedFiles, generatedFiles.secretHandling)
 
   const onlyFile = files.length === 1 ? files[0] : undefined
   if (onlyFile) {
@@ -74,17 +74,17 @@ export async function saveDelivery(kind: DeliveryKind): Promise<void> {
   const zipName = `${buildBaseName(request)}.zip`
   // For the other kinds, the page lists the files before the download, so their zip must contain no others.
   const runbookFiles = kind === 'everything' ? await loadRunbookFiles(request) : []
-  return saveZip(zipName, [...files, ...runbookFiles])
+  return downloadZip(zipName, [...files, ...runbookFiles])
 }
 
 /** Returns a file name without an extension, such as one that ends in `-manifests`. */
 function buildBaseName(request: DeliveryRequest): string {
-  const { config, parcel: kind, target } = request
+  const { config, kind, installerId } = request
   const hasInstallerFiles = kind === 'tool' || kind === 'everything'
-  if (hasInstallerFiles && getActiveFleet(config.cluster)) return 'vclusters'
+  if (hasInstallerFiles && getFleetIfSupported(config.cluster)) return 'vclusters'
   const suffixesByKind = {
     // File names use the older spelling of the installer's ID.
-    tool: `-${toLegacyInstallerId(target)}`,
+    tool: `-${toLegacyInstallerId(installerId)}`,
     text: '-values',
     manifests: '-manifests',
     everything: '',
@@ -92,10 +92,10 @@ function buildBaseName(request: DeliveryRequest): string {
   return buildDownloadBaseName(request) + suffixesByKind[kind]
 }
 
-async function loadRunbookFiles(request: DeliveryRequest): Promise<readonly TargetFile[]> {
+async function loadRunbookFiles(request: DeliveryRequest): Promise<readonly DownloadFile[]> {
   const { config } = request
   const { buildRunbookFiles, buildFleetRunbooks } = await import('../runbook/runbook-files.ts')
-  return getActiveFleet(config.cluster)
+  return getFleetIfSupported(config.cluster)
     ? buildFleetRunbooks(listFleetNames(config))
     : buildRunbookFiles(request)
 }

@@ -10,7 +10,7 @@ import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { getTodayIsoDate } from '../base/state/version-advice.ts'
-import { enableAcceptComments } from '../base/state/take-team.ts'
+import { startCheckingAcceptanceComments } from '../base/state/take-team.ts'
 import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
 
@@ -63,7 +63,7 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
 
 function acceptFinding(finding: Finding, reason: string, endDate: string | null): void {
   // The page ignores such comments until the check that evaluates them is switched on.
-  enableAcceptComments()
+  startCheckingAcceptanceComments()
   const { valuesYaml } = getWizardState().view
   const pathsPerFinding = [finding.paths]
   const newText = addAcceptComment(valuesYaml, pathsPerFinding, {

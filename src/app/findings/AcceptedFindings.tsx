@@ -1,4 +1,10 @@
-import { type Finding, doesRuleIdMatchFinding, setNodeCount, type DerivedView } from '../../core/index.ts'
+import {
+  type Finding,
+  doesAcceptedRuleIdCoverFinding,
+  setNodeCount,
+  type DerivedView,
+  type MuteReasonsByRuleId,
+} from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -7,7 +13,6 @@ import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
 import { acceptMessages } from './messages.ts'
-import type { MuteReasonsByRuleId } from '../../core/config.ts'
 
 // Lists the findings that the user or their team decided to keep, each with its reason and a button that
 // reports it again. There are three kinds: a known shortage of nodes, findings accepted by a comment or by
@@ -95,10 +100,10 @@ function AcceptanceRow({ title, reason, endDate, findingMessages, withdraw }: Ac
 /** Describes the decision to start with fewer nodes than all pods need. */
 function describeAcceptedShortage(shortage: NonNullable<DerivedView['nodeShortage']>): Acceptance {
   return {
-    title: describeWaitingPods(shortage.pods.length),
+    title: describeWaitingPods(shortage.pendingPods.length),
     reason: describeShortageRisk(shortage),
     endDate: null,
-    findingMessages: [acceptMessages.initialNodeCount(shortage.nodes)],
+    findingMessages: [acceptMessages.initialNodeCount(shortage.existingNodeCount)],
     withdraw: withdrawShortageDecision,
   }
 }
@@ -138,7 +143,7 @@ function describeMutedRules(
   mutedFindings: readonly Finding[],
 ): readonly Acceptance[] {
   return Object.entries(reasonsByRuleId).map(([ruleId, reason]) => {
-    const ruleFindings = mutedFindings.filter((finding) => doesRuleIdMatchFinding(ruleId, finding))
+    const ruleFindings = mutedFindings.filter((finding) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
     return {
       title: ruleFindings[0]?.title ?? ruleId,
       reason,

@@ -10,16 +10,16 @@ import {
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
-import { steps } from '../../wizard/steps/index.ts'
+import { StatusText } from '../../ui/Panel.tsx'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
-import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
+import { FindingCard, buildFindingKey, FindingMessage } from '../base/components/FindingCard.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { openFactInput } from '../base/routing/open-fact.ts'
-import { openField } from '../base/routing/open-field.ts'
-import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
+import { openConfigFieldOfFinding } from '../base/routing/open-fact.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
+import { InvalidInputsOnOtherSteps } from '../base/components/ValuesToCorrect.tsx'
 import { locateFinding } from '../base/routing/place-finding.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { navigate } from '../base/routing/route.ts'
@@ -32,7 +32,7 @@ import styles from './Findings.module.css'
 import { combineSafeFixes } from './fix-several.ts'
 import { acceptMessages, findingsPageMessages as messages } from './messages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { revealLine } from '../base/routing/reveal-in-output.ts'
+import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
 
@@ -58,11 +58,11 @@ export default function Findings(): React.JSX.Element {
       </div>
       {!doesStatusRepeatHeading(readiness, view) && (
         <p className={styles['state']}>
-          <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>
+          <StatusText tone={readiness.tone}>{readiness.title}</StatusText>
         </p>
       )}
       <SeverityGroup severity="error" allFindings={findings} yamlLocator={yamlLocator} />
-      <ValuesToCorrect />
+      <InvalidInputsOnOtherSteps />
       <ValuesToFillIn />
       <SeverityGroup severity="warning" allFindings={findings} yamlLocator={yamlLocator} />
       <SeverityGroup severity="info" allFindings={findings} yamlLocator={yamlLocator} />
@@ -91,7 +91,7 @@ function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boole
 function CheckedRulesNote({ isChecking }: { readonly isChecking: boolean }): React.JSX.Element {
   const chartMinor = useWizard((state) => state.config.chart)
   const hasHostChecks = useWizard((state) => state.view.hostCheckResults.length > 0)
-  const parsedTeamFile = useTeamFile()?.read
+  const parsedTeamFile = useTeamFile()?.parseResult
   const teamRuleCount = parsedTeamFile?.ok ? (parsedTeamFile.team.rules?.length ?? 0) : 0
   return (
     <p className={styles['checked']}>
@@ -146,7 +146,8 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
 
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
   const links = [{ title: messages.goToStep(stepTitle), onClick: () => openFindingField(finding) }]
-  if (line !== undefined) links.push({ title: messages.lineNumber(line), onClick: () => revealLine(line) })
+  if (line !== undefined)
+    links.push({ title: messages.lineNumber(line), onClick: () => revealInValuesFile(line) })
   if (canBeAccepted)
     links.push({ title: acceptMessages.openDialogLink(), onClick: () => setAcceptDialogOpen(true) })
   return (
@@ -165,7 +166,7 @@ function findStepTitle(finding: Finding, isClusterRunning: boolean): string | nu
   const isAboutSettings = finding.paths.length > 0
   if (isAboutSettings && !finding.paths.some(hasFormField)) return null
   const stepId = findStepForFinding(finding, getWizardState())
-  const step = steps.find(({ id }) => id === stepId)
+  const step = wizardStepOutlines.find(({ id }) => id === stepId)
   if (!step) return null
   const getTitleWhenRunning = messages.stepTitlesWhenRunning[step.id]
   return isClusterRunning && getTitleWhenRunning ? getTitleWhenRunning() : translate(step.title)
@@ -179,11 +180,11 @@ function hasFormField(path: Finding['paths'][number]): boolean {
 function openFindingField(finding: Finding): void {
   const path = finding.paths.find(hasFormField) ?? finding.paths[0]
   if (path) {
-    openField(path)
+    goToSettingField(path)
     return
   }
   // A finding without a path is about something other than the values, such as the chart version.
-  const wasInputOpened = openFactInput(finding)
+  const wasInputOpened = openConfigFieldOfFinding(finding)
   if (!wasInputOpened) navigate(findStepForFinding(finding, getWizardState()))
 }
 
@@ -195,12 +196,12 @@ function ValuesToFillIn(): React.JSX.Element | null {
     <Group title={messages.valuesToFillIn(valuesToFill.length)}>
       <div className={styles['stack']}>
         {valuesToFill.map(({ path, title, help }) => (
-          <FindingNote
+          <FindingMessage
             key={formatPath(path)}
             severity="info"
             title={title}
             message={help}
-            fixes={[{ title: messages.fillIn(), onClick: () => openField(path) }]}
+            fixes={[{ title: messages.fillIn(), onClick: () => goToSettingField(path) }]}
           />
         ))}
       </div>

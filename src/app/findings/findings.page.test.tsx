@@ -1,9 +1,8 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test } from 'vitest'
-import { apply, defaultConfig } from '../../core/index.ts'
+import { applyPatch, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { getWizardState } from '../base/state/store.ts'
-import type { Config } from '../../core/config.ts'
 
 // The view is loaded on first use, which can be slow on a busy machine.
 beforeAll(() => import('./Findings.tsx'), 60_000)
@@ -42,7 +41,7 @@ const rules = (): (string | undefined)[] => rows().map((row) => row.dataset['fin
 test('lists the most severe findings first and counts each kind', async () => {
   // The control plane exits if the lease expires before its renewal.
   const path = ['controlPlane', 'statefulSet', 'highAvailability', 'leaseDuration']
-  await openFindings(apply(fourMembers, { edits: [{ op: 'set', path, value: 5 }] }))
+  await openFindings(applyPatch(fourMembers, { edits: [{ op: 'set', path, value: 5 }] }))
   const [errors, warnings] = [found('error'), found('warning')]
   expect(errors.length).toBeGreaterThan(0)
   expect(rules().slice(0, errors.length + warnings.length)).toEqual([...errors, ...warnings])
@@ -103,7 +102,7 @@ const warned = (): string[] =>
 test('the button for several fixes names the findings that it removes, and no others', async () => {
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'priorityClassName']
   const { user } = await openFindings(
-    apply(fourMembers, { edits: [{ op: 'set', path, value: 'system-node-critical' }] }),
+    applyPatch(fourMembers, { edits: [{ op: 'set', path, value: 'system-node-critical' }] }),
   )
   const before = warned()
   const named = screen
@@ -123,7 +122,7 @@ test('links to the dialog about the host cluster', async () => {
 
 test('previews a fix that removes settings, and keeps the focus on the page', async () => {
   const { user, values } = await openFindings(
-    apply(fourMembers, { edits: [{ op: 'set', path: ['sleepMode'], value: { enabled: true } }] }),
+    applyPatch(fourMembers, { edits: [{ op: 'set', path: ['sleepMode'], value: { enabled: true } }] }),
   )
   await user.click(screen.getByRole('button', { name: 'Remove sleepMode' }))
   const dialog = within(await screen.findByRole('dialog', { name: 'Remove sleepMode' }))

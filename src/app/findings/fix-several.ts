@@ -3,8 +3,9 @@ import {
   applyAllSafeFixes,
   listActionableFindings,
   type DerivedView,
+  type ConfigPatch,
+  type Config,
 } from '../../core/index.ts'
-import type { ConfigPatch, Config } from '../../core/config.ts'
 
 // Combines the safe fixes of several findings into one patch, for the button "Fix 3 of 5" on the Findings
 // page.

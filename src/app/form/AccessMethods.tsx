@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { buildFieldIds, TextInput } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { ToFillIn } from '../../ui/ToFillIn.tsx'
+import { MissingValueMarker } from '../../ui/ToFillIn.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { accessMethods, type AccessMethod } from '../../wizard/steps/access/methods.ts'
 import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
@@ -17,7 +17,7 @@ import {
 } from '../../wizard/steps/access/set-up.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { buildInputProps } from '../base/components/LabelledInput.tsx'
-import { findTextField, type TextFieldName } from '../base/form/text-fields.ts'
+import { getTextField, type TextFieldName } from '../base/form/text-fields.ts'
 import { useTextField } from '../base/form/use-field.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'
@@ -68,13 +68,13 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
   return (
     <RadioRows
       label={messages.label()}
-      anchor={accessQuestion.questionId}
+      dataPath={accessQuestion.questionId}
       rows={[
         { id: internalOnlyAnswerId, title: messages.internalOnly(), help: messages.internalOnlyHelp() },
         ...offeredMethods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
       ]}
-      chosen={queuedMethodId ?? appliedMethodId}
-      onChoose={selectMethod}
+      selectedId={queuedMethodId ?? appliedMethodId}
+      onSelect={selectMethod}
     >
       <AlsoChangedSettingsNote controlId={accessQuestion.questionId} stepId="access" />
       {appliedMethod && <MethodFields method={appliedMethod} group={group} />}
@@ -152,7 +152,7 @@ function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): R
   const isRequiredValueMissing = useWizard(({ view }) =>
     view.valuesToFill.some(({ path }) => path.join('.') === dottedPath),
   )
-  const field = findTextField(id)
+  const field = getTextField(id)
   const fieldState = useTextField(field)
   const { content: typedText, error } = fieldState
 
@@ -168,14 +168,14 @@ function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): R
       path={dottedPath.split('.')}
       help={getHelp(savedValue)}
       // These fields show neither the value of the running release nor the consequences of the setting.
-      was={null}
-      inUse={null}
+      runningValue={null}
+      hostRequirements={null}
       error={error}
-      below={contentBelow}
+      contentBelow={contentBelow}
     >
-      <ToFillIn id={fillInBadgeId} label={shouldShowFillInBadge ? formMessages.toFillIn() : null}>
+      <MissingValueMarker id={fillInBadgeId} label={shouldShowFillInBadge ? formMessages.toFillIn() : null}>
         <TextInput {...buildInputProps(id, fieldState)} mono aria-describedby={descriptionIds.join(' ')} />
-      </ToFillIn>
+      </MissingValueMarker>
     </FieldFrame>
   )
 }

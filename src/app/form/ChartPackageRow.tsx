@@ -2,7 +2,7 @@ import { useRef } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { messages as packageMessages } from '../base/loading/offered-charts.ts'
+import { chartPackageMessages as packageMessages } from '../base/loading/offered-charts.ts'
 
 /**
  * The form row in which the user opens a Helm chart package (.tgz) of their own. The list of vCluster
@@ -13,14 +13,14 @@ export function ChartPackageRow(): React.JSX.Element {
   return (
     <LabelledRow title={t`Chart package`}>
       <Button variant="link" size="small" onClick={() => fileInputRef.current?.click()}>
-        {packageMessages.choose()}
+        {packageMessages.openOwnChart()}
       </Button>
       <input
         ref={fileInputRef}
         type="file"
         accept=".tgz,.gz"
         hidden
-        aria-label={packageMessages.chooseLabel()}
+        aria-label={packageMessages.fileInputLabel()}
         onChange={({ target }) => openSelectedPackage(target)}
       />
     </LabelledRow>

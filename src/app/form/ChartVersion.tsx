@@ -2,8 +2,10 @@ import { useEffect, useId } from 'react'
 import {
   type Catalog,
   releaseCandidateMinors,
-  confirmFacts,
+  buildConfirmingPatch,
   chartMinorsNewestFirst,
+  type RunningReleaseState,
+  type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -19,7 +21,6 @@ import {
   describeUpgradeAdvice,
 } from '../base/state/version-advice.ts'
 import { FindingCards } from './FieldFindings.tsx'
-import type { RunningReleaseState, Config } from '../../core/config.ts'
 
 // The form rows that select the vCluster version to install and, if a release already runs, state its
 // version.
@@ -82,7 +83,7 @@ function RunningVersionRow({
 function setRunningMinor(runningRelease: RunningReleaseState, minor: string): void {
   const patch = { cluster: { previous: { ...runningRelease, chart: minor, version: undefined } } }
   const confirmedFactIds = ['chart'] as const
-  dispatchEdit((config) => confirmFacts(config, confirmedFactIds, patch))
+  dispatchEdit((config) => buildConfirmingPatch(config, confirmedFactIds, patch))
 }
 
 function VersionToInstallRow(): React.JSX.Element {

@@ -13,7 +13,7 @@ import {
   parseServiceAccount,
   type ServiceAccount,
 } from '../../core/operate/runbook/cloud-identity.ts'
-import { LabelledText } from '../base/components/LabelledInput.tsx'
+import { LabelledTextInput } from '../base/components/LabelledInput.tsx'
 import { buildValidationRules } from '../base/form/field.ts'
 import { pageForm } from '../base/form/form.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
@@ -54,19 +54,19 @@ export default function CloudIdentity(): React.JSX.Element {
   const virtualAccount = parseServiceAccount(typedText)
   const hostAccount = useDeepEqualSelector(
     ({ config, view }) =>
-      virtualAccount && findHostServiceAccount(virtualAccount, view.effective, config.release),
+      virtualAccount && findHostServiceAccount(virtualAccount, view.effectiveValues, config.release),
   )
   const syncError = virtualAccount && !hostAccount ? messages.accountNotSynced() : null
   // An error appears only after the user has left the field.
   const error = fieldState.isTouched ? (fieldState.error?.message ?? syncError) : null
   return (
     <>
-      <LabelledText
+      <LabelledTextInput
         id={fieldId}
         title={messages.account()}
         help={messages.accountHelp()}
         placeholder="shop/uploader"
-        input={{ content: typedText, error, change: field.onChange, onBlur: field.onBlur }}
+        input={{ content: typedText, error, onChange: field.onChange, onBlur: field.onBlur }}
       />
       {virtualAccount && hostAccount && (
         <BindingInstructions hostAccount={hostAccount} virtualAccount={virtualAccount} />
@@ -92,7 +92,7 @@ function BindingInstructions({ hostAccount, virtualAccount }: BindingInstruction
   const selectedMethod = offeredMethods.find(({ title }) => title === selectedTitle) ?? offeredMethods[0]
   const instructions = (
     <div className={styles['steps']}>
-      {selectedMethod?.steps(hostAccount, virtualAccount).map(({ instruction, textToCopy }) => (
+      {selectedMethod?.buildSteps(hostAccount, virtualAccount).map(({ instruction, textToCopy }) => (
         <Fragment key={instruction}>
           <p>{instruction}</p>
           <CommandBlock text={textToCopy} />

@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'react'
 import { type Path, findRelatedProFeature } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { getEntryElementId, listTableCells, buildFieldSetId } from '../../wizard/steps/field-index.ts'
 import type { FieldGroup, CollapsibleSection, StepEntry } from '../../wizard/form/step.ts'
-import { differsFromStart } from '../../wizard/steps/start/origin.ts'
-import { setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
-import { appendRunningValue } from '../base/state/running-values.ts'
+import { differsFromStartingPoint } from '../../wizard/steps/start/origin.ts'
+import { setFormSectionOpen, useOpenTabAndSections } from '../base/routing/open-field.ts'
+import { formatNewAndRunningValue } from '../base/state/running-values.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, useFieldFindings } from './FieldFindings.tsx'
@@ -40,27 +40,27 @@ export function CollapsibleFields(props: CollapsibleFieldsProps): React.JSX.Elem
   const entries = useMemo(() => listAllEntries(section), [section])
   const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
   const { isShown, hasChanges, summary } = useSectionStatus(section, entries)
-  const isOpen = useOpenFormSections(({ folds: openSectionIds }) => openSectionIds.has(sectionId))
+  const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(sectionId))
   const hasFindings = useFieldFindings(entryIds).length > 0
   const commonLicence = useWizard((state) => findCommonLicence(entries, state))
   useOpenOnFirstVisit(sectionId, entries, { canOpen: hasChanges && shouldOpenIfChanged })
   useEffect(() => {
-    if (hasFindings) setFoldOpen(sectionId, true)
+    if (hasFindings) setFormSectionOpen(sectionId, true)
   }, [hasFindings, sectionId])
   if (!isShown) return null
   return (
     <Fold
       title={translate(section.title)}
-      mark={commonLicence && <LicenceTag isFree={commonLicence === 'free'} />}
-      value={summary}
+      badge={commonLicence && <LicenceTag isFree={commonLicence === 'free'} />}
+      summary={summary}
       isSet={hasChanges}
       open={isOpen}
-      onToggle={() => setFoldOpen(sectionId, !isOpen)}
+      onToggle={() => setFormSectionOpen(sectionId, !isOpen)}
       whileClosed={hasFindings && <FieldFindings anchors={entryIds} />}
     >
       <HideLicenceTagsContext value={commonLicence !== null}>
         {section.table && (
-          <div className={classNames(styles['table'], tableClassName)}>
+          <div className={joinClassNames(styles['table'], tableClassName)}>
             <FormFieldTable caption={section.title} table={section.table} />
           </div>
         )}
@@ -83,7 +83,7 @@ function useSectionStatus(section: CollapsibleSection, entries: readonly StepEnt
     section.summarise?.(state.config, state.view, state.catalog) ??
     formMessages.changedCount(countChangedEntries(entries, state))
   // If the running virtual cluster differs, the summary has both values: `20 Gi, was 10`.
-  const summary = useWizard((state) => appendRunningValue(state, summarise))
+  const summary = useWizard((state) => formatNewAndRunningValue(state, summarise))
   return { isShown, hasChanges, summary }
 }
 
@@ -106,8 +106,10 @@ function useOpenOnFirstVisit(
     visitedSectionIds.add(sectionId)
     if (!canOpen) return
     const { config } = getWizardState()
-    const isChangedByUser = entries.flatMap(listEntryPaths).some((path) => differsFromStart(config, path))
-    if (isChangedByUser) setFoldOpen(sectionId, true)
+    const isChangedByUser = entries
+      .flatMap(listEntryPaths)
+      .some((path) => differsFromStartingPoint(config, path))
+    if (isChangedByUser) setFormSectionOpen(sectionId, true)
   }, [sectionId, entries, canOpen])
 }
 

@@ -1,11 +1,16 @@
 import { useEffect, useState } from 'react'
-import { diffValues, isPackageId, listHostPermissions, type DerivedView } from '../../core/index.ts'
+import {
+  diffValues,
+  isUploadedChartId,
+  listHostPermissions,
+  type DerivedView,
+  type Edit,
+} from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { loadAnyChart } from '../base/loading/chart-version.ts'
+import { loadBuiltInOrPackagedChart } from '../base/loading/chart-version.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
 import styles from './FieldFrame.module.css'
-import type { Edit } from '../../core/config.ts'
 import { runAfterNextFrame } from '../base/loading/scheduling.ts'
 
 // The note below a setting that is switched on or has a value. It says what the setting needs from the host
@@ -83,7 +88,7 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
  */
 function buildCacheKey({ config, view, areRulesLoaded }: WizardState): string | null {
   // A chart package (.tgz) renders in a worker, and answers with earlier manifests until it is done.
-  const isChartPackage = isPackageId(config.chart)
+  const isChartPackage = isUploadedChartId(config.chart)
   if (!areRulesLoaded || isChartPackage || view.manifests.length === 0) return null
   const knownKey = cacheKeysByView.get(view)
   if (knownKey !== undefined) return knownKey
@@ -107,7 +112,7 @@ async function computePermissionSentence(cacheKey: string, editsJson: string): P
   const { config } = getWizardState()
   const [{ describeAddedPermissions }, chart] = await Promise.all([
     import('./permissions-of.ts'),
-    loadAnyChart(config.chart),
+    loadBuiltInOrPackagedChart(config.chart),
   ])
   // Each setting is computed in its own task, so that the page stays responsive.
   await new Promise<void>((resolve) => runAfterNextFrame(resolve))

@@ -1,9 +1,9 @@
 import { type Catalog, type Finding, findChartSetting } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
-import { distributionQuestion, findOlderChartObstacle } from '../../wizard/steps/distro/distribution.ts'
+import { distributionQuestion, findOlderChartObstacleId } from '../../wizard/steps/distro/distribution.ts'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'
-import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
+import { FindingCard, buildFindingKey, FindingMessage } from '../base/components/FindingCard.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
@@ -22,7 +22,7 @@ const messages = {
   returnToChart: (chartMinor: string) => t`Back to ${chartMinor}`,
 }
 
-/** Says why the user cannot change to an older chart, for each result of `findOlderChartObstacle`. */
+/** Says why the user cannot change to an older chart, for each result of `findOlderChartObstacleId`. */
 const textsByObstacle = {
   downgrade: () => t`A running cluster cannot be downgraded.`,
   'no-host': () => t`Needs a host cluster.`,
@@ -38,10 +38,10 @@ export function DistroRows(): React.JSX.Element {
   return (
     <RadioRows
       label={translate(distributionQuestion.title)}
-      anchor={questionId}
+      dataPath={questionId}
       rows={distros.map((distro) => buildDistroRow(distro, appliedDistroId, state))}
-      chosen={queuedDistroId ?? appliedDistroId}
-      onChoose={selectDistro}
+      selectedId={queuedDistroId ?? appliedDistroId}
+      onSelect={selectDistro}
     >
       {findings.map((finding) => renderFinding(finding, appliedDistroId, state))}
       <AlsoChangedSettingsNote controlId="distro" stepId="distro" />
@@ -66,12 +66,12 @@ function buildDistroRow(
   if (isInEveryChart) return { id, title: id, help: messages.upstreamHelp() }
 
   const wouldChangeChart = id !== appliedDistroId && findNeededOlderChart(id, catalog) !== undefined
-  const obstacle = wouldChangeChart ? findOlderChartObstacle(lastChartMinor, config) : null
+  const obstacle = wouldChangeChart ? findOlderChartObstacleId(lastChartMinor, config) : null
   const versionHelp = messages.needsOlderChart(lastChartMinor)
   return {
     id,
     title: id,
-    section: messages.olderChartsOnly(),
+    sectionTitle: messages.olderChartsOnly(),
     help: obstacle ? `${versionHelp} ${textsByObstacle[obstacle]()}` : versionHelp,
     isDisabled: obstacle !== null,
   }
@@ -101,7 +101,7 @@ function renderFinding(
   const isAboutAppliedDistro = finding.rule === `distro-${appliedDistroId}`
   const olderChartMinor = isAboutAppliedDistro ? findNeededOlderChart(appliedDistroId, catalog) : undefined
   const canReturnToOlderChart =
-    olderChartMinor !== undefined && findOlderChartObstacle(olderChartMinor, config) === null
+    olderChartMinor !== undefined && findOlderChartObstacleId(olderChartMinor, config) === null
   if (!canReturnToOlderChart) return <FindingCard key={key} finding={finding} isBrief />
 
   const fixes = [
@@ -112,7 +112,7 @@ function renderFinding(
     },
   ]
   return (
-    <FindingNote
+    <FindingMessage
       key={key}
       severity={finding.severity}
       title={finding.title}

@@ -1,10 +1,13 @@
 import { useId } from 'react'
-import { modelInstallation } from '../../core/cluster/failures/index.ts'
+import { buildInstallationModel } from '../../core/cluster/failures/index.ts'
 import { t } from '../../i18n/index.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import cardStyles from '../../ui/Cards.module.css'
 import { Icon } from '../../ui/Icon.tsx'
-import { failureAnswers, findUnmetFailures } from '../../wizard/steps/high-availability/failures.ts'
+import {
+  toleratedFailuresAnswers,
+  findMissedFailureTolerance,
+} from '../../wizard/steps/high-availability/failures.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useDeferredSelector, useWizard, type WizardState } from '../base/state/store.ts'
@@ -18,7 +21,7 @@ import pageStyles from './StepPage.module.css'
 // The cards on the High availability step that ask how many nodes may fail: none, one or two. Each card
 // previews the nodes and pods that its answer needs.
 
-type Answer = (typeof failureAnswers)[number]
+type Answer = (typeof toleratedFailuresAnswers)[number]
 
 const cardTextsByAnswer = {
   none: () => ({ title: t`None`, summary: t`The API pauses until its pod is back.` }),
@@ -54,7 +57,7 @@ export function FailureCards(): React.JSX.Element {
   return (
     <div className={pageStyles['cards']}>
       <div role="radiogroup" aria-label={messages.question()} className={cardStyles['cards']}>
-        {failureAnswers.map((answer) => (
+        {toleratedFailuresAnswers.map((answer) => (
           <AnswerCard
             key={answer}
             answer={answer}
@@ -75,8 +78,8 @@ export function FailureCards(): React.JSX.Element {
  * known nodes of the host cluster into account.
  */
 function isAppliedAnswerNotGuaranteed({ config, view }: WizardState): boolean {
-  const installation = modelInstallation(config, view)
-  return installation !== null && findUnmetFailures(installation) !== null
+  const installation = buildInstallationModel(config, view)
+  return installation !== null && findMissedFailureTolerance(installation) !== null
 }
 
 interface AnswerCardProps {
@@ -102,7 +105,7 @@ function AnswerCard({
   const { title, summary } = cardTextsByAnswer[answer]()
   const applyAnswer = (): void => dispatchAnswer('failures', answer)
   return (
-    <label className={classNames(cardStyles['card'], preview?.isNotGuaranteed && cardStyles['unmet'])}>
+    <label className={joinClassNames(cardStyles['card'], preview?.isNotGuaranteed && cardStyles['unmet'])}>
       <input
         type="radio"
         name={radioGroupName}

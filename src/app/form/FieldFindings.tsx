@@ -9,19 +9,19 @@ import { allSettingsViewId, listFieldFindings } from './findings-at.ts'
 // field's row, usually the dotted path of its setting.
 
 /** Provides the ID of the current step, or that of the view "All settings". */
-export const StepContext = createContext('')
+export const StepIdContext = createContext('')
 
 /**
  * Whether the field is in the view "All settings", which lists every setting of the chart, instead of in a
  * step.
  */
 export function useIsAllSettingsView(): boolean {
-  return use(StepContext) === allSettingsViewId
+  return use(StepIdContext) === allSettingsViewId
 }
 
 /** Returns the findings to show at the fields with these anchors. */
 export function useFieldFindings(anchors: readonly string[]): readonly Finding[] {
-  const stepId = use(StepContext)
+  const stepId = use(StepIdContext)
   return useDeepEqualSelector((state) => listFieldFindings(state, anchors, stepId))
 }
 

@@ -6,14 +6,14 @@ import { buildFieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
-import { type Finding, type Path, type Tier, findEnabledProFeature } from '../../core/index.ts'
+import { type Finding, type Path, type LicenceTier, findProFeatureOfSetting } from '../../core/index.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { setLastFocusedField, useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
 import { type HostRequirements, HostRequirementsNote } from './Consequences.tsx'
 import { FindingCards, useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
-import { holdPlaceHandlers } from '../base/components/hold-place.ts'
+import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { HideLicenceTagsContext, LicenceTag, describeTier } from './LicenceTag.tsx'
 import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 
@@ -40,9 +40,9 @@ export interface FieldFrameProps {
   readonly error?: string | null
   readonly suggestedFix?: SuggestedFix | undefined
   /** The value in the running virtual cluster, if it differs. */
-  readonly was: string | null
+  readonly runningValue: string | null
   /** What the setting needs from the host cluster; null while it is off or unset. */
-  readonly inUse: HostRequirements | null
+  readonly hostRequirements: HostRequirements | null
   /** With several inputs, the label points to none of them. They refer to it instead. */
   readonly hasSeveralInputs?: boolean | undefined
   readonly isFullWidth?: boolean | undefined
@@ -53,7 +53,7 @@ export interface FieldFrameProps {
   /** Called when the user presses F1. */
   readonly onHelp?: () => void
   /** Shown between the error and the findings. */
-  readonly below?: React.ReactNode
+  readonly contentBelow?: React.ReactNode
   /** The control. */
   readonly children: React.ReactNode
 }
@@ -64,14 +64,14 @@ interface LayoutProps {
   readonly containerProps: ReturnType<typeof buildContainerProps>
   readonly findings: readonly Finding[]
   /** The tier of vCluster Platform that the setting needs, if any. */
-  readonly licenceTier: Tier | undefined
+  readonly licenceTier: LicenceTier | undefined
   readonly hasFocus: boolean
 }
 
 export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const { tableCell } = use(FieldLayoutContext)
   const findings = useFieldFindings(field.anchors)
-  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(field.path, catalog.minor)?.tier)
+  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
   const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
@@ -89,7 +89,7 @@ function buildContainerProps(
 ) {
   // The output next to the form scrolls to the setting of the field that was focused last.
   const recordAsLastFocused = (): void => setLastFocusedField(path, anchor)
-  const keepScrollPosition = holdPlaceHandlers.onInputCapture
+  const keepScrollPosition = scrollAnchoringHandlers.onInputCapture
   return {
     'data-path': anchor,
     'data-finding': findings[0]?.severity,
@@ -125,7 +125,7 @@ function RowLayout({
     <LabelledRow
       {...containerProps}
       title={field.title}
-      mark={licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
+      badge={licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
       actions={hasFocus && !isAllSettingsView && actionButtons}
       titleId={ids.title}
       htmlFor={field.hasSeveralInputs ? undefined : field.id}
@@ -156,7 +156,7 @@ function RowLayout({
  */
 function buildRowHelp(
   field: FieldFrameProps,
-  licenceTier: Tier | undefined,
+  licenceTier: LicenceTier | undefined,
   answerNote: string | null,
 ): string {
   const sentences: (string | null)[] = [field.help]
@@ -165,7 +165,7 @@ function buildRowHelp(
   if (isFeatureSwitch && licenceTier && licenceTier !== 'free') sentences.push(describeTier(licenceTier))
   const wouldRepeatHelp = answerNote === field.help
   if (!wouldRepeatHelp) sentences.push(answerNote)
-  if (field.was) sentences.push(t`Before this change: ${field.was}.`)
+  if (field.runningValue) sentences.push(t`Before this change: ${field.runningValue}.`)
   return sentences.filter(Boolean).join(' ')
 }
 
@@ -206,7 +206,7 @@ function CellContent(props: CellLayoutProps & { readonly isBelowRow: boolean }):
       <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isInline || isBelowRow} />
       {field.children}
       {licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
-      {field.was && <small>{t`was ${field.was}`}</small>}
+      {field.runningValue && <small>{t`was ${field.runningValue}`}</small>}
       <span id={ids.help} hidden={!isInline || field.help === ''} className={styles['label']}>
         {field.help}
       </span>
@@ -247,8 +247,8 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
   const { tableCell } = use(FieldLayoutContext)
   return (
     <>
-      {field.inUse && !isAllSettingsView && (
-        <HostRequirementsNote id={ids.consequences} requirements={field.inUse} />
+      {field.hostRequirements && !isAllSettingsView && (
+        <HostRequirementsNote id={ids.consequences} requirements={field.hostRequirements} />
       )}
       {error && (
         <div className={styles['problem']}>
@@ -263,13 +263,19 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
           )}
         </div>
       )}
-      {field.below}
+      {field.contentBelow}
       <FindingCards id={ids.findings} findings={findings} />
     </>
   )
 }
 
-function FieldLicenceTag({ id, tier }: { readonly id: string; readonly tier: Tier }): React.JSX.Element {
+function FieldLicenceTag({
+  id,
+  tier,
+}: {
+  readonly id: string
+  readonly tier: LicenceTier
+}): React.JSX.Element {
   const isHidden = use(HideLicenceTagsContext)
   return (
     <span id={id} hidden={isHidden}>

@@ -38,14 +38,14 @@ export interface FieldRowProps {
    * What the chart says about the setting, such as its type and default. It is looked up by `entry.path`, so
    * it must be passed only if a key of the path contains dots.
    */
-  readonly facts?: ChartSetting
+  readonly setting?: ChartSetting
 }
 
 /** Renders nothing if the selected chart lacks the setting. */
 export const FieldRow = memo(function FieldRow(props: FieldRowProps): React.JSX.Element | null {
   const { entry } = props
   const catalog = useWizard((state) => state.catalog)
-  const schemaSetting = props.facts ?? lookUpDottedSetting(catalog, entry.path)
+  const schemaSetting = props.setting ?? lookUpDottedSetting(catalog, entry.path)
   // Inside a free-form map, the schema has no types, so only the example tells a list from text.
   const isUntypedList = schemaSetting?.type === 'any' && entry.example?.startsWith('- ')
   const setting = useMemo(

@@ -9,7 +9,7 @@ import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { useWizard, waitForState } from '../base/state/store.ts'
 import styles from './StepPage.module.css'
 import { RichText } from '../../ui/Text.tsx'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 
 // The button on the Isolation step that turns all limits for tenants on shared nodes on, or off again.
 
@@ -46,7 +46,7 @@ export function Hardening(): React.JSX.Element {
         below={
           <>
             <p className={styles['remark']}>
-              <RichText text={messages.sharedKernelWarning()} marks={linkRenderersByTag} />{' '}
+              <RichText text={messages.sharedKernelWarning()} renderersByTag={linkRenderersByTag} />{' '}
               {messages.differenceFromGuide()}
             </p>
             <AlsoChangedSettingsNote controlId={questionId} stepId="isolation" />
@@ -72,7 +72,7 @@ async function setHardening(answer: 'on' | 'off'): Promise<void> {
 
 function renderFieldLink(dottedPath: string, text: string): React.JSX.Element {
   return (
-    <Button variant="link" onClick={() => openField(dottedPath.split('.'))}>
+    <Button variant="link" onClick={() => goToSettingField(dottedPath.split('.'))}>
       {text}
     </Button>
   )

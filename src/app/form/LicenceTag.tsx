@@ -1,6 +1,6 @@
 import { createContext } from 'react'
 import { createPortal } from 'react-dom'
-import { type Tier, tierNames } from '../../core/index.ts'
+import { type LicenceTier, tierNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Tag } from '../../ui/Text.tsx'
 import styles from './LicenceTag.module.css'
@@ -12,7 +12,7 @@ import { useTagTooltip } from './use-tip.ts'
 export const HideLicenceTagsContext = createContext(false)
 
 /** Returns a sentence for the help text of a feature, which names the tier that it needs. */
-export const describeTier = (tier: Tier): string => t`Platform tier: ${tierNames[tier]} or higher.`
+export const describeTier = (tier: LicenceTier): string => t`Platform tier: ${tierNames[tier]} or higher.`
 
 /** The tag, with a tooltip that explains vCluster Platform. */
 export function LicenceTag({ isFree }: { readonly isFree: boolean }): React.JSX.Element {

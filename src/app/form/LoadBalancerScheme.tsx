@@ -5,10 +5,10 @@ import { buildFieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { platforms } from '../../wizard/form/conditions.ts'
 import {
-  hasSchemeAnnotations,
-  findOtherInternalPlatform,
-  schemeQuestionEntry,
-  readEffectiveScheme,
+  canChooseLoadBalancerScheme,
+  findMismatchedLoadBalancerCloud,
+  loadBalancerSchemeEntry,
+  readLoadBalancerScheme,
   serviceAnnotationsPath,
 } from '../../wizard/steps/access/load-balancer.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
@@ -40,17 +40,19 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const radioGroupName = useId()
   const ids = buildFieldIds(radioGroupName)
   const platform = useWizard(({ config }) => config.cluster.platform)
-  const appliedScheme = useWizard(({ view }) => readEffectiveScheme(view.effective, platform))
-  const queuedScheme = useQueuedAnswer(schemeQuestionEntry)
+  const appliedScheme = useWizard(({ view }) => readLoadBalancerScheme(view.effectiveValues, platform))
+  const queuedScheme = useQueuedAnswer(loadBalancerSchemeEntry)
   // This is set if the annotations ask for an internal load balancer, but on another platform than the
   // selected one.
-  const otherPlatform = useWizard(({ view }) => findOtherInternalPlatform(view.effective, platform))
+  const otherPlatform = useWizard(({ view }) =>
+    findMismatchedLoadBalancerCloud(view.effectiveValues, platform),
+  )
   if (platform === null) {
     // A user who has already annotated the Service needs no hint on how to get an internal load balancer.
     if (otherPlatform) return null
     return <LabelledRow title={messages.title()} note={messages.selectPlatformFirst()} />
   }
-  if (!hasSchemeAnnotations(platform)) return null
+  if (!canChooseLoadBalancerScheme(platform)) return null
 
   const otherPlatformError = otherPlatform && (
     <p id={ids.help} className={accessStepStyles['error']}>
@@ -86,5 +88,5 @@ function findPlatformTitle(platform: Platform): string {
 
 function selectScheme(scheme: string): void {
   setLastFocusedField(serviceAnnotationsPath)
-  dispatchAnswer(schemeQuestionEntry, scheme)
+  dispatchAnswer(loadBalancerSchemeEntry, scheme)
 }

@@ -3,7 +3,7 @@ import {
   acceptNodeShortage,
   planToAddNodes,
   readPlannedNodeGrowth,
-  type Shortage,
+  type NodeShortage,
   setNodeCount,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
@@ -31,8 +31,8 @@ const messages = {
     count === 1 ? t`Install then has a step that adds it.` : t`Install then has a step that adds them.`,
   addNodesButton: (count: number) => (count === 1 ? t`I will add it` : t`I will add them`),
   startWithFewerButton: (nodeCount: number) => t`Start with ${nodeCount}`,
-  decidedToStartWithFewer: (shortage: Shortage) =>
-    t`Accepted: ${describeWaitingPods(shortage.pods.length)}. ${describeShortageRisk(shortage)}`,
+  decidedToStartWithFewer: (shortage: NodeShortage) =>
+    t`Accepted: ${describeWaitingPods(shortage.pendingPods.length)}. ${describeShortageRisk(shortage)}`,
   decidedToAddNodes: (count: number) =>
     count === 1
       ? t`A step of Install adds the missing node.`
@@ -42,7 +42,7 @@ const messages = {
 
 /** A shortage that more nodes would end. */
 interface SolvableShortage {
-  readonly shortage: Shortage
+  readonly shortage: NodeShortage
   readonly neededNodeCount: number
 }
 
@@ -64,7 +64,7 @@ export function NodesRow(): React.JSX.Element | null {
   if (hasShortageOrPlan && !isShown) setShown(true)
   if (!isShown) return null
 
-  const availableNodeCount = solvableShortage?.shortage.nodes ?? statedNodeCount
+  const availableNodeCount = solvableShortage?.shortage.existingNodeCount ?? statedNodeCount
   const questionOrDecision = renderQuestionOrDecision({ solvableShortage, plannedGrowth, statedNodeCount })
   return (
     <Panel className={styles['panel']}>
@@ -81,7 +81,7 @@ export function NodesRow(): React.JSX.Element | null {
 function findSolvableShortage({ view }: WizardState): SolvableShortage | null {
   const shortage = view.nodeShortage
   if (!shortage) return null
-  const neededNodeCount = shortage.needed
+  const neededNodeCount = shortage.neededNodeCount
   // The count is null if no number of nodes would be enough.
   return neededNodeCount === null ? null : { shortage, neededNodeCount }
 }
@@ -115,7 +115,7 @@ function renderQuestionOrDecision({
 
 /** Offers to add nodes or, if the API starts without the waiting pods, to start with fewer nodes. */
 function ShortageQuestion({ shortage, neededNodeCount }: SolvableShortage): React.JSX.Element {
-  const { nodes: availableNodeCount, starts: canStartWithFewer } = shortage
+  const { existingNodeCount: availableNodeCount, canApiStart: canStartWithFewer } = shortage
   const missingNodeCount = neededNodeCount - availableNodeCount
   const decideToAddNodes = (): void =>
     dispatchEdit((config) => planToAddNodes(config, availableNodeCount, neededNodeCount))

@@ -29,7 +29,7 @@ export function FormFieldTable({ caption, table }: FormFieldTableProps): React.J
   const firstColumnTitle = translate(table.rowTitle)
   return (
     <>
-      <PartsTable caption={translate(caption)} part={firstColumnTitle} columns={columns}>
+      <PartsTable caption={translate(caption)} firstColumnTitle={firstColumnTitle} columns={columns}>
         {shownRows.map((row) => (
           <FormFieldTableRow key={row.id} row={row} columns={columns} helpElement={helpElement} />
         ))}
@@ -81,7 +81,7 @@ function FormFieldTableRow({ row, columns, helpElement }: FormFieldTableRowProps
         columns={columns}
         title={rowTitle}
         cells={fieldsByColumnId}
-        belowRef={setFindingsContainer}
+        portalTargetRef={setFindingsContainer}
       />
     </FieldLayoutContext>
   )

@@ -7,7 +7,7 @@ import { PanelRow } from '../../ui/Panel.tsx'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
 import { getEntryElementId, buildFieldSetId } from '../../wizard/steps/field-index.ts'
 import type { ComponentTab, ConfigWithView, FieldEntry, FieldGroup } from '../../wizard/form/step.ts'
-import { openPartTab, setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
+import { selectFormTab, setFormSectionOpen, useOpenTabAndSections } from '../base/routing/open-field.ts'
 import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.tsx'
@@ -47,18 +47,18 @@ export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.El
   const changedCount = useWizard((state) => countChangedSettings(entries, state))
   // A link to a field marks only the tab of that field as open. So one open tab ID is enough to open the
   // section, and closing it must clear them all.
-  const isOpen = useOpenFormSections(({ folds: openIds }) => tabIds.some((id) => openIds.has(id)))
+  const isOpen = useOpenTabAndSections(({ openSectionIds: openIds }) => tabIds.some((id) => openIds.has(id)))
   const hasFindings = useFieldFindings(entryIds).length > 0
   useEffect(() => {
-    if (hasFindings) setFoldOpen(firstTabId, true)
+    if (hasFindings) setFormSectionOpen(firstTabId, true)
   }, [hasFindings, firstTabId])
   const toggleSection = (): void => {
-    for (const tabId of tabIds) setFoldOpen(tabId, !isOpen)
+    for (const tabId of tabIds) setFormSectionOpen(tabId, !isOpen)
   }
   return (
     <Fold
       title={messages.sectionTitle()}
-      value={formMessages.changedCount(changedCount)}
+      summary={formMessages.changedCount(changedCount)}
       isSet={changedCount > 0}
       open={isOpen}
       onToggle={toggleSection}
@@ -103,7 +103,7 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
             label={messages.component()}
             options={tabOptions}
             value={selectedTabId}
-            onChange={openPartTab}
+            onChange={selectFormTab}
           />
         </LabelledRow>
       )}
@@ -169,13 +169,13 @@ interface TabSituation {
 
 function useSelectedTabId(situation: TabSituation): string {
   const { tabOptions, areComponentsEqual } = situation
-  const requestedTabId = useOpenFormSections(({ tab }) => tab)
+  const requestedTabId = useOpenTabAndSections(({ selectedTabId: tab }) => tab)
   const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
   const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(situation)
   // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
   // the other components.
   useEffect(() => {
-    if (!areComponentsEqual) openPartTab(selectedTabId)
+    if (!areComponentsEqual) selectFormTab(selectedTabId)
   }, [areComponentsEqual, selectedTabId])
   return selectedTabId
 }

@@ -5,13 +5,13 @@ import { buildFieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
 import { listOfferedAnswers, buildQuestionFromEntry } from '../../wizard/actions/question-input.ts'
 import type { AnswerOption, QuestionEntry } from '../../wizard/form/step.ts'
-import { describeRunningValue } from '../base/state/running-values.ts'
+import { formatRunningValueIfChanged } from '../base/state/running-values.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import type { HostRequirements } from './Consequences.tsx'
 import { summariseEntry } from './entry-texts.ts'
-import { StepContext } from './FieldFindings.tsx'
+import { StepIdContext } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { findDefaultAnswer } from './shown.ts'
 import { FieldLayoutContext } from './field-layout.ts'
@@ -36,7 +36,7 @@ type AnswerControlKind = 'switch' | 'dropDown' | 'buttons'
 export function QuestionField({ question }: { readonly question: QuestionEntry }): React.JSX.Element {
   const controlId = useId()
   const { tableCell } = use(FieldLayoutContext)
-  const stepId = use(StepContext)
+  const stepId = use(StepIdContext)
   const status = useDeepEqualSelector((state) => readQuestionStatus(question, state))
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
   // The reason is reliable only once the chart has loaded.
@@ -50,9 +50,9 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
       path={question.paths[0]?.split('.') ?? []}
       title={translate(question.title)}
       help={disabledReason || translate(question.help)}
-      was={status.runningAnswerTitle}
-      inUse={status.hostRequirements}
-      below={<AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />}
+      runningValue={status.runningAnswerTitle}
+      hostRequirements={status.hostRequirements}
+      contentBelow={<AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />}
       hasSeveralInputs={controlKind === 'buttons'}
     >
       <AnswerControl id={controlId} kind={controlKind} question={question} status={status} />
@@ -67,7 +67,7 @@ function readQuestionStatus(question: QuestionEntry, state: WizardState): Questi
     appliedAnswer: buildQuestionFromEntry(question).read(state),
     hostRequirements: findHostRequirements(question, state),
     chartDefaultAnswer: findDefaultAnswer(question, state),
-    runningAnswerTitle: describeRunningValue(state, (anyState) => summariseEntry(question, anyState)),
+    runningAnswerTitle: formatRunningValueIfChanged(state, (anyState) => summariseEntry(question, anyState)),
   }
 }
 

@@ -8,16 +8,16 @@ export interface RadioRow {
   readonly help: string
   readonly isDisabled?: boolean
   /** Consecutive rows with the same section title share one heading. */
-  readonly section?: string
+  readonly sectionTitle?: string
 }
 
 interface RadioRowsProps {
   readonly label: string
   /** The ID by which links and findings locate this question. */
-  readonly anchor: string
+  readonly dataPath: string
   readonly rows: readonly RadioRow[]
-  readonly chosen: string | null
-  readonly onChoose: (id: string) => void
+  readonly selectedId: string | null
+  readonly onSelect: (id: string) => void
   /** Notes, findings and follow-up fields. They are shown below the list, so that its size never changes. */
   readonly children: React.ReactNode
 }
@@ -27,22 +27,23 @@ export function RadioRows(props: RadioRowsProps): React.JSX.Element {
   const { label, rows, children } = props
   const radioGroupName = useId()
   return (
-    <div data-path={props.anchor}>
+    <div data-path={props.dataPath}>
       <Panel role="radiogroup" aria-label={label}>
         {rows.map((row, index) => {
           const previousRow = rows[index - 1]
-          const startsSection = row.section !== undefined && row.section !== previousRow?.section
+          const startsSection =
+            row.sectionTitle !== undefined && row.sectionTitle !== previousRow?.sectionTitle
           return (
             <div key={row.id} className={styles['row']}>
-              {startsSection && <h3>{row.section}</h3>}
+              {startsSection && <h3>{row.sectionTitle}</h3>}
               <label>
                 <input
                   type="radio"
                   name={radioGroupName}
                   value={row.id}
-                  checked={row.id === props.chosen}
+                  checked={row.id === props.selectedId}
                   disabled={row.isDisabled}
-                  onChange={() => props.onChoose(row.id)}
+                  onChange={() => props.onSelect(row.id)}
                 />
                 <span>
                   {row.title} <small>{row.help}</small>

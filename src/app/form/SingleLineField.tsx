@@ -2,9 +2,9 @@ import { useMemo, useState } from 'react'
 import type { ChartSetting, DerivedView } from '../../core/index.ts'
 import { NumberInput, TextInput } from '../../ui/Field.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
-import { ToFillIn } from '../../ui/ToFillIn.tsx'
+import { MissingValueMarker } from '../../ui/ToFillIn.tsx'
 import type { FieldEntry, Suggestion } from '../../wizard/form/step.ts'
-import { runAfterMouseRelease } from '../base/loading/when-released.ts'
+import { deferDuringClick } from '../base/loading/when-released.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import type { ControlProps } from './controls.tsx'
 import { formatDefaultValue } from './entry-texts.ts'
@@ -72,13 +72,13 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
       onReset={onReset}
       isFullWidth={isFullWidth}
     >
-      <ToFillIn id={`${ids.control}-open`} label={fillInBadgeLabel}>
+      <MissingValueMarker id={`${ids.control}-open`} label={fillInBadgeLabel}>
         {suggestions.length > 0 ? (
           <SuggestInput {...inputProps} suggestions={suggestions} onChange={onChange} />
         ) : (
           <PlainInput {...inputProps} unit={entry.unit} onChange={(event) => onChange(event.target.value)} />
         )}
-      </ToFillIn>
+      </MissingValueMarker>
     </SettingFrame>
   )
 }
@@ -112,7 +112,7 @@ function useFreezableWidth({ hasLongText }: { readonly hasLongText: boolean }) {
     isFullWidth,
     freezeWidth: (): void => setWasFullWidthWhenFrozen(isFullWidth),
     // The layout must not change in the middle of the click that takes the focus away.
-    releaseWidth: (): void => runAfterMouseRelease(() => setWasFullWidthWhenFrozen(null)),
+    releaseWidth: (): void => deferDuringClick(() => setWasFullWidthWhenFrozen(null)),
   }
 }
 

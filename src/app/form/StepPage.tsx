@@ -3,14 +3,14 @@ import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import type { CustomComponentName, FieldGroup, Step } from '../../wizard/form/step.ts'
-import { identitySwitch } from '../../wizard/steps/workloads/features.ts'
+import { cloudIdentitySwitch } from '../../wizard/steps/workloads/features.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { FieldFindings, StepContext } from './FieldFindings.tsx'
+import { FieldFindings, StepIdContext } from './FieldFindings.tsx'
 import { endOfStepAnchor } from './findings-at.ts'
 import { AccessMethods } from './AccessMethods.tsx'
 import { Backups } from './Backups.tsx'
@@ -18,7 +18,7 @@ import { ChartPackageRow } from './ChartPackageRow.tsx'
 import { ChartVersion } from './ChartVersion.tsx'
 import { DistroRows } from './DistroRows.tsx'
 import { FailureCards } from './FailureCards.tsx'
-import { holdPlaceHandlers } from '../base/components/hold-place.ts'
+import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { subtitlesByStepId } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
 import { useNewFindingsAnnouncement } from './page-warnings.ts'
@@ -61,9 +61,9 @@ const customContentByName: Readonly<Record<CustomComponentName, CustomContent>> 
 export default function StepPage({ id: stepId }: { readonly id: string }): React.JSX.Element | null {
   // The groups come from the definition of the form, and the title from the list of all steps of the wizard.
   const step = valueEditingSteps.find(({ id }) => id === stepId)
-  const title = translate(steps.find(({ id }) => id === stepId)?.title ?? '')
+  const title = translate(wizardStepOutlines.find(({ id }) => id === stepId)?.title ?? '')
   // This sets the title of the document, and focuses the heading when the step opens.
-  const headingRef = useStepTitle(stepId)
+  const headingRef = useStepHeadingRef(stepId)
   if (!step) return null
   return (
     <div className={styles['page']}>
@@ -87,8 +87,13 @@ interface StepFormProps {
  */
 const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.JSX.Element {
   return (
-    <StepContext value={step.id}>
-      <form {...holdPlaceHandlers} noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
+    <StepIdContext value={step.id}>
+      <form
+        {...scrollAnchoringHandlers}
+        noValidate
+        onSubmit={(event) => event.preventDefault()}
+        aria-label={title}
+      >
         {step.groups.map((group) => (
           <StepGroup key={group.title} group={group} />
         ))}
@@ -97,7 +102,7 @@ const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.J
         </div>
       </form>
       <FindingAnnouncer key={step.id} stepId={step.id} />
-    </StepContext>
+    </StepIdContext>
   )
 })
 
@@ -113,7 +118,7 @@ const StepGroup = memo(function StepGroup({
   const customGroup = renderCustomContent(group, 'replacesGroup')
   if (customGroup) return customGroup
   return (
-    <Group title={translate(group.title)} hideTitle={group.isTitleHidden} note={headingNote}>
+    <Group title={translate(group.title)} hideTitle={group.isTitleHidden} subtitle={headingNote}>
       {renderCustomContent(group, 'abovePanel')}
       {renderCustomContent(group, 'replacesPanel') ?? (
         <GroupPanel group={group} hasRowsToShow={hasRowsToShow} />
@@ -161,7 +166,7 @@ function renderCustomContent(
 }
 
 function CloudIdentityIfEnabled(): React.JSX.Element {
-  const isEnabled = useWizard(({ config, view }) => identitySwitch.isActive(config, view))
+  const isEnabled = useWizard(({ config, view }) => cloudIdentitySwitch.isActive(config, view))
   return <LazyPart shouldHideInlineError>{isEnabled && <CloudIdentity />}</LazyPart>
 }
 

@@ -3,7 +3,7 @@ import {
   chooseBackupMethod,
   findChartSetting,
   parseMinorNumber,
-  findEnabledProFeature,
+  findProFeatureOfSetting,
   deriveTopology,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
@@ -72,11 +72,13 @@ let sizeCache:
 
 export function StoreTable(): React.JSX.Element {
   const id = useId()
-  const appliedStoreId = useWizard(({ view, catalog }) => deriveTopology(view.effective, catalog.minor).store)
+  const appliedStoreId = useWizard(
+    ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
+  )
   const selectedStoreId = useQueuedAnswer('store') ?? appliedStoreId
   const appliedStore = backingStores.find((store) => store.id === appliedStoreId)
-  const switchPath = (appliedStore?.enabled ?? '').split('.')
-  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(switchPath, catalog.minor)?.tier)
+  const switchPath = (appliedStore?.enabledPath ?? '').split('.')
+  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(switchPath, catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
   const findings = useFieldFindings([tableAnchor])
   const offeredStores = backingStores.filter(
@@ -86,7 +88,7 @@ export function StoreTable(): React.JSX.Element {
     <div data-path={tableAnchor} className={styles['stores']}>
       <PartsTable
         caption={messages.caption()}
-        part={messages.storeColumn()}
+        firstColumnTitle={messages.storeColumn()}
         columns={messages.otherColumns()}
       >
         {offeredStores.map((store) => (
@@ -129,10 +131,10 @@ interface StoreOutlook extends ClusterSize {
 function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps): React.JSX.Element {
   const size = useDeepEqualSelector((state) => getSizesByStoreId(state).get(store.id) ?? smallestSize)
   const hasHost = useDeploymentMode() === null
-  const switchPath = store.enabled.split('.')
+  const switchPath = store.enabledPath.split('.')
   const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, switchPath) === null)
   const backupMethod = useWizard(({ view, catalog }) =>
-    chooseBackupMethod(store.id, view.effective, parseMinorNumber(catalog.minor) ?? 0),
+    chooseBackupMethod(store.id, view.effectiveValues, parseMinorNumber(catalog.minor) ?? 0),
   )
   const outlook: StoreOutlook = { ...size, hasHost, isUnsupportedByChart }
   const recordFocus = (): void => setLastFocusedField(switchPath, tableAnchor)
@@ -177,7 +179,7 @@ function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps):
  * replicas.
  */
 function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
-  const survivesNodeFailure = store.mayFail
+  const survivesNodeFailure = store.survivesNodeFailure
   if (survivesNodeFailure === 'no') return translate(survivesNodeFailure)
   // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
   if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()
@@ -201,7 +203,7 @@ function renderRequirement(store: StoreInfo, outlook: StoreOutlook): React.React
 function getSizesByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ClusterSize> {
   // Selecting a store may take values from the starting point, or restore those of an earlier answer.
   const { start: startingPoint, aside: valuesOfEarlierAnswers } = config
-  const currentTopology = deriveTopology(view.effective, config.chart)
+  const currentTopology = deriveTopology(view.effectiveValues, config.chart)
   const key = JSON.stringify([currentTopology, startingPoint.presetId, valuesOfEarlierAnswers])
   if (sizeCache?.key !== key) {
     const sizesByStoreId = new Map(backingStores.map(({ id }) => [id, computeSizeWithStore(id, config)]))

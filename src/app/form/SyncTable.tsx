@@ -7,7 +7,7 @@ import type {
   FieldGroup,
   CollapsibleSection,
 } from '../../wizard/form/step.ts'
-import { buildSyncedTable, syncedTableTitles } from '../../wizard/steps/workloads/synced-kinds.ts'
+import { buildSyncedKindsTable, syncedKindsTableTitles } from '../../wizard/steps/workloads/synced-kinds.ts'
 import { useWizard } from '../base/state/store.ts'
 import { CollapsibleFields } from './CollapsibleFields.tsx'
 import styles from './SyncTable.module.css'
@@ -17,7 +17,7 @@ import styles from './SyncTable.module.css'
 
 export function SyncTable({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const catalog = useWizard((state) => state.catalog)
-  const section = useMemo(() => wrapInSection(buildSyncedTable(catalog)), [catalog])
+  const section = useMemo(() => wrapInSection(buildSyncedKindsTable(catalog)), [catalog])
   return (
     <CollapsibleFields
       group={group}
@@ -31,7 +31,7 @@ export function SyncTable({ group }: { readonly group: FieldGroup }): React.JSX.
 /** Wraps the table in a collapsible section, whose summary counts the kinds that are synced. */
 function wrapInSection(kindsTable: FormTable): CollapsibleSection {
   return {
-    title: syncedTableTitles.title,
+    title: syncedKindsTableTitles.title,
     table: kindsTable,
     entries: [],
     summarise: (config, view, catalog) => {

@@ -1,19 +1,19 @@
 import { use, useState } from 'react'
 import {
   getAtPath,
-  findEnabledProFeature,
+  findProFeatureOfSetting,
   type ChartSetting,
   type Finding,
   type DerivedView,
 } from '../../core/index.ts'
 import { IconButton } from '../../ui/Button.tsx'
 import { Tag } from '../../ui/Text.tsx'
-import { writeField } from '../../wizard/form/field-value.ts'
+import { buildFieldEdits } from '../../wizard/form/field-value.ts'
 import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'
-import { describeRunningValue } from '../base/state/running-values.ts'
+import { formatRunningValueIfChanged } from '../base/state/running-values.ts'
 import { useDeepEqualSelector, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
 import { summariseEntry } from './entry-texts.ts'
 import type { HostRequirements } from './Consequences.tsx'
@@ -69,8 +69,8 @@ export function SettingFrame({
       title={entry.title}
       help={entry.help}
       error={error}
-      was={status.runningValue}
-      inUse={status.hostRequirements}
+      runningValue={status.runningValue}
+      hostRequirements={status.hostRequirements}
       onHelp={toggleLongHelp}
       actionButtons={
         <>
@@ -80,7 +80,7 @@ export function SettingFrame({
           {hasSomethingToReset && <ResetButton entry={entry} setting={setting} onReset={onReset} />}
         </>
       }
-      below={
+      contentBelow={
         isLongHelpOpen && (
           <div className={styles['more']}>
             <LicenceAndDeprecation setting={setting} />
@@ -113,7 +113,7 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
     acceptsTemplates,
     hostRequirements: findHostRequirements({ entry, setting }, view),
-    runningValue: describeRunningValue(state, (anyState) => summariseEntry(entry, anyState)),
+    runningValue: formatRunningValueIfChanged(state, (anyState) => summariseEntry(entry, anyState)),
   }
 }
 
@@ -123,7 +123,7 @@ function findHostRequirements({ entry, setting }: SettingField, view: DerivedVie
   const { path, type } = setting
   const isSwitch = type === 'boolean' || type === 'string|boolean'
   if (isSwitch) {
-    const effectiveValue = getAtPath(view.effective, path)
+    const effectiveValue = getAtPath(view.effectiveValues, path)
     const isOn = effectiveValue === true || effectiveValue === 'true'
     return isOn ? { hostRequirementText, turnOffEdits: [{ op: 'set', path, value: false }] } : null
   }
@@ -157,7 +157,7 @@ function LongHelpButton({ fieldTitle, isOpen, onClick }: LongHelpButtonProps): R
 }
 
 function LicenceAndDeprecation({ setting }: Pick<SettingField, 'setting'>): React.JSX.Element {
-  const licenceTier = useWizard(({ catalog }) => findEnabledProFeature(setting.path, catalog.minor)?.tier)
+  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(setting.path, catalog.minor)?.tier)
   const needsLicence = licenceTier !== undefined || setting.needsLicence
   return (
     <>
@@ -205,7 +205,7 @@ function ResetButton({
 function listProblemKeysAfterReset({ entry, setting }: SettingField): readonly string[] {
   const configAfterReset = computeConfigAfterAction({
     type: 'field',
-    edits: (state) => writeField(entry, setting, state, undefined),
+    edits: (state) => buildFieldEdits(entry, setting, state, undefined),
   })
   return listProblemKeys(deriveConfigView(configAfterReset).findings)
 }

@@ -1,11 +1,16 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, type JsonObject, buildBackupJobManifest, defaultBackupJob } from '../../core/index.ts'
+import {
+  defaultConfig,
+  type JsonObject,
+  buildBackupJobManifest,
+  defaultBackupJob,
+  type Config,
+} from '../../core/index.ts'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const open = (config: Partial<Config> = {}, at = 'persistence') =>
   openPage({ at, config: { ...defaultConfig, ...config } })

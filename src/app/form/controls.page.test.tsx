@@ -1,7 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { getAtPath, type Json } from '../../core/index.ts'
-import { openField, setFoldOpen } from '../base/routing/open-field.ts'
+import { goToSettingField, setFormSectionOpen } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 
@@ -22,7 +22,7 @@ test.each<[string, string, readonly Json[]]>([
   ['A map', 'controlPlane.statefulSet.labels', [null, { team: 'a' }]],
 ])('%s stays for simple values, and returns after a complex one', async (_, path, simple) => {
   await openPage({ at: 'high-availability' })
-  act(() => openField(path.split('.')))
+  act(() => goToSettingField(path.split('.')))
   await waitFor(() => expect(document.activeElement?.closest(`[data-path="${path}"]`)).toBeTruthy())
   act(() => screen.getByRole('heading', { level: 1 }).focus())
   const control = controlOf(path)
@@ -50,7 +50,7 @@ test('a YAML box stays until the user leaves it', async () => {
 
 test('a key without a value is an empty field, and emptying that removes the key', async () => {
   const { user, config } = await openPage({ at: 'high-availability' })
-  act(() => setFoldOpen('Details/Leader election', true))
+  act(() => setFormSectionOpen('Details/Leader election', true))
   set(lease, null)
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Lease duration' })
   expect([field.value, field.placeholder]).toEqual(['', ''])
@@ -60,7 +60,7 @@ test('a key without a value is an empty field, and emptying that removes the key
 
 test('F1 opens the long help, whose button is no stop for Tab', async () => {
   const { user } = await openPage({ at: 'high-availability' })
-  act(() => setFoldOpen('Details/Leader election', true))
+  act(() => setFormSectionOpen('Details/Leader election', true))
   await user.type(screen.getByRole('textbox', { name: 'Lease duration' }), '70{F1}')
   screen.getByRole('button', { name: 'More about Lease duration', expanded: true })
   await user.keyboard('{F1}{Tab}')

@@ -79,9 +79,9 @@ export function StepperField({ setting, entry, ids }: ControlProps): React.JSX.E
         id={ids.control}
         label={entry.title}
         value={text}
-        fallback={defaultText}
-        least={minimum}
-        invalid={hasError}
+        defaultText={defaultText}
+        min={minimum}
+        isInvalid={hasError}
         describedBy={ids.describedBy({ hasError })}
         onChange={onChange}
         onFocus={onFocus}

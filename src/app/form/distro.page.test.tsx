@@ -1,10 +1,9 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, loadLifetimeLookup } from '../../core/index.ts'
+import { defaultConfig, loadLifetimeLookup, type Config } from '../../core/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
 import { undo } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const slow = { timeout: 20_000 }
 const radio = (name: RegExp) => screen.getByRole<HTMLInputElement>('radio', { name })

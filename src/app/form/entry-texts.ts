@@ -1,7 +1,7 @@
 import { type Json, getAtPath } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { StepEntry, FieldEntry, QuestionEntry } from '../../wizard/form/step.ts'
-import { describeEntryCount, formatQuantityWithSpace } from '../../wizard/form/words.ts'
+import { describeCollectionSize, formatQuantityWithSpace } from '../../wizard/form/words.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { controlMessages } from './messages.ts'
 import { isEntryShown } from './shown.ts'
@@ -58,9 +58,9 @@ function summariseAnswer(question: QuestionEntry, state: WizardState): string {
 }
 
 function summariseFieldValue(field: FieldEntry, { view }: WizardState): string {
-  const value = getAtPath(view.effective, field.path.split('.'))
+  const value = getAtPath(view.effectiveValues, field.path.split('.'))
   const isListOrMap = typeof value === 'object' && value !== null
-  if (isListOrMap) return describeEntryCount(value)
+  if (isListOrMap) return describeCollectionSize(value)
   if (field.options) return formatOptionLabel(String(value ?? ''), field)
   if (typeof value === 'boolean') return value ? t`yes` : t`no`
   if (value === undefined || value === null || value === '') return t`none`

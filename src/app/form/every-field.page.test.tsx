@@ -1,14 +1,13 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
-import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, getAtPath, type JsonObject, type Config } from '../../core/index.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
-import { steps } from '../../wizard/steps/index.ts'
-import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
+import { generateStartingPointFile } from '../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 
 // Queries by role and key-by-key typing would take minutes for all fields.
 type Input = HTMLInputElement | HTMLTextAreaElement
@@ -40,7 +39,7 @@ async function visit(id: string): Promise<void> {
     location.hash = id
     dispatchEvent(new Event('hashchange'))
   })
-  const { title } = steps.find((step) => step.id === id) ?? {}
+  const { title } = wizardStepOutlines.find((step) => step.id === id) ?? {}
   await waitFor(() => expect(all('nav [aria-current=step]')[0]?.textContent).toContain(title))
   await loaded()
 }
@@ -86,7 +85,7 @@ const spoiled = () =>
 
 function startingPoint(presetId: string, more: JsonObject = {}, chart = defaultConfig.chart): Config {
   const base = { ...defaultConfig, chart }
-  const { text, values } = writeStartingPoint({ presetId, presetOptions: [] }, base)
+  const { text, values } = generateStartingPointFile({ presetId, presetOptions: [] }, base)
   return { ...base, text, start: { presetId, presetOptions: [], text }, overrides: mergeValues(values, more) }
 }
 
@@ -147,7 +146,7 @@ describe('every field of every step', () => {
     async (_, config) => {
       await openPage({ config })
       let rejected = 0
-      for (const { id } of steps.filter((step) => step.id !== 'install')) {
+      for (const { id } of wizardStepOutlines.filter((step) => step.id !== 'install')) {
         await visit(id)
         for (let tab = 0; await reveal(tab); tab++)
           rejected += await check(id, id === 'distro' ? 'start' : 'distro', tab)

@@ -1,23 +1,22 @@
-import { deriveValuesOnly, type DerivedView } from '../../core/index.ts'
+import { deriveValuesOnly, type DerivedView, type Config } from '../../core/index.ts'
 import { buildFormState } from '../../wizard/actions/question-input.ts'
 import { countComponentReplicas } from '../../wizard/form/components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
 import {
-  readFailuresAnswer,
-  failureAnswers,
-  isAnswerUnmet,
+  readToleratedFailuresAnswer,
+  toleratedFailuresAnswers,
+  isFailureToleranceMissed,
 } from '../../wizard/steps/high-availability/failures.ts'
-import { runsDnsPods } from '../../wizard/steps/high-availability/step.ts'
+import { hasDnsPods } from '../../wizard/steps/high-availability/step.ts'
 import { loadedChartAccess, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
 import { createDeepEqualSelector, deriveConfigView, type WizardState } from '../base/state/store.ts'
-import type { Config } from '../../core/config.ts'
 
 // Works out what each answer to the question "How many nodes may fail?" would lead to, before the user
 // selects it.
 
 export interface FailureAnswerPreview {
-  readonly answer: (typeof failureAnswers)[number]
+  readonly answer: (typeof toleratedFailuresAnswers)[number]
   /** The pods of the control plane, of etcd and of CoreDNS. */
   readonly podCountsPerComponent: readonly number[]
   /**
@@ -36,12 +35,12 @@ export interface FailureAnswerPreview {
 let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
 
 /** Selects the answer that matches the current replica counts. */
-export const selectAppliedFailuresAnswer = createDeepEqualSelector(readFailuresAnswer)
+export const selectAppliedFailuresAnswer = createDeepEqualSelector(readToleratedFailuresAnswer)
 
 export const selectFailureAnswerPreviews = createDeepEqualSelector((state) => {
   const key = buildCacheKey(state)
   if (previewCache?.key !== key) {
-    previewCache = { key, previews: failureAnswers.map((answer) => buildPreview(answer, state)) }
+    previewCache = { key, previews: toleratedFailuresAnswers.map((answer) => buildPreview(answer, state)) }
   }
   return previewCache.previews
 })
@@ -58,7 +57,7 @@ function buildCacheKey(state: WizardState): string {
     chart,
     valuesOfEarlierAnswers,
     runningChart,
-    readStoreId(view.effective),
+    readStoreId(view.effectiveValues),
   ])
 }
 
@@ -71,7 +70,7 @@ function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState
   return {
     answer,
     podCountsPerComponent: countPodsPerComponent(configWithAnswer, state),
-    isNotGuaranteed: isAnswerUnmet(buildFormState(configWithAnswer, loadedChartAccess)),
+    isNotGuaranteed: isFailureToleranceMissed(buildFormState(configWithAnswer, loadedChartAccess)),
     needsNewCluster,
   }
 }
@@ -80,9 +79,9 @@ function countPodsPerComponent(config: Config, currentState: WizardState): reado
   const view =
     config === currentState.config ? currentState.view : deriveValuesOnly(config, currentState.catalog)
   return [
-    countComponentReplicas(view.effective, 'controlPlane'),
-    hasEtcdPods(config, view) ? countComponentReplicas(view.effective, 'etcd') : 0,
-    runsDnsPods(config, view) ? countComponentReplicas(view.effective, 'coredns') : 0,
+    countComponentReplicas(view.effectiveValues, 'controlPlane'),
+    hasEtcdPods(config, view) ? countComponentReplicas(view.effectiveValues, 'etcd') : 0,
+    hasDnsPods(config, view) ? countComponentReplicas(view.effectiveValues, 'coredns') : 0,
   ]
 }
 

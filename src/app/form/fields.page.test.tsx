@@ -2,11 +2,10 @@ import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { defaultConfig, getAtPath, type JsonObject, type Config } from '../../core/index.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Config => ({
   ...defaultConfig,
@@ -180,7 +179,7 @@ test('shows the error of a component whose tab is closed, and opens the tab of a
   await user.click(screen.getByRole('radio', { name: 'CoreDNS' }))
   expect(document.querySelectorAll('form [data-severity="error"]')).toHaveLength(1)
   const path = 'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy'
-  act(() => openField(path.split('.')))
+  act(() => goToSettingField(path.split('.')))
   await waitFor(() => expect(document.activeElement?.closest(`[data-path="${path}"]`)).toBeTruthy())
   expect(isChosen('etcd')).toBe(true)
 })

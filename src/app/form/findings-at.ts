@@ -1,5 +1,5 @@
 import { missingNodesRuleId, type Finding } from '../../core/index.ts'
-import { findVisibleFields, findStepForFinding } from '../base/routing/step-of-finding.ts'
+import { findVisibleFieldLocations, findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import type { WizardState } from '../base/state/store.ts'
 
@@ -99,7 +99,7 @@ function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardStat
   // A field whose value must still be filled in shows its own hint.
   if (finding.isValueToFill) return true
   // If more nodes would help, the row "Available nodes" reports that they are missing.
-  const neededNodeCount = view.nodeShortage?.needed ?? null
+  const neededNodeCount = view.nodeShortage?.neededNodeCount ?? null
   const hasAvailableNodesRow = stepId === 'high-availability' && neededNodeCount !== null
   return hasAvailableNodesRow && finding.rule === missingNodesRuleId
 }
@@ -117,7 +117,7 @@ function findEarlierAnchor(
  * that step, it can go to the end.
  */
 function listPossibleAnchors(finding: Finding, stepId: string, state: WizardState): readonly string[] {
-  const fieldsInStep = findVisibleFields(finding, state).filter((field) => field.stepId === stepId)
+  const fieldsInStep = findVisibleFieldLocations(finding, state).filter((field) => field.stepId === stepId)
   if (fieldsInStep.length > 0) return fieldsInStep.map((field) => field.anchor)
   const belongsToStep = finding.paths.length > 0 && findStepForFinding(finding, state) === stepId
   return belongsToStep ? [endOfStepAnchor] : []

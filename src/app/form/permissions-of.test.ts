@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import {
   defaultConfig,
   type Json,
@@ -19,7 +19,9 @@ async function sentence(
 ): Promise<string> {
   const path = dotted.split('.')
   const config = { ...defaultConfig, chart, overrides: setAtPath(others, path, value) }
-  return describeAddedPermissions(config, (await loadVersion(chart)) as LoadedChart, [{ op: 'unset', path }])
+  return describeAddedPermissions(config, (await loadChartOfMinor(chart)) as LoadedChart, [
+    { op: 'unset', path },
+  ])
 }
 
 const [here, everywhere] = ['in its namespace', 'in the whole host cluster']

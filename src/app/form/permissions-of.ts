@@ -1,6 +1,12 @@
-import { listAddedPermissions, apply, type LoadedChart, renderConfig } from '../../core/index.ts'
+import {
+  listAddedPermissions,
+  applyPatch,
+  type LoadedChart,
+  renderConfig,
+  type Edit,
+  type Config,
+} from '../../core/index.ts'
 import { describePermissions } from '../base/text/permission-words.ts'
-import type { Edit, Config } from '../../core/config.ts'
 
 /**
  * Describes the RBAC permissions that a setting adds, by rendering the chart with and without it. Returns an
@@ -11,7 +17,7 @@ export function describeAddedPermissions(
   chart: LoadedChart,
   turnOffEdits: readonly Edit[],
 ): string {
-  const configWithoutSetting = apply(config, { edits: turnOffEdits })
+  const configWithoutSetting = applyPatch(config, { edits: turnOffEdits })
   const withoutSetting = renderConfig(configWithoutSetting, chart).renderResult
   const withSetting = renderConfig(config, chart).renderResult
   if (!withoutSetting?.ok || !withSetting?.ok) return ''

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import type { Json, JsonObject } from '../../core/index.ts'
-import { discardStaleInputs, fieldEdits, pageForm } from '../base/form/form.ts'
+import { discardOutdatedInputs, lastEditsByFieldName, pageForm } from '../base/form/form.ts'
 import { textFields, type TextFieldName } from '../base/form/text-fields.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { createUnmountedSettingField } from './setting-field.ts'
@@ -25,12 +25,12 @@ const savedInputSchema = z.object({
 
 type SavedInput = z.infer<typeof savedInputSchema>
 
-export function restoreInputs(savedInputsByFieldName: JsonObject): void {
+export function restoreInvalidInputs(savedInputsByFieldName: JsonObject): void {
   for (const [fieldName, savedJson] of Object.entries(savedInputsByFieldName)) {
     const parseResult = savedInputSchema.safeParse(savedJson)
     if (parseResult.success) restoreInput(fieldName, parseResult.data)
   }
-  discardStaleInputs()
+  discardOutdatedInputs()
 }
 
 /** Recreates the state that the form had after the user typed the invalid input and left the field. */
@@ -38,11 +38,11 @@ function restoreInput(fieldName: string, savedInput: SavedInput): void {
   const { content: typedContent, value: configValue, reminder: savedError } = savedInput
   const field = findField(fieldName, savedError)
   if (!field) return
-  fieldEdits.set(fieldName, {
+  lastEditsByFieldName.set(fieldName, {
     field,
-    isWritten: false,
+    isWrittenToConfig: false,
     suggestion: savedError.suggestion,
-    baseline: { value: configValue, chart: getWizardState().config.chart },
+    configAfterEdit: { value: configValue, chart: getWizardState().config.chart },
   })
   pageForm.register(fieldName)
   pageForm.setValue(fieldName, typedContent, { shouldTouch: true })

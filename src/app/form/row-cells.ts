@@ -1,4 +1,4 @@
-import { formatValidators, type Json } from '../../core/index.ts'
+import { parsersByFormat, type Json } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { InputRow } from '../../ui/RowsInput.tsx'
 import type { RowColumn, RowShape } from '../../wizard/form/row-shape.ts'
@@ -118,7 +118,7 @@ function findCellError(shape: RowShape, row: EditableRow, columnIndex: number): 
   const text = normaliseCellText(shape, row, columnIndex)
   if (text === '' && mustBeFilledIn(column, columnIndex)) return t`The ${column.title()} is missing.`
   if (text !== '' && column.format) {
-    const formatResult = formatValidators[column.format](text)
+    const formatResult = parsersByFormat[column.format](text)
     return formatResult.ok ? null : formatResult.reason
   }
   const parseResult = column.parse?.(text, row.cells)

@@ -1,13 +1,13 @@
-import { resolveDeploymentMode, type ChartSetting, type Json, type Path } from '../../core/index.ts'
+import { resolveHostlessMode, type ChartSetting, type Json, type Path } from '../../core/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
-import { readField, writeField } from '../../wizard/form/field-value.ts'
+import { readField, buildFieldEdits } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { allFieldSets } from '../../wizard/steps/field-index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
 import { toFormFieldName } from './field-name.ts'
-import { isPlaceShown } from './shown.ts'
+import { isFormLocationShown } from './shown.ts'
 
 // Describes the form field of a chart setting without its React control. The page needs this to list and
 // correct invalid input whose field is not on the screen, for example after a reload.
@@ -51,14 +51,14 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
     if (isStepHidden(stepId, state)) return false
     // An undeclared field is shown whenever the chart has its setting.
     if (!declaredEntry) return findSetting(state) !== null
-    return declarations.some((declaration) => isPlaceShown(declaration, state))
+    return declarations.some((declaration) => isFormLocationShown(declaration, state))
   }
 
   function writeSuggestion(text: string): Action {
     const setting = findSetting(getWizardState())
     return {
       type: 'field',
-      edits: (state) => (setting ? writeField(entryOrDefaults, setting, state, text) : []),
+      edits: (state) => (setting ? buildFieldEdits(entryOrDefaults, setting, state, text) : []),
     }
   }
 
@@ -87,6 +87,6 @@ function listDeclaredFields(): readonly DeclaredField[] {
 }
 
 function isStepHidden(stepId: string, { config }: WizardState): boolean {
-  const runsWithoutHost = resolveDeploymentMode(config) !== null
-  return runsWithoutHost && Boolean(steps.find(({ id }) => id === stepId)?.needsHost)
+  const runsWithoutHost = resolveHostlessMode(config) !== null
+  return runsWithoutHost && Boolean(wizardStepOutlines.find(({ id }) => id === stepId)?.needsHostCluster)
 }

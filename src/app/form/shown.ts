@@ -9,7 +9,7 @@ import { isEntryShown } from '../base/state/visible-entries.ts'
 // groups. The rows, collapsible folds and table cells of a group are all field sets, which have entries:
 // fields and questions. Each of these may have a condition, `when`.
 
-export { isEntryShown, isPlaceShown } from '../base/state/visible-entries.ts'
+export { isEntryShown, isFormLocationShown } from '../base/state/visible-entries.ts'
 
 type ConditionalEntries = Pick<FormRow, 'entries' | 'when'>
 
@@ -53,7 +53,7 @@ export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
 export function findDefaultAnswer(question: QuestionEntry, state: WizardState): string | null {
   const viewWithoutOverrides: WizardState['view'] = {
     ...state.view,
-    effective: state.catalog.defaults,
+    effectiveValues: state.catalog.defaults,
     minimalOverrides: {},
   }
   return question.read({ ...state, view: viewWithoutOverrides })

@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
-import { openField, useOpenFormSections } from '../base/routing/open-field.ts'
+import { goToSettingField, useOpenTabAndSections } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 import { describeAddedPermissions } from './permissions-of.ts'
@@ -15,7 +15,7 @@ const row = (kind: string): HTMLElement => document.querySelector(`[data-part="$
 test('opens the table at a kind, switches it, and says what that allows', async () => {
   const { user, config } = await openPage({ at: 'workloads' })
   expect(fold().textContent).toContain('8 kinds')
-  act(() => openField(['sync', 'toHost', 'gatewayApi', 'tlsRoutes', 'enabled']))
+  act(() => goToSettingField(['sync', 'toHost', 'gatewayApi', 'tlsRoutes', 'enabled']))
   const routes = await screen.findByLabelText('TLSRoutes, To the host')
   await waitFor(() => expect(document.activeElement).toBe(routes))
   await user.click(routes)
@@ -47,7 +47,7 @@ test('has no table with private nodes', async () => {
 })
 
 test('opens the table for a finding, and shows it at its kind', async () => {
-  act(() => useOpenFormSections.setState({ folds: new Set() }))
+  act(() => useOpenTabAndSections.setState({ openSectionIds: new Set() }))
   const overrides = { sync: { toHost: { services: { enabled: false } } } }
   await openPage({ at: 'workloads', config: { ...defaultConfig, overrides } })
   await waitFor(() => expect(row('Services').querySelector('[data-finding=warning]')).not.toBeNull())

@@ -2,8 +2,8 @@ import * as z from 'zod/mini'
 import {
   type Json,
   type ChartSetting,
-  fitsPattern,
-  formatValidators,
+  isAcceptedBySchemaPattern,
+  parsersByFormat,
   type FormatName,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
@@ -63,7 +63,11 @@ function listChecks(constraints: TextConstraints, format: FormatName | undefined
     checks.push(z.minLength(minLength, { error: () => t`This must have at least ${minLength} characters.` }))
   }
   if (pattern) {
-    checks.push(createCheck((text) => (fitsPattern(pattern, text) ? null : t`This must match ${pattern}.`)))
+    checks.push(
+      createCheck((text) =>
+        isAcceptedBySchemaPattern(pattern, text) ? null : t`This must match ${pattern}.`,
+      ),
+    )
   }
   if (findValidationError) checks.push(createCheck(findValidationError))
   return checks
@@ -78,7 +82,7 @@ function createCheck(findError: (text: string) => string | null): TextCheck {
 
 function createFormatCheck(format: FormatName): TextCheck {
   return createCheck((text) => {
-    const result = formatValidators[format](text)
+    const result = parsersByFormat[format](text)
     return result.ok ? null : result.reason
   })
 }
@@ -92,7 +96,7 @@ function createQuantityCheck({ partName, path }: TextConstraints): TextCheck {
   const isCpu = resourceName.endsWith('cpu')
   const exampleSize = resourceName.endsWith('memory') ? '512Mi' : '10Gi'
   return z.check<string>(({ value: input, issues }) => {
-    if (formatValidators.quantity(input).ok) return
+    if (parsersByFormat.quantity(input).ok) return
     const hint = isCpu
       ? t`Enter cores or millicores, such as 2 or 500m.`
       : t`Enter a size, such as ${exampleSize}.`

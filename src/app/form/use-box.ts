@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react'
-import { runAfterMouseRelease } from '../base/loading/when-released.ts'
+import { deferDuringClick } from '../base/loading/when-released.ts'
 import type { TextAreaKind } from './control-kind.ts'
 
 // A form control is replaced by a text area if the value is too complex for it. This hook delays that change,
@@ -21,7 +21,7 @@ export function useTextAreaAfterTyping(
       if (!isCancelled && !shouldDelayChange(neededTextArea, controlId)) setShownTextArea(neededTextArea)
     }
     // Wait for the end of a click, whose target must not move, and until the next element has the focus.
-    const handleFocusOut = (): void => runAfterMouseRelease(() => setTimeout(changeUnlessTyping, 0))
+    const handleFocusOut = (): void => deferDuringClick(() => setTimeout(changeUnlessTyping, 0))
     changeUnlessTyping()
     document.addEventListener('focusout', handleFocusOut)
     return () => {

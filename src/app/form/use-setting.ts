@@ -2,7 +2,7 @@ import { use, useMemo, useRef } from 'react'
 import { isSameJson, type ChartSetting, type Json, type Path, getAtPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
-import { readField, writeField } from '../../wizard/form/field-value.ts'
+import { readField, buildFieldEdits } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { findFirstIssue, type FormField, createParserSchema, readSuggestion } from '../base/form/field.ts'
 import { discardInput } from '../base/form/form.ts'
@@ -10,7 +10,7 @@ import { useField } from '../base/form/use-field.ts'
 import { dispatch, hasPendingActions } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import type { ControlCodec } from './codecs.ts'
-import { StepContext } from './FieldFindings.tsx'
+import { StepIdContext } from './FieldFindings.tsx'
 import type { SuggestedFix } from './FieldFrame.tsx'
 import { buildSettingFieldName, createUnmountedSettingField } from './setting-field.ts'
 
@@ -59,7 +59,7 @@ export function useSettingInput<Content>(
   const valueBeforeEditRef = useRef(readConfigValue(editedSetting))
   const formField = useFormField(editedSetting, { toContent, contentParser, valueBeforeEditRef })
   const control = useField(formField, toContent)
-  const { content, isStored: isShowingConfigValue } = control
+  const { content, isShowingConfigValue } = control
   // The form validates only what is typed. An invalid value that came with the file needs this separate
   // check.
   const configValueIssue = useMemo(
@@ -75,7 +75,7 @@ export function useSettingInput<Content>(
   function onChange(newContent: Content): void {
     // A control may change without a focus event.
     if (isShowingConfigValue) rememberValueBeforeEdit()
-    control.change(newContent)
+    control.onChange(newContent)
     // If the user types the file's own invalid value again, nothing has changed, so the page must not list it
     // as invalid input.
     const isSameAsBeforeEdit = newContent === toContent(valueBeforeEditRef.current)
@@ -132,7 +132,7 @@ function useFormField<Content>(
 ): FormField<Content> {
   const { setting, entry } = editedSetting
   const { toContent, contentParser, valueBeforeEditRef } = options
-  const stepId = use(StepContext)
+  const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
   const path = buildLinkPath(editedSetting)
   const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
@@ -161,7 +161,7 @@ function useFormField<Content>(
     schema: contentParser,
     read: (state) => readField(entry, setting, state),
     write: (value) => buildSetActionIfChanged(editedSetting, keepOriginalSpelling(value)),
-    revert: () => buildSetActionIfChanged(editedSetting, valueBeforeEditRef.current),
+    undoPartialValue: () => buildSetActionIfChanged(editedSetting, valueBeforeEditRef.current),
   }
 }
 
@@ -205,5 +205,5 @@ function buildSetActionIfChanged(editedSetting: EditedSetting, value: Json | und
 }
 
 function buildSetAction({ setting, entry }: EditedSetting, value: Json | undefined): Action {
-  return { type: 'field', edits: (state) => writeField(entry, setting, state, value) }
+  return { type: 'field', edits: (state) => buildFieldEdits(entry, setting, state, value) }
 }

@@ -4,7 +4,9 @@ import {
   isTestedKubernetesVersion,
   type Parsed,
   parsePositive,
-  getUnsureAnswerId,
+  getNotSureAnswerId,
+  type Licence,
+  type OptionalFactId,
 } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -13,7 +15,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
 import { licences, platforms } from '../../wizard/form/conditions.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { buildInputProps, LabelledInput } from '../base/components/LabelledInput.tsx'
+import { buildInputProps, LabelledControlRow } from '../base/components/LabelledInput.tsx'
 import { createParserSchema } from '../base/form/field.ts'
 import { useTextField } from '../base/form/use-field.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -22,7 +24,6 @@ import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
 import { addConfirmedCheck } from './HostNeeds.tsx'
 import { manualFactMessages as messages } from './host-messages.ts'
-import type { Licence, OptionalFactId } from '../../core/config.ts'
 
 // The fields in which the user enters facts about the host cluster by hand, because rules need them: its
 // platform, nodes, zones and Kubernetes version, and the licence. An empty field means that the fact is not
@@ -33,7 +34,7 @@ const optionsByFact = { platform: platforms, licence: licences }
 type DropDownFactId = keyof typeof optionsByFact
 type CountFactId = 'nodes' | 'zones'
 
-export function HostAnswers(): React.JSX.Element {
+export function ManualHostFacts(): React.JSX.Element {
   // Standalone and Docker run without a host cluster, so only the licence matters for them.
   const hasHost = useDeploymentMode() === null
   return (
@@ -111,7 +112,7 @@ function KubeVersionField(): React.JSX.Element {
         {...buildInputProps(buildInputId('kubeVersion'), input)}
         placeholder={messages.assumedKubeVersion(defaultKubeVersion)}
         suggestions={suggestions}
-        onChange={input.change}
+        onChange={input.onChange}
       />
     </FactRow>
   )
@@ -161,7 +162,7 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
   const openQuestion = useWizard(({ view }) => view.openQuestions.find((question) => question.fact === fact))
   const { title, help } = messages.facts[fact]()
   return (
-    <LabelledInput
+    <LabelledControlRow
       id={buildInputId(fact)}
       title={title}
       help={openQuestion ? `${openQuestion.title} ${openQuestion.why}` : help}
@@ -177,7 +178,7 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
         </Button>
       )}
       {children}
-    </LabelledInput>
+    </LabelledControlRow>
   )
 }
 
@@ -186,7 +187,7 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
  * checks, under a special ID.
  */
 function markAsUnsure(fact: OptionalFactId): void {
-  addConfirmedCheck(getUnsureAnswerId(fact))
+  addConfirmedCheck(getNotSureAnswerId(fact))
 }
 
 function buildInputId(fact: OptionalFactId): string {

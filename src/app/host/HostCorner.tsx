@@ -1,5 +1,5 @@
 import type { HostFacts } from '../../core/cluster/host/index.ts'
-import { describeAge, describeHost, isHostReadingOld, useAge } from './describe-host.ts'
+import { describeAge, describeHost, areHostFactsOld, useAgeMs } from './describe-host.ts'
 
 /**
  * A small note below the list of steps. It summarises the facts that were read from the host cluster, and
@@ -10,11 +10,11 @@ export default function HostFactsSummary({ host }: { readonly host: HostFacts })
   const pasteTime = host.reading?.at
   const isAgeKnown = pasteTime !== undefined
   // A hook cannot be skipped, so it gets a dummy time if the age is not shown.
-  const ageMs = useAge(pasteTime ?? 0)
+  const ageMs = useAgeMs(pasteTime ?? 0)
   return (
     <>
       <small>{describeHost(host)}</small>
-      {isAgeKnown && <small data-old={isHostReadingOld(ageMs)}>{describeAge(ageMs)}</small>}
+      {isAgeKnown && <small data-old={areHostFactsOld(ageMs)}>{describeAge(ageMs)}</small>}
     </>
   )
 }

@@ -1,8 +1,8 @@
 import { useId, useState } from 'react'
 import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { hostCommands, type HostFacts } from '../../core/cluster/host/index.ts'
-import { Button, classNames } from '../../ui/Button.tsx'
+import { hostFactCommands, type HostFacts } from '../../core/cluster/host/index.ts'
+import { Button, joinClassNames } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Group } from '../../ui/Group.tsx'
@@ -13,13 +13,13 @@ import { notify } from '../base/state/notices.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { describeHost } from './describe-host.ts'
-import { HostAnswers } from './HostAnswers.tsx'
+import { ManualHostFacts } from './HostAnswers.tsx'
 import styles from './HostDialog.module.css'
-import { HostNeeds } from './HostNeeds.tsx'
+import { HostRequirementList } from './HostNeeds.tsx'
 import HostSummary from './HostSummary.tsx'
 import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
-import { buildStoreFactsPatch } from './take-facts.ts'
+import { buildAddHostFactsPatch } from './take-facts.ts'
 
 // The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
 // pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters
@@ -28,7 +28,7 @@ import { buildStoreFactsPatch } from './take-facts.ts'
 interface HostDialogProps {
   readonly onClose: () => void
   /** Selects the variant that fills the table of virtual clusters. */
-  readonly isForClusters?: boolean
+  readonly shouldListVirtualClusters?: boolean
 }
 
 interface KubectlOutputFormProps {
@@ -37,7 +37,7 @@ interface KubectlOutputFormProps {
 }
 
 export default function HostDialog(props: HostDialogProps): React.JSX.Element {
-  if (props.isForClusters) return <VirtualClusterListDialog onClose={props.onClose} />
+  if (props.shouldListVirtualClusters) return <VirtualClusterListDialog onClose={props.onClose} />
   return <HostFactsDialog onClose={props.onClose} />
 }
 
@@ -50,11 +50,11 @@ function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.J
     </Button>
   )
   return (
-    <Dialog title={messages.title()} onClose={onClose} actions={doneButton} wide>
-      {hasHostCluster && <HostNeeds />}
+    <Dialog title={messages.title()} onClose={onClose} actions={doneButton} isWide>
+      {hasHostCluster && <HostRequirementList />}
       {hasHostCluster && <KubectlOutputForm expectedContent="host-facts" />}
       <Group title={manualFactMessages.title()} hideTitle={!hasHostCluster}>
-        <HostAnswers />
+        <ManualHostFacts />
       </Group>
     </Dialog>
   )
@@ -67,7 +67,7 @@ function VirtualClusterListDialog({ onClose }: Pick<HostDialogProps, 'onClose'>)
     onClose()
   }
   return (
-    <Dialog title={messages.titleForRunningCluster()} onClose={onClose} wide>
+    <Dialog title={messages.titleForRunningCluster()} onClose={onClose} isWide>
       <KubectlOutputForm expectedContent="virtual-clusters" onFactsRead={notifyAndClose} />
     </Dialog>
   )
@@ -82,8 +82,8 @@ function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
   const { outputText, errorMessage, changeOutputText, submit } = useKubectlOutputField(props)
   const shouldListVirtualClusters = props.expectedContent === 'virtual-clusters'
   const commandText = shouldListVirtualClusters
-    ? `${hostCommands.host.text}\n${hostCommands.running.text}`
-    : hostCommands.host.text
+    ? `${hostFactCommands.describeHost.text}\n${hostFactCommands.listVirtualClusters.text}`
+    : hostFactCommands.describeHost.text
   const canSubmit = outputText.trim() !== '' && errorMessage === null
   return (
     <div className={styles['steps']}>
@@ -144,7 +144,7 @@ function useKubectlOutputField({ expectedContent, onFactsRead }: KubectlOutputFo
   }
   const submit = handleSubmit((parsedFields) => {
     const facts: HostFacts = parsedFields.output
-    dispatchEdit((config) => buildStoreFactsPatch(config, facts, Date.now()))
+    dispatchEdit((config) => buildAddHostFactsPatch(config, facts, Date.now()))
     reset()
     onFactsRead?.(facts)
   })
@@ -172,7 +172,7 @@ function CollapsibleCommand({ text }: { readonly text: string }): React.JSX.Elem
   const collapsedClassName = styles['start']
   return (
     <>
-      <div className={classNames(!isExpanded && collapsedClassName)}>
+      <div className={joinClassNames(!isExpanded && collapsedClassName)}>
         <CommandBlock text={text} />
       </div>
       <Button variant="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>

@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
@@ -24,9 +24,9 @@ interface RequirementProps {
   readonly requirement: Requirement
 }
 
-export function HostNeeds(): React.JSX.Element | null {
+export function HostRequirementList(): React.JSX.Element | null {
   const requirements = useWizard(({ view }) => view.hostCheckResults)
-  const requiredNodeCount = useWizard(({ view }) => countRequiredNodes(view.effective))
+  const requiredNodeCount = useWizard(({ view }) => countRequiredNodes(view.effectiveValues))
   if (requirements.length === 0 && requiredNodeCount === 1) return null
   return (
     <Group title={messages.title()}>
@@ -61,11 +61,11 @@ function NodeCountRow({ requiredNodeCount }: { readonly requiredNodeCount: numbe
   return (
     <LabelledRow title={messages.nodesOrMore(requiredNodeCount)}>
       {hostNodeCount === null ? (
-        <VerdictLine tone="plain">{messages.notChecked()}</VerdictLine>
+        <StatusText tone="plain">{messages.notChecked()}</StatusText>
       ) : (
-        <VerdictLine tone={hostNodeCount < requiredNodeCount ? 'warning' : 'ok'}>
+        <StatusText tone={hostNodeCount < requiredNodeCount ? 'warning' : 'ok'}>
           {messages.hostNodeCount(hostNodeCount)}
-        </VerdictLine>
+        </StatusText>
       )}
     </LabelledRow>
   )
@@ -94,9 +94,9 @@ function RequirementRow({ requirement }: RequirementProps): React.JSX.Element {
       {isResultUnknown ? (
         <ConfirmationSelect requirementId={id} inputId={inputId} />
       ) : (
-        <VerdictLine tone={isMet ? 'ok' : 'warning'}>
+        <StatusText tone={isMet ? 'ok' : 'warning'}>
           {isMet ? messages.found() : messages.missing()}
-        </VerdictLine>
+        </StatusText>
       )}
     </LabelledRow>
   )

@@ -6,13 +6,13 @@ import {
   describeAge,
   describeHost,
   describeDifferingAnswers,
-  describeUnreadFacts,
-  isHostReadingOld,
-  useAge,
+  describeUnknownHostFacts,
+  areHostFactsOld,
+  useAgeMs,
 } from './describe-host.ts'
 import styles from './HostSummary.module.css'
 import { hostCheckMessages as messages } from './host-messages.ts'
-import { buildForgetFactsPatch } from './take-facts.ts'
+import { buildRemoveHostFactsPatch } from './take-facts.ts'
 
 /**
  * Summarises in one line the facts that were read from the host cluster with kubectl, and their age. Below
@@ -24,16 +24,16 @@ export default function HostSummary(): React.JSX.Element | null {
   const userAnswers = config.cluster
   const lastRead = hostFacts?.reading
   // A hook must always be called. Without a time of the last read, its result is not shown.
-  const ageMs = useAge(lastRead?.at ?? 0)
+  const ageMs = useAgeMs(lastRead?.at ?? 0)
   if (!hostFacts) return null
   const differingAnswersText = describeDifferingAnswers(userAnswers, hostFacts)
-  const unknownFactsText = describeUnreadFacts(hostFacts)
+  const unknownFactsText = describeUnknownHostFacts(hostFacts)
   return (
     <div className={styles['summary']}>
       <div>
         <p>
           {describeHost(hostFacts)}
-          {lastRead && <span data-old={isHostReadingOld(ageMs)}>, {describeAge(ageMs)}</span>}
+          {lastRead && <span data-old={areHostFactsOld(ageMs)}>, {describeAge(ageMs)}</span>}
         </p>
         <Button
           variant="link"
@@ -50,5 +50,5 @@ export default function HostSummary(): React.JSX.Element | null {
 }
 
 function forgetHostFacts(): void {
-  dispatchEdit((config) => buildForgetFactsPatch(config))
+  dispatchEdit((config) => buildRemoveHostFactsPatch(config))
 }

@@ -3,7 +3,7 @@ import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/in
 import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
-import type { StatedClusterFacts } from '../../core/config.ts'
+import type { StatedClusterFacts } from '../../core/index.ts'
 
 // Builds the texts that describe the facts that were read from the host cluster with kubectl, and their age.
 
@@ -61,7 +61,7 @@ export function describeDifferingAnswers(userAnswers: StatedClusterFacts, facts:
  * Names the facts that the kubectl output lacked, such as `zones, quotas`. Returns an empty string if there
  * are none.
  */
-export function describeUnreadFacts(facts: HostFacts): string {
+export function describeUnknownHostFacts(facts: HostFacts): string {
   const factIds = Object.keys(messages.factNames) as NamedFactId[]
   const unknownFactIds = factIds.filter((id) => shouldReportAsUnknown(id, facts))
   return unknownFactIds.map((id) => messages.factNames[id]()).join(', ')
@@ -78,10 +78,10 @@ export function describeAge(ageMs: number): string {
 }
 
 /** Facts count as old after a day, because nodes come and go. */
-export const isHostReadingOld = (ageMs: number): boolean => ageMs >= dayMs
+export const areHostFactsOld = (ageMs: number): boolean => ageMs >= dayMs
 
 /** Returns the time since a timestamp, and updates it every minute. */
-export function useAge(timestampMs: number): number {
+export function useAgeMs(timestampMs: number): number {
   const [nowMs, setNowMs] = useState(Date.now)
   useEffect(() => {
     const timer = setInterval(() => setNowMs(Date.now()), minuteMs)

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import type { OptionalFactId } from '../../core/config.ts'
+import type { OptionalFactId } from '../../core/index.ts'
 
 // The texts of the dialog "Host cluster": for the check with kubectl, for facts that the user enters by hand,
 // and for the list of requirements.

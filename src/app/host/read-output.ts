@@ -1,4 +1,4 @@
-import { type HostFacts, readHost } from '../../core/cluster/host/index.ts'
+import { type HostFacts, parseKubectlOutput } from '../../core/cluster/host/index.ts'
 import type { Parsed } from '../../core/index.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 
@@ -13,7 +13,7 @@ export type ExpectedKubectlContent = 'host-facts' | 'virtual-clusters'
 
 /** Returns the facts in the text, or an error message for the user. */
 export function parseHostOutput(text: string, expectedContent: ExpectedKubectlContent): Parsed<HostFacts> {
-  const result = readHost(text)
+  const result = parseKubectlOutput(text)
   if (!result.ok) return { ok: false, reason: result.message }
   const { facts } = result
   const wasRunInVirtualCluster = facts.isVirtual

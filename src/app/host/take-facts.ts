@@ -4,7 +4,7 @@ import {
   type HostReadRecord,
   mergeHostFacts,
 } from '../../core/cluster/host/index.ts'
-import type { ConfigPatch, Config } from '../../core/config.ts'
+import type { ConfigPatch, Config } from '../../core/index.ts'
 
 // Builds the patches that add or remove the facts that kubectl has reported about a host cluster. The facts
 // are kept in `config.host`. They also fill in the form's questions about the host cluster, whose answers are
@@ -18,7 +18,7 @@ type HostQuestionId = (typeof hostQuestionIds)[number]
  * Merges new facts into the earlier ones. Fills in each question that has no answer, or whose answer came
  * from the earlier facts.
  */
-export function buildStoreFactsPatch(config: Config, newFacts: HostFacts, readTimeMs: number): ConfigPatch {
+export function buildAddHostFactsPatch(config: Config, newFacts: HostFacts, readTimeMs: number): ConfigPatch {
   const allFacts = config.host ? mergeHostFacts(config.host, newFacts) : newFacts
   const answersFromFacts = summariseHostCluster(allFacts)
   const fillableQuestionIds = listFillableQuestionIds(config)
@@ -29,7 +29,7 @@ export function buildStoreFactsPatch(config: Config, newFacts: HostFacts, readTi
 }
 
 /** Removes the facts, and resets the answers that came from the facts to null, which means "not known". */
-export function buildForgetFactsPatch(config: Config): ConfigPatch {
+export function buildRemoveHostFactsPatch(config: Config): ConfigPatch {
   const clearedAnswers = Object.fromEntries(listAutoFilledQuestionIds(config).map((id) => [id, null]))
   return { cluster: clearedAnswers, host: null }
 }

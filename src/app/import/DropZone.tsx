@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import { waitForLocale } from '../../i18n/languages.ts'
+import { waitForRemainingTranslations } from '../../i18n/languages.ts'
 import { shouldHandleTransfer } from '../base/state/dropped.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
@@ -84,7 +84,7 @@ function importTransfer(data: DataTransfer): void {
     .map((item) => item.webkitGetAsEntry())
     .filter((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true)
   const content = { files: [...data.files], folders, text: data.getData('text/plain') }
-  void Promise.all([import('./take-files.ts'), waitForLocale().catch(reportLoadFailure)]).then(
+  void Promise.all([import('./take-files.ts'), waitForRemainingTranslations().catch(reportLoadFailure)]).then(
     ([{ openDroppedContent }]) => openDroppedContent(content),
     reportLoadFailure,
   )

@@ -8,7 +8,7 @@ import { getWizardState } from '../base/state/store.ts'
 import { suggestImportMinor } from './best-minor.ts'
 import { messages } from './file-messages.ts'
 import { type ListedRelease, parseHelmList } from './helm-list.ts'
-import type { ParsedSource } from './open-release.ts'
+import type { ParsedImport } from './open-release.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
 // and the user's answers to what the text leaves open.
@@ -28,7 +28,7 @@ interface ParseState {
   /** The error message if there is no text to parse. */
   readonly readError: string | null
   readonly parseFailure: ImportFailure | null
-  readonly parsedRelease: ParsedSource | null
+  readonly parsedRelease: ParsedImport | null
 }
 
 /** A text and its parsed content, which is not part of the configuration yet. */
@@ -104,7 +104,7 @@ export function openFromFiles(
     text: imported.valuesFileText ?? dumpYamlFragment(imported.values),
     ...noAnswers,
     ...noResult,
-    parsedRelease: { imported, minor, files, label: uniqueLabel },
+    parsedRelease: { imported, chartMinor: minor, files, label: uniqueLabel },
   })
   if (!canOpenWithoutQuestions(imported)) navigate('open')
   void parseAgain({ shouldOpen: true })
@@ -147,7 +147,7 @@ async function parseText(state: ImportState): Promise<Partial<ParseState>> {
   // Only a release from the table of virtual clusters has a label. It is already parsed.
   const isFromClusterTable = lastRelease?.label !== undefined
   if (isFromClusterTable)
-    return { parsedRelease: { ...lastRelease, minor: answeredMinor ?? lastRelease.minor } }
+    return { parsedRelease: { ...lastRelease, chartMinor: answeredMinor ?? lastRelease.chartMinor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)
@@ -159,7 +159,7 @@ async function parseText(state: ImportState): Promise<Partial<ParseState>> {
   const isParsedForMinor = minor === firstAttempt.targetMinor
   const imported = isParsedForMinor ? firstAttempt : await importText(text, { ...options, chart: minor })
   if (!imported.ok) return { parseFailure: imported, parsedRelease: null }
-  return { parseFailure: null, parsedRelease: { imported, minor, files: file ? [file] : [] } }
+  return { parseFailure: null, parsedRelease: { imported, chartMinor: minor, files: file ? [file] : [] } }
 }
 
 /** Leaves out what the user has not answered. */

@@ -1,10 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig } from '../../core/index.ts'
+import { defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { setTypedImportText, useImportState } from './import-session.ts'
 import { caseText } from './imported.fixture.ts'
-import type { Config } from '../../core/config.ts'
 
 const withReplicas: Config = {
   ...defaultConfig,
@@ -199,7 +198,7 @@ telemetry: { enabled: false }
 # - controlPlane.statefulSet.env
 `)
   await expectText('Some settings are in a second file')
-  await waitFor(() => expect(useImportState.getState().parsedRelease?.minor).toBe('0.36'))
+  await waitFor(() => expect(useImportState.getState().parsedRelease?.chartMinor).toBe('0.36'))
   await press(page, /^Open$/)
   await expectText('Effect unknown')
   expect(page.config()).toMatchObject({

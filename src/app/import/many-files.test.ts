@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { readPickedFiles } from './many-files.ts'
+import { readChosenFilesOrFolder } from './many-files.ts'
 
 /** Git writes the commit as the comment of a zip file, whose length is in the last 2 bytes before it. */
 function gitArchive(name: string, top: string): File {
@@ -14,5 +14,5 @@ test.each([
   ['git archive with a prefix', 'fleet.zip', 'fleet', 'a.yaml'],
   ['git archive without a prefix', 'fleet.zip', 'vclusters', 'vclusters/a.yaml'],
 ])('an archive from %s has the paths of a checkout', async (_, name, top, path) => {
-  expect(await readPickedFiles([gitArchive(name, top)])).toMatchObject([{ name: path }])
+  expect(await readChosenFilesOrFolder([gitArchive(name, top)])).toMatchObject([{ name: path }])
 })

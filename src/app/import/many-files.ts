@@ -33,24 +33,24 @@ export function isMultiFileImport(files: readonly File[]): boolean {
   return files.length > 1 || files.some(isZipFile)
 }
 
-export function importFiles(files: readonly File[]): Promise<void> {
+export function importChosenFiles(files: readonly File[]): Promise<void> {
   const onlyFile = files.length === 1 ? files[0] : undefined
   return openClustersInFiles(onlyFile?.name ?? '', readChosenFiles(files))
 }
 
 /** Imports the files that the browser's folder chooser has returned. */
-export function importFolder(files: readonly File[]): Promise<void> {
+export function importChosenFolder(files: readonly File[]): Promise<void> {
   const folderName = files[0]?.webkitRelativePath.split('/')[0] ?? ''
   return openClustersInFiles(folderName, readChosenFolder(files))
 }
 
-export function openFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
+export function importDroppedFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
   const folderNames = folders.map(({ name }) => name).join(', ')
   return openClustersInFiles(folderNames, readDroppedFolders(folders))
 }
 
 /** Reads the files without importing them. If reading fails, it notifies the user and resolves with null. */
-export function readPickedFiles(files: readonly File[]): Promise<readonly NamedFile[] | null> {
+export function readChosenFilesOrFolder(files: readonly File[]): Promise<readonly NamedFile[] | null> {
   const isFolder = Boolean(files[0]?.webkitRelativePath)
   return notifyIfFailed(isFolder ? readChosenFolder(files) : readChosenFiles(files))
 }
@@ -89,7 +89,7 @@ async function readDroppedFolders(
 ): Promise<readonly NamedFile[]> {
   const run = await startImportRun()
   const { isInIgnoredFolder, readRelevantEntries, zipLimits } = run.readers
-  const maxFolderDepth = zipLimits.folders
+  const maxFolderDepth = zipLimits.folderDepth
   const entries: FolderEntry[] = []
 
   /** `pathPrefix` is empty, or ends in a slash like `apps/`. */
@@ -138,7 +138,7 @@ async function readChosenFiles(chosenFiles: readonly File[]): Promise<readonly N
     if (isZipFile(chosenFile)) {
       const unpackedFiles = await readZipFile(run, chosenFile, { isOnlyFile: chosenFiles.length === 1 })
       for (const file of unpackedFiles) files.push(file)
-      if (files.length > zipLimits.entries) throw createTooMuchContentError(run)
+      if (files.length > zipLimits.entryCount) throw createTooMuchContentError(run)
     } else {
       const filePath = chosenFile.webkitRelativePath || chosenFile.name
       files.push(await readEntry(createEntry(run, filePath, async () => chosenFile)))
@@ -152,7 +152,7 @@ async function readZipFile(
   zipFile: File,
   { isOnlyFile }: { readonly isOnlyFile: boolean },
 ): Promise<readonly NamedFile[]> {
-  const maxZipBytes = run.readers.zipLimits.packed
+  const maxZipBytes = run.readers.zipLimits.zipFileBytes
   if (zipFile.size > maxZipBytes) {
     throw new ImportRejection(messages.zipTooLarge(zipFile.name, toMebibytes(maxZipBytes)))
   }
@@ -220,9 +220,9 @@ function createEntry(run: ImportRun, filePath: string, getFile: () => Promise<Fi
 /** Adds a file to the totals of the import, and throws if they exceed a limit. */
 function countTowardsLimits(run: ImportRun, file: File): void {
   const {
-    file: maxCountedBytesPerFile,
-    unpacked: maxTotalBytes,
-    entries: maxFileCount,
+    singleFileBytes: maxCountedBytesPerFile,
+    unpackedBytes: maxTotalBytes,
+    entryCount: maxFileCount,
   } = run.readers.zipLimits
   // A manifest may be larger than the usual limit for one file, but only that much of it is counted.
   run.totalBytes += Math.min(file.size, maxCountedBytesPerFile)
@@ -232,7 +232,7 @@ function countTowardsLimits(run: ImportRun, file: File): void {
 
 /** One message covers both too many bytes and too many files. */
 function createTooMuchContentError(run: ImportRun): ImportRejection {
-  return new ImportRejection(messages.tooManyFiles(toMebibytes(run.readers.zipLimits.unpacked)))
+  return new ImportRejection(messages.tooManyFiles(toMebibytes(run.readers.zipLimits.unpackedBytes)))
 }
 
 function getFileOfEntry(entry: FileSystemFileEntry): Promise<File> {

@@ -1,32 +1,34 @@
 import { incompletePreviousValuesMarker, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  convertPrivateSettingsToTodos,
+  convertSecretsCommentToTodos,
   defaultConfig,
-  renameToMatchSelectors,
-  renameRelease,
-  readPrivateSettingPaths,
+  inferReleaseNameFromSelectors,
+  buildReleaseRenamePatch,
+  listPathsLeftInSecretsFile,
   type InstallerId,
+  type Release,
+  type ConfigPatch,
+  type AssumedFactId,
 } from '../../core/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
-import { openFile } from '../../wizard/steps/start/open-file.ts'
+import { completeOpenFilePatch } from '../../wizard/steps/start/open-file.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { beginDraft } from '../drafts/keep-drafts.ts'
-import type { Release, ConfigPatch, AssumedFactId } from '../../core/config.ts'
+import { saveDraftAndStartNew } from '../drafts/keep-drafts.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
 
 /** An imported text, parsed for one chart minor. */
-export interface ParsedSource {
+export interface ParsedImport {
   readonly imported: ImportedRelease
-  readonly minor: string
+  readonly chartMinor: string
   /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
   /** This is set only if the release was chosen in the table of virtual clusters. */
@@ -34,7 +36,7 @@ export interface ParsedSource {
 }
 
 /** What the user has entered about a release, because the imported text lacks it. */
-export interface StatedRelease {
+export interface EnteredReleaseDetails {
   readonly name?: string | undefined
   readonly namespace?: string | undefined
   /** A version with its patch number, such as `0.36.1`. */
@@ -43,7 +45,10 @@ export interface StatedRelease {
 }
 
 /** Opens a running release with its own chart minor, so that the user can change or upgrade it. */
-export function openRunningRelease(parsedImport: ParsedSource, enteredDetails: StatedRelease = {}): void {
+export function openRunningRelease(
+  parsedImport: ParsedImport,
+  enteredDetails: EnteredReleaseDetails = {},
+): void {
   const { imported } = parsedImport
   const name = imported.release.name ?? enteredDetails.name
   const namespace = imported.release.namespace ?? enteredDetails.namespace
@@ -57,7 +62,7 @@ export function openRunningRelease(parsedImport: ParsedSource, enteredDetails: S
 
   const runningRelease = buildRunningRelease(parsedImport, release, enteredDetails)
   loadImportedValues(imported, {
-    chart: parsedImport.minor,
+    chart: parsedImport.chartMinor,
     release,
     cluster: { previous: runningRelease, confirmed: confirmedFactIds },
     // The marker is no check. It is kept in this list because the list outlasts edits of the values.
@@ -67,10 +72,10 @@ export function openRunningRelease(parsedImport: ParsedSource, enteredDetails: S
 }
 
 /** Opens imported values as a virtual cluster that is not installed yet. */
-export function openAsNew(
+export function openAsNewCluster(
   imported: ImportedRelease,
   chartMinor: string,
-  enteredDetails: StatedRelease,
+  enteredDetails: EnteredReleaseDetails,
 ): void {
   // A release that the text names exists already. The form then does not ask for a name, so the default is
   // used.
@@ -81,7 +86,7 @@ export function openAsNew(
   const installerId = imported.installer?.tool ?? enteredDetails.installerId
   loadImportedValues(imported, {
     chart: chartMinor,
-    text: convertPrivateSettingsToTodos(imported.valuesFileText ?? '', imported.values),
+    text: convertSecretsCommentToTodos(imported.valuesFileText ?? '', imported.values),
     release,
     cluster: { previous: null, tool: installerId, confirmed: installerId ? ['installer'] : [] },
   })
@@ -108,7 +113,7 @@ export function openReplacementCluster(): void {
  * before the patch stays available as a draft.
  */
 export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonly Action[]): void {
-  beginDraft()
+  saveDraftAndStartNew()
   setReceivedLink(null)
   setUserFiles([])
   openOutputTab('values')
@@ -122,7 +127,7 @@ export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonl
  * imported values alone would drop these settings.
  */
 export function hasSettingsInSecondFile(imported: ImportedRelease): boolean {
-  return readPrivateSettingPaths(imported.valuesFileText ?? '', imported.values).length > 0
+  return listPathsLeftInSecretsFile(imported.valuesFileText ?? '', imported.values).length > 0
 }
 
 /**
@@ -138,12 +143,16 @@ function loadImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch
     ...releasePatch,
     cluster: { intent: defaultConfig.cluster.intent, fleet: undefined, ...releasePatch.cluster },
   }
-  const completedPatch = openFile(getWizardState().config, patch)
+  const completedPatch = completeOpenFilePatch(getWizardState().config, patch)
   openConfiguration(completedPatch)
 }
 
 /** Builds the record of what runs now, with which later changes are compared. */
-function buildRunningRelease(parsedImport: ParsedSource, release: Release, enteredDetails: StatedRelease) {
+function buildRunningRelease(
+  parsedImport: ParsedImport,
+  release: Release,
+  enteredDetails: EnteredReleaseDetails,
+) {
   const { imported, label } = parsedImport
   const isFromClusterTable = label !== undefined
   const completedImport: ImportedRelease = {
@@ -154,7 +163,7 @@ function buildRunningRelease(parsedImport: ParsedSource, release: Release, enter
   }
   const runningRelease = buildPreviousRelease(
     completedImport,
-    parsedImport.minor,
+    parsedImport.chartMinor,
     release,
     enteredDetails.installerId,
   )
@@ -166,8 +175,8 @@ function buildRunningRelease(parsedImport: ParsedSource, release: Release, enter
  * else is the default.
  */
 function buildRelease({ values }: ImportedRelease, name?: string, namespace?: string): Release {
-  let release = renameToMatchSelectors(values, defaultConfig.release)
-  if (name) release = { ...release, ...renameRelease(release, name) }
+  let release = inferReleaseNameFromSelectors(values, defaultConfig.release)
+  if (name) release = { ...release, ...buildReleaseRenamePatch(release, name) }
   if (namespace) release = { ...release, namespace }
   return release
 }

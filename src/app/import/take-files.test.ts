@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { readFile } from './take-files.ts'
+import { readFileForImport } from './take-files.ts'
 
 const maxBytes = 1_048_576
 
 test('reads a text file', async () => {
-  expect(await readFile(new File(['a: 1\r\n'], 'a.yaml'))).toMatchObject({
+  expect(await readFileForImport(new File(['a: 1\r\n'], 'a.yaml'))).toMatchObject({
     text: 'a: 1\n',
     file: { name: 'a.yaml', text: 'a: 1\r\n' },
   })
@@ -14,20 +14,20 @@ test.each([
   ['is too large', new File(['x'.repeat(maxBytes + 1)], 'big.yaml'), /^big\.yaml is 1\.0 MiB/],
   ['is not text', new File([Uint8Array.of(0x1f, 0x8b, 0)], 'chart.tgz'), /^chart\.tgz is not a text file/],
 ])('rejects a file that %s with a message', async (_, file, message) => {
-  expect(await readFile(file)).toEqual({ ok: false, message: expect.stringMatching(message) })
+  expect(await readFileForImport(file)).toEqual({ ok: false, message: expect.stringMatching(message) })
 })
 
 test('reports a file that cannot be read', async () => {
   const file = new File(['x'], 'folder')
   file.arrayBuffer = () => Promise.reject(new DOMException('gone', 'NotFoundError'))
-  expect(await readFile(file)).toMatchObject({
+  expect(await readFileForImport(file)).toMatchObject({
     ok: false,
     message: expect.stringMatching(/cannot read folder/),
   })
 })
 
 test('accepts a file at the size limit', async () => {
-  expect(await readFile(new File(['x'.repeat(maxBytes)], 'most.yaml'))).toMatchObject({ ok: true })
+  expect(await readFileForImport(new File(['x'.repeat(maxBytes)], 'most.yaml'))).toMatchObject({ ok: true })
 })
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text)
@@ -45,7 +45,7 @@ test.each([
   ['the encoding of old Windows editors', Uint8Array.of(0x61, 0xfc, 0x80), 'aü€'],
   ['half a UTF-16 character', utf16('\ufeffab').slice(0, 5), null],
 ])('reads %s', async (_, bytes, text) =>
-  expect(await readFile(new File([new Uint8Array(bytes)], 'a.yaml'))).toMatchObject(
+  expect(await readFileForImport(new File([new Uint8Array(bytes)], 'a.yaml'))).toMatchObject(
     text === null ? { ok: false } : { ok: true, text },
   ),
 )

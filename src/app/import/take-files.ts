@@ -1,11 +1,11 @@
 import { decodeFile } from '../../core/index.ts'
 import { getLanguageId } from '../../i18n/index.ts'
-import { type DroppedContent, getDropReader } from '../base/state/dropped.ts'
+import { type DroppedContent, getViewDropHandler } from '../base/state/dropped.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { isChartDirectoryEntry, isPackageFile, openUserChart } from '../base/loading/take-package.ts'
+import { isChartDirectoryEntry, isChartArchive, openUserChart } from '../base/loading/take-package.ts'
 import { messages } from './file-messages.ts'
 import { openImportSource, type ImportSource } from './import-session.ts'
-import { isMultiFileImport, importFiles, openFolders } from './many-files.ts'
+import { isMultiFileImport, importChosenFiles, importDroppedFolders } from './many-files.ts'
 
 // Decides what a dropped, pasted or chosen file or text is (a chart, a team's rules, several virtual
 // clusters, or values), and opens it accordingly.
@@ -26,25 +26,25 @@ export async function openDroppedContent(content: DroppedContent): Promise<void>
   const { files, folders, text } = content
   if (folders.length > 0) return openDroppedFolders(folders)
   // The current view may handle drops itself, but it never gets a chart archive.
-  const handleDropInView = getDropReader()
-  if (handleDropInView && !files.some(isPackageFile)) return handleDropInView(content)
+  const handleDropInView = getViewDropHandler()
+  if (handleDropInView && !files.some(isChartArchive)) return handleDropInView(content)
   if (files.length > 0) return openChosenFiles(files)
   if (text.trim() !== '') openImportSource(convertTextToSource(text))
 }
 
 /** Opens chosen or dropped files: a chart, the rules of a team, or virtual clusters. */
 export async function openChosenFiles(files: readonly File[]): Promise<void> {
-  const chartArchive = files.find(isPackageFile)
+  const chartArchive = files.find(isChartArchive)
   if (chartArchive) return openUserChart(chartArchive)
-  if (isMultiFileImport(files)) return importFiles(files)
+  if (isMultiFileImport(files)) return importChosenFiles(files)
   const [file] = files
   if (!file) return
   if (teamFileNames.has(file.name)) return openTeamFile(file)
-  openImportSource(await readFile(file))
+  openImportSource(await readFileForImport(file))
 }
 
 /** Returns the text of a file, or an error message if the file is too large, binary or unreadable. */
-export async function readFile(file: File): Promise<ImportSource> {
+export async function readFileForImport(file: File): Promise<ImportSource> {
   if (file.size > maxImportBytes) {
     const mebibytesText = (file.size / bytesPerMebibyte).toLocaleString(getLanguageId(), oneDecimalFormat)
     return { ok: false, message: messages.fileTooLarge(file.name, mebibytesText) }
@@ -65,14 +65,14 @@ export async function readFile(file: File): Promise<ImportSource> {
  */
 async function openDroppedFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
   const onlyFolder = folders.length === 1 ? folders[0] : undefined
-  if (!onlyFolder) return openFolders(folders)
+  if (!onlyFolder) return importDroppedFolders(folders)
   const isChartFolder = await isChartDirectoryEntry(onlyFolder)
-  return isChartFolder ? openUserChart(onlyFolder) : openFolders(folders)
+  return isChartFolder ? openUserChart(onlyFolder) : importDroppedFolders(folders)
 }
 
 async function openTeamFile(file: File): Promise<void> {
-  const { applyTeamFile } = await import('../base/state/take-team.ts')
-  await applyTeamFile(file)
+  const { applyTeamFileIfReadable } = await import('../base/state/take-team.ts')
+  await applyTeamFileIfReadable(file)
   openDialog({ name: 'team' })
 }
 

@@ -2,8 +2,8 @@ import { Fragment } from 'react'
 import type { ChecklistRow, Script } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { useWizard, type WizardState } from '../base/state/store.ts'
-import { useExportChoices } from '../export/choices.ts'
-import { Commands } from './Commands.tsx'
+import { useExportOptions } from '../export/choices.ts'
+import { ScriptBlock } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 
@@ -20,7 +20,7 @@ const textsByStatus = {
 
 type RequirementStatus = keyof typeof textsByStatus
 
-export const Checklist = ({ rows }: { readonly rows: readonly ChecklistRow[] }): React.JSX.Element => (
+export const HostChecklist = ({ rows }: { readonly rows: readonly ChecklistRow[] }): React.JSX.Element => (
   <div className={styles['checklist']}>
     {rows.map((row) => (
       <RequirementRow key={row.id} row={row} />
@@ -37,8 +37,8 @@ function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Elem
       </summary>
       <div className={styles['need']}>
         <ScriptWithShellHint script={row.script} />
-        <p>{row.expected}</p>
-        {row.remedies.length > 0 && <Remedies remedies={row.remedies} />}
+        <p>{row.expectedOutput}</p>
+        {row.remedies.length > 0 && <HostSetupCommands remedies={row.remedies} />}
       </div>
     </details>
   )
@@ -47,7 +47,7 @@ function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Elem
 /** Pasted kubectl output can mark a requirement as missing. Only the user can mark it as confirmed. */
 function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState): RequirementStatus {
   // Several virtual clusters have different namespaces, so a requirement for each one has no single result.
-  const appliesToEachCluster = row.isForEach
+  const appliesToEachCluster = row.isPerCluster
   if (appliesToEachCluster) return 'each'
   const isKnownToBeMissing = view.hostCheckResults.some(({ id, isMet }) => id === row.id && isMet === false)
   if (isKnownToBeMissing) return 'missing'
@@ -55,7 +55,7 @@ function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState):
 }
 
 /** A collapsed section with the commands that add what the host cluster lacks, such as a StorageClass. */
-export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element => (
+export const HostSetupCommands = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element => (
   <details className={styles['fold']}>
     <summary>{remedies.map(({ title }) => title).join(' · ')}</summary>
     {remedies.map(({ title, alternatives }) => (
@@ -74,10 +74,10 @@ export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JS
 
 /** Shows a script, with a hint that it needs Bash if the selected shell cannot run it. */
 function ScriptWithShellHint({ script }: { readonly script: Script }): React.JSX.Element {
-  const { shell } = useExportChoices()
+  const { shell } = useExportOptions()
   return (
     <>
-      <Commands script={script} isAlwaysExpanded />
+      <ScriptBlock script={script} isAlwaysExpanded />
       {script.shell !== shell && <p>{messages.needsBash()}</p>}
     </>
   )

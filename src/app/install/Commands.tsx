@@ -30,29 +30,29 @@ interface ScriptBlockProps {
 }
 
 /** A long input is collapsed on screen, but it is always copied in full. */
-export function Commands({ script, isAlwaysExpanded = false }: ScriptBlockProps): React.JSX.Element {
-  const { before, input, after } = script
+export function ScriptBlock({ script, isAlwaysExpanded = false }: ScriptBlockProps): React.JSX.Element {
+  const { textBeforeInput, input, textAfterInput } = script
   const [isExpanded, setExpanded] = useState(false)
   const inputLineCount = input.split('\n').length - 1
   const isCollapsible = inputLineCount > maxShownInputLines && !isAlwaysExpanded
   const isInputShown = !isCollapsible || isExpanded
-  const firstLine = before.split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
+  const firstLine = textBeforeInput.split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
   return (
     <div className={styles['commands']}>
       <div className={styles['copy']}>
         <CopyButton getText={() => joinScriptParts(script)} contentName={firstLine} />
       </div>
       <pre>
-        <ScriptLines text={before} />
+        <ScriptLines text={textBeforeInput} />
         {isCollapsible && (
           <button type="button" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
             <Icon name={isExpanded ? 'chevron-down' : 'chevron-right'} size={12} />
-            {messages.valueLines(inputLineCount)}
+            {messages.valuesLineCount(inputLineCount)}
           </button>
         )}
         {isCollapsible && '\n'}
         {isInputShown && <ScriptLines text={input} />}
-        <ScriptLines text={after} />
+        <ScriptLines text={textAfterInput} />
       </pre>
     </div>
   )

@@ -3,20 +3,20 @@ import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import {
   findHostlessInstaller,
-  buildTargetFiles,
-  type TargetId,
-  getTarget,
+  buildDownloadFiles,
+  type DownloadFormatId,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
-import { getActiveFleet, type Parsed } from '../../core/index.ts'
+import { getFleetIfSupported, type Parsed } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { LabelledText, type TextControl } from '../base/components/LabelledInput.tsx'
+import { LabelledTextInput, type TextInputState } from '../base/components/LabelledInput.tsx'
 import { createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
-import { setExportChoices, getExportChoices, useExportChoices } from '../export/choices.ts'
-import { downloadParcel } from '../export/save.ts'
-import { LinkSwitch } from '../export/SaveDialog.tsx'
-import { ClosedFold } from '../summary/Summary.tsx'
+import { setExportOptions, getExportOptions, useExportOptions } from '../export/choices.ts'
+import { startDownload } from '../export/save.ts'
+import { EmbedShareLinkCheckbox } from '../export/SaveDialog.tsx'
+import { InitiallyCollapsedSection } from '../summary/Summary.tsx'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
@@ -24,22 +24,25 @@ import { messages } from './messages.ts'
 // export target, such as Helm, Flux or plain manifests, and further downloads.
 
 interface InstallOptionsProps {
-  readonly targetId: TargetId
+  readonly targetId: DownloadFormatId
   readonly notes: readonly string[]
 }
 
 const ociFormSchema = z.object({ ociChart: createParserSchema<string>(parseOciAddress) })
 
-export function GuideOptions({ targetId, notes }: InstallOptionsProps): React.JSX.Element {
-  const target = getTarget(targetId)
-  const isSingleCluster = useWizard(({ config }) => getActiveFleet(config.cluster) === null)
+export function InstallOptions({ targetId, notes }: InstallOptionsProps): React.JSX.Element {
+  const target = getDownloadFormat(targetId)
+  const isSingleCluster = useWizard(({ config }) => getFleetIfSupported(config.cluster) === null)
   // The files for several virtual clusters take their registry only from the values.
   const canChooseOciRegistry = target.hasOciOption && isSingleCluster
   // Standalone and Docker run without a host cluster, so they have no manifests.
   const hasManifests = !findHostlessInstaller(target)
   const hasNotes = notes.length > 0
   return (
-    <ClosedFold title={messages.options()} value={hasNotes && messages.optionsValue(notes.length)}>
+    <InitiallyCollapsedSection
+      title={messages.optionsAndNotes()}
+      summary={hasNotes && messages.noteCount(notes.length)}
+    >
       {canChooseOciRegistry && <OciAddressField />}
       <div className={styles['options']}>
         {hasNotes && (
@@ -49,19 +52,19 @@ export function GuideOptions({ targetId, notes }: InstallOptionsProps): React.JS
             ))}
           </ul>
         )}
-        <LinkSwitch />
+        <EmbedShareLinkCheckbox />
         <div className={styles['others']}>
           {hasManifests && (
-            <Button size="small" icon="download" onClick={() => void downloadParcel('manifests')}>
-              {messages.manifests()}
+            <Button size="small" icon="download" onClick={() => void startDownload('manifests')}>
+              {messages.downloadManifests()}
             </Button>
           )}
-          <Button size="small" icon="download" onClick={() => void downloadParcel('everything')}>
-            {messages.everything()}
+          <Button size="small" icon="download" onClick={() => void startDownload('everything')}>
+            {messages.downloadEverything()}
           </Button>
         </div>
       </div>
-    </ClosedFold>
+    </InitiallyCollapsedSection>
   )
 }
 
@@ -73,7 +76,7 @@ function OciAddressField(): React.JSX.Element {
   const id = useId()
   const { control } = useForm({
     resolver: createSchemaResolver(ociFormSchema),
-    defaultValues: { ociChart: useExportChoices().ociChart },
+    defaultValues: { ociChart: useExportOptions().ociChart },
     mode: 'onTouched',
   })
   const { field, fieldState } = useController({ control, name: 'ociChart' })
@@ -81,19 +84,19 @@ function OciAddressField(): React.JSX.Element {
     field.onChange(text)
     // Save an invalid address too. That blocks the download, whose files would otherwise point to a different
     // chart source.
-    setExportChoices({ ociChart: text.trim() })
+    setExportOptions({ ociChart: text.trim() })
   }
-  const input: TextControl = {
+  const input: TextInputState = {
     content: field.value,
     error: fieldState.error?.message ?? null,
-    change: saveAddress,
+    onChange: saveAddress,
     onBlur: field.onBlur,
   }
   return (
-    <LabelledText
+    <LabelledTextInput
       id={id}
       title={messages.ociChart()}
-      placeholder={messages.noOciChart()}
+      placeholder={messages.ociChartPlaceholder()}
       input={input}
       wide
     />
@@ -106,7 +109,7 @@ function OciAddressField(): React.JSX.Element {
  */
 function parseOciAddress(text: string): Parsed<string> {
   const address = text.trim()
-  const result = buildTargetFiles(getExportChoices().target, {
+  const result = buildDownloadFiles(getExportOptions().target, {
     ...getWizardState(),
     secrets: null,
     options: { ociChart: address || null },

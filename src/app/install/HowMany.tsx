@@ -3,13 +3,13 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { buildFleetPatch } from '../base/form/text-fields.ts'
-import { TextRow } from '../base/form/TextRow.tsx'
+import { createFleetUpdater } from '../base/form/text-fields.ts'
+import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { formatTotalFootprint } from '../summary/totals.ts'
 import styles from './Install.module.css'
-import type { Fleet } from '../../core/config.ts'
+import type { Fleet } from '../../core/index.ts'
 
 // The question "How many?" on the Install step. One configuration can install one virtual cluster, several,
 // or one for each pull request; the config calls this the "fleet".
@@ -35,7 +35,7 @@ const singleClusterFleet: Fleet = { kind: 'one', names: [], repository: '' }
 
 const hintClassName = styles['sum']
 
-export function HowMany(): React.JSX.Element {
+export function ClusterCountChoice(): React.JSX.Element {
   const titleId = useId()
   const fleet = useWizard(({ config }) => config.cluster.fleet ?? singleClusterFleet)
   const isThrowAwayPreset = useWizard(({ config }) => config.start.presetId === 'throw-away')
@@ -52,11 +52,11 @@ export function HowMany(): React.JSX.Element {
           labelledBy={titleId}
           options={messages.fleetKindOptions()}
           value={fleet.kind}
-          onChange={(kind) => dispatchEdit(buildFleetPatch({ kind: kind as Fleet['kind'] }))}
+          onChange={(kind) => dispatchEdit(createFleetUpdater({ kind: kind as Fleet['kind'] }))}
         />
       </LabelledRow>
       {fleet.kind === 'several' && (
-        <TextRow
+        <ConfigBoundTextRow
           name="fleet-names"
           wide
           help={messages.namesHelp()}
@@ -69,10 +69,10 @@ export function HowMany(): React.JSX.Element {
 }
 
 /** Asks for the Git repository that will contain the generated files. */
-export function FleetRepository(): React.JSX.Element {
+export function FleetRepositoryField(): React.JSX.Element {
   const repositoryUrl = useWizard(({ config }) => config.cluster.fleet?.repository ?? '')
   return (
-    <TextRow
+    <ConfigBoundTextRow
       name="fleet-repository"
       wide
       help={messages.repositoryHelp()}

@@ -1,28 +1,28 @@
-import { getActiveFleet } from '../../core/index.ts'
+import { getFleetIfSupported } from '../../core/index.ts'
 import {
-  getFleetSupport,
+  findFleetSupport,
   findHostlessInstaller,
-  type TargetId,
-  getTarget,
+  type DownloadFormatId,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
 import { Panel } from '../../ui/Panel.tsx'
 import { RichText } from '../../ui/Text.tsx'
-import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { InvalidInputsOnOtherSteps } from '../base/components/ValuesToCorrect.tsx'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { useExportChoices } from '../export/choices.ts'
-import { SecretsChoice } from '../export/SaveDialog.tsx'
-import { useDelivery } from '../export/delivery.ts'
+import { useExportOptions } from '../export/choices.ts'
+import { SecretHandlingOptions } from '../export/SaveDialog.tsx'
+import { useGeneratedFiles } from '../export/delivery.ts'
 import { SummaryFold } from '../summary/Summary.tsx'
-import { GuideOptions } from './GuideOptions.tsx'
-import { FleetRepository, HowMany } from './HowMany.tsx'
+import { InstallOptions } from './GuideOptions.tsx'
+import { FleetRepositoryField, ClusterCountChoice } from './HowMany.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
 import { ClassesToCreate, RemainingFindings, ValuesToFillIn } from './InstallNotices.tsx'
 import { messages } from './messages.ts'
-import { MissingPrograms } from './MissingPrograms.tsx'
-import { NoBackups } from './NoBackups.tsx'
-import { SeeAlso } from './SeeAlso.tsx'
+import { RequiredPrograms } from './MissingPrograms.tsx'
+import { BackupOffer } from './NoBackups.tsx'
+import { OptionalStepsAndHelp } from './SeeAlso.tsx'
 import { TargetChoice } from './TargetChoice.tsx'
 import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
@@ -31,7 +31,7 @@ import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-compo
 // commands that change it.
 
 interface TargetProps {
-  readonly targetId: TargetId
+  readonly targetId: DownloadFormatId
 }
 
 const UpgradePane = createLazyComponent(() => import('../changes/UpgradePane.tsx'))
@@ -42,16 +42,16 @@ const findingsLinkRenderers = { link: (words: string) => <a href="#findings">{wo
 export default function Install(): React.JSX.Element {
   const isRunningCluster = useWizard((state) => state.config.cluster.previous !== null)
   const title = isRunningCluster ? messages.apply() : messages.install()
-  const headingRef = useStepTitle('install', isRunningCluster ? title : undefined)
+  const headingRef = useStepHeadingRef('install', isRunningCluster ? title : undefined)
   return (
     <div className={styles['page']}>
       <div className={styles['title']}>
         <h1 ref={headingRef} tabIndex={-1}>
           {title}
         </h1>
-        {!isRunningCluster && <p>{messages.youRun()}</p>}
+        {!isRunningCluster && <p>{messages.runStepsYourself()}</p>}
       </div>
-      <ValuesToCorrect />
+      <InvalidInputsOnOtherSteps />
       {isRunningCluster ? <RunningClusterContent /> : <NewClusterContent />}
     </div>
   )
@@ -59,13 +59,13 @@ export default function Install(): React.JSX.Element {
 
 function RunningClusterContent(): React.JSX.Element {
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const targetId = useExportChoices().target
+  const targetId = useExportOptions().target
   return (
     <>
       <ValuesToFillIn />
       <ClassesToCreate />
-      <UpgradePane secrets={areRulesLoaded && <SecretsToApply targetId={targetId} />} />
-      <SeeAlso />
+      <UpgradePane secretsPanel={areRulesLoaded && <SecretsToApply targetId={targetId} />} />
+      <OptionalStepsAndHelp />
     </>
   )
 }
@@ -73,7 +73,7 @@ function RunningClusterContent(): React.JSX.Element {
 function NewClusterContent(): React.JSX.Element {
   // The chart's templates load together with the rules. Without the templates, the steps would be wrong.
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const targetId = useExportChoices().target
+  const targetId = useExportOptions().target
   return (
     <>
       {areRulesLoaded && <RemainingFindings />}
@@ -87,10 +87,10 @@ function NewClusterContent(): React.JSX.Element {
  * Shows the options and steps for secrets, which come before the upgrade plan of a running virtual cluster.
  */
 function SecretsToApply({ targetId }: TargetProps): React.JSX.Element {
-  const installGuide = useDelivery('tool')
+  const installGuide = useGeneratedFiles('tool')
   return (
     <>
-      <SecretsChoice delivery={installGuide} isBrief />
+      <SecretHandlingOptions generatedFiles={installGuide} isBrief />
       {installGuide.steps.length > 0 && <InstallSteps guide={installGuide} targetId={targetId} />}
     </>
   )
@@ -98,16 +98,16 @@ function SecretsToApply({ targetId }: TargetProps): React.JSX.Element {
 
 /** Shows the questions about the installation, the resulting steps, and further help. */
 function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
-  const installGuide = useDelivery('tool')
+  const installGuide = useGeneratedFiles('tool')
   const location = useInstallLocation(targetId)
   return (
     <>
       <InstallQuestions targetId={targetId} />
-      <SecretsChoice delivery={installGuide} isBrief />
+      <SecretHandlingOptions generatedFiles={installGuide} isBrief />
       {/* On the user's computer, the programs and the host cluster may not exist yet, so they come first. */}
       {location === 'this-computer' && (
         <Panel className={styles['choices']}>
-          <MissingPrograms targetId={targetId} isLocal />
+          <RequiredPrograms targetId={targetId} isLocal />
         </Panel>
       )}
       {installGuide.problem === null ? (
@@ -115,10 +115,10 @@ function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
       ) : (
         <NoFilesExplanation reason={installGuide.problem} />
       )}
-      <SeeAlso>
-        {location === 'remote-cluster' && <MissingPrograms targetId={targetId} isLocal={false} />}
-        <GuideOptions targetId={targetId} notes={installGuide.notes} />
-      </SeeAlso>
+      <OptionalStepsAndHelp>
+        {location === 'remote-cluster' && <RequiredPrograms targetId={targetId} isLocal={false} />}
+        <InstallOptions targetId={targetId} notes={installGuide.notes} />
+      </OptionalStepsAndHelp>
     </>
   )
 }
@@ -127,24 +127,24 @@ function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
  * Returns where the virtual cluster will run. The Docker driver and the platform kind use the user's
  * computer, and Standalone uses servers.
  */
-function useInstallLocation(targetId: TargetId): 'this-computer' | 'remote-cluster' | 'servers' {
+function useInstallLocation(targetId: DownloadFormatId): 'this-computer' | 'remote-cluster' | 'servers' {
   const isKindPlatform = useWizard(({ config }) => config.cluster.platform === 'kind')
-  const hostlessInstaller = findHostlessInstaller(getTarget(targetId))
+  const hostlessInstaller = findHostlessInstaller(getDownloadFormat(targetId))
   if (!hostlessInstaller) return isKindPlatform ? 'this-computer' : 'remote-cluster'
   return hostlessInstaller.saveValuesOnServerCommand ? 'servers' : 'this-computer'
 }
 
 function InstallQuestions({ targetId }: TargetProps): React.JSX.Element {
   const isFleet = useIsFleet()
-  const hasHostCluster = !findHostlessInstaller(getTarget(targetId))
-  const fleetSupport = getFleetSupport(targetId)
+  const hasHostCluster = !findHostlessInstaller(getDownloadFormat(targetId))
+  const fleetSupport = findFleetSupport(targetId)
   return (
     <Panel className={styles['choices']}>
       <SummaryFold />
       {hasHostCluster && <TargetChoice targetId={targetId} isFleet={isFleet} />}
-      {fleetSupport && <HowMany />}
-      {isFleet && fleetSupport?.needsRepositoryUrl && <FleetRepository />}
-      <NoBackups />
+      {fleetSupport && <ClusterCountChoice />}
+      {isFleet && fleetSupport?.needsRepositoryUrl && <FleetRepositoryField />}
+      <BackupOffer />
     </Panel>
   )
 }
@@ -158,7 +158,7 @@ function NoFilesExplanation({ reason }: { readonly reason: string }): React.JSX.
       <h2>{messages.noFiles()}</h2>
       <p>{reason}</p>
       <p>
-        <RichText text={messages.findingsHelp()} marks={findingsLinkRenderers} />
+        <RichText text={messages.findingsHelp()} renderersByTag={findingsLinkRenderers} />
       </p>
     </section>
   )
@@ -166,5 +166,5 @@ function NoFilesExplanation({ reason }: { readonly reason: string }): React.JSX.
 
 /** A fleet is several virtual clusters that share one values file. */
 function useIsFleet(): boolean {
-  return useWizard(({ config }) => getActiveFleet(config.cluster) !== null)
+  return useWizard(({ config }) => getFleetIfSupported(config.cluster) !== null)
 }

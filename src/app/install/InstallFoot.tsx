@@ -5,7 +5,7 @@ import { CopyButton } from '../../ui/ExportButtons.tsx'
 import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
-import { useDelivery } from '../export/delivery.ts'
+import { useGeneratedFiles } from '../export/delivery.ts'
 import { messages as exportMessages } from '../export/messages.ts'
 import { downloadInstallFiles, findMainInstallStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
@@ -33,7 +33,7 @@ export default function InstallFooterButton(): React.JSX.Element {
  * generated, the download button is shown disabled.
  */
 function NewClusterButton(): React.JSX.Element {
-  const guide = useDelivery('tool')
+  const guide = useGeneratedFiles('tool')
   const variant = useReadiness().isInstallable ? 'primary' : 'plain'
   const hasGenerationFailed = guide.problem !== null
   const needsFiles = guide.steps.some(({ readsFiles }) => readsFiles)

@@ -1,14 +1,14 @@
 import { diffValues, type Finding, type JsonObject, listActionableFindings } from '../../core/index.ts'
 import { listHostRemedies } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
-import { useExportChoices } from '../export/choices.ts'
+import { useExportOptions } from '../export/choices.ts'
 import styles from './Install.module.css'
-import { Remedies } from './Checklist.tsx'
+import { HostSetupCommands } from './Checklist.tsx'
 import { messages } from './messages.ts'
 
 // The notices at the top of the wizard's last step. They say what the user should do before running the
@@ -30,8 +30,8 @@ export function RemainingFindings(): React.JSX.Element | null {
   const doesFindingRepeatDetail = findings.some(({ message }) => message === readiness.detail)
   const shouldShowDetail = isBlocked && Boolean(readiness.detail) && !doesFindingRepeatDetail
   return (
-    <section className={styles['faults']} aria-label={messages.openFaults()}>
-      {isBlocked && <VerdictLine tone={readiness.tone}>{readiness.title}</VerdictLine>}
+    <section className={styles['faults']} aria-label={messages.remainingFindingsLabel()}>
+      {isBlocked && <StatusText tone={readiness.tone}>{readiness.title}</StatusText>}
       {shouldShowDetail && <p>{readiness.detail}</p>}
       {findings.map((finding) => (
         <FindingCard key={buildFindingKey(finding)} finding={finding} links={buildSettingLinks(finding)} />
@@ -46,10 +46,10 @@ export function ValuesToFillIn(): React.JSX.Element | null {
   if (valuesToFill.length === 0) return null
   return (
     <Panel className={styles['notice']}>
-      <VerdictLine tone="warning">{messages.toFillIn()}</VerdictLine>
+      <StatusText tone="warning">{messages.fillInBeforeInstall()}</StatusText>
       {valuesToFill.map(({ path, title, help }) => (
         <p key={path.join('.')}>
-          <Button variant="link" onClick={() => openField(path)}>
+          <Button variant="link" onClick={() => goToSettingField(path)}>
             {title}
           </Button>
           {help && `: ${help}`}
@@ -66,7 +66,7 @@ export function ValuesToFillIn(): React.JSX.Element | null {
 export function ClassesToCreate(): React.JSX.Element | null {
   const hostChecks = useWizard(({ view }) => view.manualHostChecks)
   const runningValues = useWizard(({ config }) => config.cluster.previous?.values)
-  const { shell } = useExportChoices()
+  const { shell } = useExportOptions()
   const checksForNewClasses = hostChecks.filter(({ help, requiredObject }) => {
     const canBeCreatedFromManifest = help?.kind === 'manifest'
     return canBeCreatedFromManifest && !isNameInValues(requiredObject.name, runningValues ?? {})
@@ -75,7 +75,7 @@ export function ClassesToCreate(): React.JSX.Element | null {
   if (createCommands.length === 0) return null
   return (
     <Panel className={styles['notice']}>
-      <Remedies remedies={createCommands} />
+      <HostSetupCommands remedies={createCommands} />
     </Panel>
   )
 }
@@ -84,7 +84,7 @@ export function ClassesToCreate(): React.JSX.Element | null {
 function buildSettingLinks(finding: Finding) {
   const [firstPath] = finding.paths
   if (!firstPath) return []
-  return [{ title: messages.toSetting(), onClick: () => openField(firstPath) }]
+  return [{ title: messages.goToSetting(), onClick: () => goToSettingField(firstPath) }]
 }
 
 /** Checks whether any setting has this name as its value. */

@@ -1,10 +1,10 @@
 import {
   findHostlessInstaller,
   type InstallStep,
-  isPrivateFile,
-  type TargetFile,
-  type TargetId,
-  getTarget,
+  isInSecretsFolder,
+  type DownloadFile,
+  type DownloadFormatId,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
 import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -12,14 +12,14 @@ import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { setExportChoices, useExportChoices } from '../export/choices.ts'
+import { setExportOptions, useExportOptions } from '../export/choices.ts'
 import { messages as exportMessages } from '../export/messages.ts'
-import { downloadParcel } from '../export/save.ts'
+import { startDownload } from '../export/save.ts'
 import styles from './InstallSteps.module.css'
 import { messages, shellNames } from './messages.ts'
 import { StepBody } from './StepBody.tsx'
 import type { InstallGuide } from '../../wizard/delivery/guides.ts'
-import { WithoutLicence } from './WithoutLicence.tsx'
+import { FreeAlternativesOffer } from './WithoutLicence.tsx'
 import { getBaseName } from '../../core/index.ts'
 
 // The numbered steps of an installation, with their commands and the files that the commands read.
@@ -27,7 +27,7 @@ import { getBaseName } from '../../core/index.ts'
 interface InstallStepsProps {
   readonly guide: InstallGuide
   /** The selected installer or export format. */
-  readonly targetId: TargetId
+  readonly targetId: DownloadFormatId
 }
 
 interface StepProps extends InstallStepsProps {
@@ -71,12 +71,12 @@ export function findMainInstallStep({ steps }: InstallGuide): InstallStep | unde
  * needs to ask again.
  */
 export function downloadInstallFiles(): void {
-  void downloadParcel('tool', { isChoiceShown: true })
+  void startDownload('tool', { areSecretOptionsShown: true })
 }
 
 function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
-  const selectedShell = useExportChoices().shell
-  const hostlessInstaller = findHostlessInstaller(getTarget(targetId))
+  const selectedShell = useExportOptions().shell
+  const hostlessInstaller = findHostlessInstaller(getDownloadFormat(targetId))
   const hasHostCluster = !hostlessInstaller
   // The commands for Standalone run on servers, where the user's own shell does not matter.
   const runsInUserShell = hostlessInstaller?.saveValuesOnServerCommand === undefined
@@ -92,8 +92,10 @@ function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
       </div>
       <StepFiles step={step} guide={guide} />
       <StepBody step={step} needsBash={runsInUserShell && step.script.shell !== selectedShell} />
-      {step.id === stepIds.addLicence && hasHostCluster && <WithoutLicence />}
-      {isMainStep && <p>{hasHostCluster ? messages.immutable() : messages.immutableWithoutHost()}</p>}
+      {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
+      {isMainStep && (
+        <p>{hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}</p>
+      )}
       {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
     </li>
   )
@@ -102,7 +104,7 @@ function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
 function PasteOutputButton(): React.JSX.Element {
   return (
     <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-      {messages.readCluster()}
+      {messages.pasteOutputButton()}
     </Button>
   )
 }
@@ -110,20 +112,20 @@ function PasteOutputButton(): React.JSX.Element {
 function TroubleshootLink(): React.JSX.Element {
   return (
     <p>
-      {messages.somethingElse()} <a href="#broken">{messages.troubleshoot()}</a>
+      {messages.unexpectedResultPrompt()} <a href="#broken">{messages.troubleshoot()}</a>
     </p>
   )
 }
 
 function ShellChoice(): React.JSX.Element {
-  const { shell } = useExportChoices()
+  const { shell } = useExportOptions()
   return (
     <SegmentedControl
       name="shell"
       label={messages.shell()}
       options={Object.entries(shellNames).map(([value, label]) => ({ value, label }))}
       value={shell}
-      onChange={(value) => setExportChoices({ shell: value === 'powershell' ? value : 'posix' })}
+      onChange={(value) => setExportOptions({ shell: value === 'powershell' ? value : 'posix' })}
     />
   )
 }
@@ -133,7 +135,7 @@ function ShellChoice(): React.JSX.Element {
  * step that reads files says why and offers the download instead.
  */
 function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Element | null {
-  const downloadReason = guide.inFile
+  const downloadReason = guide.valuesFileReason
   if (!downloadReason) {
     const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
     return <FilePreviews files={stepFiles} />
@@ -142,7 +144,7 @@ function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Elem
   if (step !== firstStepWithFiles) return null
   return (
     <>
-      <p>{messages.whyFile[downloadReason]()}</p>
+      <p>{messages.downloadHintsByReason[downloadReason]()}</p>
       <DownloadLine files={guide.files} />
     </>
   )
@@ -152,9 +154,9 @@ function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Elem
  * A file with secrets belongs to the step that creates them. Any other file belongs to the first step that
  * reads files and is not about secrets.
  */
-function findStepForFile(steps: readonly InstallStep[], file: TargetFile): InstallStep | undefined {
+function findStepForFile(steps: readonly InstallStep[], file: DownloadFile): InstallStep | undefined {
   const stepsWithFiles = steps.filter(({ readsFiles }) => readsFiles)
-  if (isPrivateFile(file.name)) return stepsWithFiles.find(({ id }) => id === stepIds.createSecrets)
+  if (isInSecretsFolder(file.name)) return stepsWithFiles.find(({ id }) => id === stepIds.createSecrets)
   return stepsWithFiles.find(({ id }) => id !== stepIds.createSecrets && id !== stepIds.fillInSecrets)
 }
 
@@ -183,7 +185,7 @@ function FilePreviews({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element
 }
 
 /** A collapsed file that can be viewed, copied and saved. */
-function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element {
+function FilePreview({ file }: { readonly file: DownloadFile }): React.JSX.Element {
   const { name: filePath, text } = file
   const fileName = getBaseName(filePath)
   return (
@@ -194,7 +196,7 @@ function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element
       <div>
         <CopyButton getText={() => text} contentName={fileName} variant="plain" />
         <DownloadButton fileName={fileName} getText={() => text} size="small">
-          {messages.download(fileName)}
+          {messages.downloadNamedFile(fileName)}
         </DownloadButton>
       </div>
       <pre>{text}</pre>
@@ -206,7 +208,7 @@ function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element
  * Returns a text such as `Namespace, HelmRepository and HelmRelease`. It is empty if the file is not YAML, or
  * has too many kinds.
  */
-function formatObjectKinds({ text, language }: TargetFile): string {
+function formatObjectKinds({ text, language }: DownloadFile): string {
   if (language !== 'yaml') return ''
   const kindLines = [...text.matchAll(kindLinePattern)]
   const kinds = new Set(kindLines.map((match) => match.groups?.['kind'] ?? ''))

@@ -1,21 +1,21 @@
 import { useState } from 'react'
 import {
-  createLocalCluster,
+  buildKindClusterScript,
   formatProgramInstallScript,
   findHostlessInstaller,
   listRequiredPrograms,
   formatProgramTitles,
   buildShellScript,
   type OperatingSystem,
-  type TargetId,
-  getTarget,
+  type DownloadFormatId,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { detectOperatingSystem } from '../export/choices.ts'
 import { findMaxReplicas } from '../base/state/host-needs.ts'
-import { Commands } from './Commands.tsx'
+import { ScriptBlock } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'
 
@@ -23,7 +23,7 @@ const operatingSystems = Object.keys(systemNames) as readonly OperatingSystem[]
 
 interface RequiredProgramsProps {
   /** The selected installer or export format. */
-  readonly targetId: TargetId
+  readonly targetId: DownloadFormatId
   /** Whether the virtual cluster will run on the user's computer, where a host cluster may not exist yet. */
   readonly isLocal: boolean
 }
@@ -32,13 +32,13 @@ interface RequiredProgramsProps {
  * The section "Get the tools" of the Install step. It shows how to install the programs that the steps use,
  * and how to create a local kind cluster.
  */
-export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): React.JSX.Element {
+export function RequiredPrograms({ targetId, isLocal }: RequiredProgramsProps): React.JSX.Element {
   const chartVersion = useWizard(({ catalog }) => catalog.chartVersion)
   // The kind cluster should have a node for each replica.
-  const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effective))
+  const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effectiveValues))
   const [system, setSystem] = useState(detectOperatingSystem)
   const [isOpen, setOpen] = useState(isLocal)
-  const target = getTarget(targetId)
+  const target = getDownloadFormat(targetId)
   // The Docker driver is local too, but needs no host cluster.
   const needsHostCluster = !findHostlessInstaller(target)
   const needsKindCluster = isLocal && needsHostCluster
@@ -47,7 +47,7 @@ export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): R
   return (
     <Fold
       title={messages.getTools()}
-      value={!isOpen && formatProgramTitles(programs)}
+      summary={!isOpen && formatProgramTitles(programs)}
       open={isOpen}
       onToggle={() => setOpen(!isOpen)}
     >
@@ -56,7 +56,7 @@ export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): R
           <h2>{formatProgramTitles(programs)}</h2>
           <SegmentedControl
             name="system"
-            label={messages.system()}
+            label={messages.operatingSystem()}
             options={operatingSystems.map((value) => ({ value, label: systemNames[value] }))}
             value={system}
             onChange={(value) =>
@@ -64,11 +64,11 @@ export function MissingPrograms({ targetId, isLocal }: RequiredProgramsProps): R
             }
           />
         </div>
-        <Commands script={installScript} />
+        <ScriptBlock script={installScript} />
         {needsKindCluster && (
           <>
-            <h2>{messages.localCluster()}</h2>
-            <Commands script={createLocalCluster(kindNodeCount, system)} />
+            <h2>{messages.localClusterHeading()}</h2>
+            <ScriptBlock script={buildKindClusterScript(kindNodeCount, system)} />
           </>
         )}
       </section>

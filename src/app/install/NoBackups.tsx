@@ -23,7 +23,7 @@ const answersWithBackupsOnHost = new Set(['volume', 'container'])
  * A row on the Install step that offers backups for a production cluster that has none. It stays for this
  * visit of the step, so that the answer can be undone.
  */
-export function NoBackups(): React.JSX.Element | null {
+export function BackupOffer(): React.JSX.Element | null {
   const lacksBackupsNow = useWizard(({ config, view }) => lacksBackups(config, view))
   const [lackedBackupsOnMount] = useState(lacksBackupsNow)
   // There is no question if this configuration cannot have scheduled backups. The row then links to the
@@ -41,7 +41,7 @@ export function NoBackups(): React.JSX.Element | null {
           label={messages.title()}
           options={answers.map(({ value, title }) => ({ value, label: title }))}
           value={selectedAnswer}
-          onChange={(answer) => dispatch({ type: 'answer', control: backupQuestion, answer })}
+          onChange={(answer) => dispatch({ type: 'answer', question: backupQuestion, answer })}
         />
       ) : (
         <Button onClick={() => openRunbookChapter('back-up')}>{messages.manualBackupButton()}</Button>

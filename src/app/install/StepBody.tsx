@@ -1,7 +1,7 @@
 import { type InstallStep, joinScriptParts } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
-import { Checklist } from './Checklist.tsx'
-import { Commands } from './Commands.tsx'
+import { HostChecklist } from './Checklist.tsx'
+import { ScriptBlock } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 
@@ -29,7 +29,7 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
   const note = step.note && <p>{step.note}</p>
   const commands = scriptText !== '' && (
     <>
-      <Commands script={step.script} />
+      <ScriptBlock script={step.script} />
       {needsBash && <p>{messages.needsBash()}</p>}
     </>
   )
@@ -47,7 +47,7 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
   const title = step.checklist ? t`All commands at once` : t`Show the commands (${lineCount} lines)`
   return (
     <>
-      {step.checklist && <Checklist rows={step.checklist} />}
+      {step.checklist && <HostChecklist rows={step.checklist} />}
       {isCollapsed ? <CollapsedSection title={title}>{commands}</CollapsedSection> : commands}
       {note}
     </>

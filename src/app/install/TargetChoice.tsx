@@ -1,11 +1,11 @@
 import { useId } from 'react'
 import { buildInstallerPatch, isInstallerId } from '../../core/index.ts'
 import {
-  getFleetSupport,
+  findFleetSupport,
   findHostlessInstaller,
-  type TargetId,
-  targetIds,
-  getTarget,
+  type DownloadFormatId,
+  downloadFormatIds,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -13,14 +13,14 @@ import { LabelledRow } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { setExportChoices } from '../export/choices.ts'
+import { setExportOptions } from '../export/choices.ts'
 import { messages } from './messages.ts'
 
 // The question "Install with" on the Install step. It selects the target for which files and commands are
 // generated. A target is an installer, such as Helm or Flux, or a plain format, such as rendered manifests.
 
 interface TargetChoiceProps {
-  readonly targetId: TargetId
+  readonly targetId: DownloadFormatId
   /** Whether the configuration installs several virtual clusters. */
   readonly isFleet: boolean
 }
@@ -29,10 +29,12 @@ interface TargetChoiceProps {
  * The targets that can install several virtual clusters are also the most common ones, so each has its own
  * button.
  */
-const buttonTargetIds = targetIds.filter((id) => getFleetSupport(id))
+const buttonTargetIds = downloadFormatIds.filter((id) => findFleetSupport(id))
 
 /** These targets are in a list that the button "More" reveals. */
-const moreTargetIds = targetIds.filter((id) => !buttonTargetIds.includes(id) && installsOnHostCluster(id))
+const moreTargetIds = downloadFormatIds.filter(
+  (id) => !buttonTargetIds.includes(id) && installsOnHostCluster(id),
+)
 
 const moreButtonValue = 'more'
 const initialMoreTargetId = 'manifests'
@@ -71,12 +73,12 @@ export function TargetChoice({ targetId, isFleet }: TargetChoiceProps): React.JS
  * The plain values file installs nothing. Standalone and Docker have no host cluster, and are selected on the
  * Start step.
  */
-function installsOnHostCluster(targetId: TargetId): boolean {
-  return targetId !== 'values' && !findHostlessInstaller(getTarget(targetId))
+function installsOnHostCluster(targetId: DownloadFormatId): boolean {
+  return targetId !== 'values' && !findHostlessInstaller(getDownloadFormat(targetId))
 }
 
-function toOption(targetId: TargetId): { readonly value: string; readonly label: string } {
-  return { value: targetId, label: getTarget(targetId).title }
+function toOption(targetId: DownloadFormatId): { readonly value: string; readonly label: string } {
+  return { value: targetId, label: getDownloadFormat(targetId).title }
 }
 
 /** Saves the target in the export options. The config records it only if it is an installer. */
@@ -84,5 +86,5 @@ function selectTarget(targetId: string): void {
   if (isInstallerId(targetId)) dispatchEdit(buildInstallerPatch(getWizardState().config, targetId))
   else dispatchEdit({ cluster: { tool: undefined } })
   // Saved export options use an older spelling, such as `argocd` for `argo-cd`.
-  setExportChoices({ target: toLegacyInstallerId(targetId) })
+  setExportOptions({ target: toLegacyInstallerId(targetId) })
 }

@@ -8,14 +8,14 @@ import { messages } from './messages.ts'
  * Offers fixes that replace the features which need a vCluster Platform licence with free ones. It is hidden
  * unless every such feature has a replacement.
  */
-export function WithoutLicence(): React.JSX.Element | null {
+export function FreeAlternativesOffer(): React.JSX.Element | null {
   const licenceFindings = useWizard(({ view }) => view.licenceFindings)
   const fixes = licenceFindings.map(({ fix }) => fix).filter((fix) => fix !== undefined && fix !== null)
   const canFixEveryFinding = fixes.length > 0 && fixes.length === licenceFindings.length
   if (!canFixEveryFinding) return null
   return (
     <p>
-      {messages.noPlatform()}{' '}
+      {messages.freeAlternativesPrompt()}{' '}
       {fixes.map((fix) => (
         <Button
           key={fix.title}

@@ -22,7 +22,12 @@ test.each([
   ['secrets', 30, 'pre p'],
   ['secrets', 0, 'p'],
 ])('the step %s with %i commands shows "%s" outside folds', (id, count, shown) => {
-  const script = { shell: 'posix', before: 'run\n'.repeat(count), input: '', after: '' } as const
+  const script = {
+    shell: 'posix',
+    textBeforeInput: 'run\n'.repeat(count),
+    input: '',
+    textAfterInput: '',
+  } as const
   const step = { id, title: id, script, result: '', note: 'Note', readsFiles: false }
   const { container } = render(<StepBody step={step} needsBash={false} />)
   const parts = [...container.querySelectorAll('pre, p')].filter((part) => !part.closest('details'))

@@ -1,17 +1,16 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
-import { defaultConfig } from '../../core/index.ts'
-import { findToolFileName } from '../base/text/tool-file-name.ts'
-import { setExportChoices } from '../export/choices.ts'
+import { defaultConfig, type Config } from '../../core/index.ts'
+import { findSingleInstallerFileName } from '../base/text/tool-file-name.ts'
+import { setExportOptions } from '../export/choices.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const named: Config = {
   ...defaultConfig,
   release: { name: 'team-a', namespace: 'vcluster-team-a', isUpgrade: false },
 }
 
-beforeEach(() => setExportChoices({ target: null, shell: 'posix', shouldEmbedShareLink: true, ociChart: '' }))
+beforeEach(() => setExportOptions({ target: null, shell: 'posix', shouldEmbedShareLink: true, ociChart: '' }))
 
 async function openInstall(config: Config): Promise<TestPage> {
   const page = await openPage({ config, at: 'install' })
@@ -114,7 +113,7 @@ test.each([
   expect(steps().textContent).not.toContain('Or commit')
   const save = within(steps()).getByRole('button', { name: `Download ${name}` })
   expect((await savedBy(() => page.user.click(save))).name).toBe(name)
-  expect(findToolFileName(page.config())).toBe(name)
+  expect(findSingleInstallerFileName(page.config())).toBe(name)
   await page.user.click(screen.getByRole('link', { name: 'Runbook' }))
   const runbook = await screen.findByRole('article', { name: 'Runbook' })
   await waitFor(() => expect(runbook.textContent).toContain(`Save ${name}`))

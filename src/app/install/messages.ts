@@ -8,19 +8,19 @@ export const messages = {
   install: () => t`Install`,
   apply: () => t`Apply`,
   optionalSteps: () => t`Optional steps`,
-  youRun: () => t`You run these steps yourself.`,
+  runStepsYourself: () => t`You run these steps yourself.`,
   getTools: () => t`Get the tools`,
   runbook: () => t`Runbook`,
   runbookHelp: () => t`Commands for later maintenance`,
-  seeAlso: () => t`Optional steps and help`,
-  openFaults: () => t`Open errors and warnings`,
-  toSetting: () => t`Go to setting`,
-  noPlatform: () => t`No Platform?`,
-  toFillIn: () => t`Fill in before you install:`,
-  readCluster: () => t`Paste the output`,
-  immutable: () => t`Name, namespace, backing store and storage class cannot be changed later.`,
-  immutableWithoutHost: () => t`Name and backing store cannot be changed later.`,
-  somethingElse: () => t`Do you see something else?`,
+  optionalStepsAndHelp: () => t`Optional steps and help`,
+  remainingFindingsLabel: () => t`Open errors and warnings`,
+  goToSetting: () => t`Go to setting`,
+  freeAlternativesPrompt: () => t`No Platform?`,
+  fillInBeforeInstall: () => t`Fill in before you install:`,
+  pasteOutputButton: () => t`Paste the output`,
+  unchangeableSettings: () => t`Name, namespace, backing store and storage class cannot be changed later.`,
+  unchangeableSettingsWithoutHost: () => t`Name and backing store cannot be changed later.`,
+  unexpectedResultPrompt: () => t`Do you see something else?`,
   troubleshoot: () => t`Troubleshoot`,
 
   installWith: () => t`Install with`,
@@ -28,12 +28,12 @@ export const messages = {
   moreTools: () => t`More tools`,
   shell: () => t`Shell`,
   needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
-  valueLines: (count: number) => t`${count} lines of values`,
+  valuesLineCount: (count: number) => t`${count} lines of values`,
   /**
    * The keys say why the values are in a file instead of the command: the installer `always` reads a file,
    * the values have a `secret`, or they are `unsuitable` for pasting into a terminal.
    */
-  whyFile: {
+  downloadHintsByReason: {
     always: () => t`Download the values first, and run the command in the same folder.`,
     secret: () =>
       t`Download the values first, and run the command in the same folder. They contain a password, which must stay out of your shell's history.`,
@@ -41,24 +41,24 @@ export const messages = {
       t`Download the values first, and run the command in the same folder. A terminal would change them if you pasted them.`,
   },
   copyCommand: () => t`Copy install command`,
-  download: (name: string) => t`Download ${name}`,
+  downloadNamedFile: (name: string) => t`Download ${name}`,
   downloadFiles: () => t`Download the files`,
   moreFiles: (count: number) =>
     count === 1 ? t`1 more file is in the download.` : t`${count} more files are in the download.`,
 
-  system: () => t`Operating system`,
-  localCluster: () => t`A Kubernetes cluster on this computer; Docker must run`,
-  options: () => t`Options and notes`,
-  optionsValue: (count: number) => (count === 1 ? t`1 note` : t`${count} notes`),
-  manifests: () => t`All manifests in one file`,
-  everything: () => t`Everything (zip)`,
+  operatingSystem: () => t`Operating system`,
+  localClusterHeading: () => t`A Kubernetes cluster on this computer; Docker must run`,
+  optionsAndNotes: () => t`Options and notes`,
+  noteCount: (count: number) => (count === 1 ? t`1 note` : t`${count} notes`),
+  downloadManifests: () => t`All manifests in one file`,
+  downloadEverything: () => t`Everything (zip)`,
 
   whyNoFiles: () => t`Why there are no files`,
   noFiles: () => t`Nothing to export yet`,
   findingsHelp: () =>
     t`<link>Findings</link> explain how to fix it. Tools that render the chart themselves, such as Helm, still get their files.`,
   ociChart: () => t`Chart in an OCI registry`,
-  noOciChart: () => t`none (public chart repository)`,
+  ociChartPlaceholder: () => t`none (public chart repository)`,
 }
 
 export const shellNames = { posix: 'bash', powershell: 'PowerShell' } as const

@@ -2,12 +2,12 @@ import { useDeferredValue, useMemo, useState } from 'react'
 import { type Finding, type Fix, readValues } from '../../core/index.ts'
 import CodePane from '../../editor/CodePane.tsx'
 import type { CodePaneProps, EditorMarker } from '../../editor/CodePane.tsx'
-import { toEditorText } from '../../editor/text.ts'
-import { findMarkers } from '../base/routing/place-finding.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
+import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { getWizardState, useStableValue, useWizard } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { isSchemaFinding, omitExplainedProblems } from './known-problems.ts'
+import { isSchemaFinding, omitProblemsCoveredByFindings } from './known-problems.ts'
 import { type TextCheckResult, useLatestTextCheck } from './text-problems.ts'
 import { createValuesLanguageService } from './values-language-service.ts'
 
@@ -78,7 +78,7 @@ function useFindingMarkers(currentText: string, textCheck: TextCheckResult | nul
 function buildFindingMarkers(text: string, findings: readonly Finding[]): readonly EditorMarker[] {
   // An `info` finding gets no marker. A change of such findings therefore causes no update of the editor.
   const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
-  return findMarkers(toEditorText(text), errorsAndWarnings).map(({ marker }) => marker)
+  return locateFindingsInText(stripBomAndCrlf(text), errorsAndWarnings).map(({ marker }) => marker)
 }
 
 /**
@@ -89,12 +89,12 @@ function buildProblemMarkers(textCheck: TextCheckResult | null): readonly Editor
   if (!textCheck) return []
   const { config, view } = getWizardState()
   const isTextParsable = config.invalidText === null
-  const problems = omitExplainedProblems(textCheck.problems, isTextParsable ? view.findings : [])
+  const problems = omitProblemsCoveredByFindings(textCheck.problems, isTextParsable ? view.findings : [])
   return problems.map(({ severity, message, range }) => ({ severity, message, ...range }))
 }
 
 function buildSyntaxErrorMarkers(unparsableText: string): readonly EditorMarker[] {
-  const parseResult = readValues(toEditorText(unparsableText))
+  const parseResult = readValues(stripBomAndCrlf(unparsableText))
   if (parseResult.ok) return []
   const { message, line, column } = parseResult
   return [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Finding, Fix } from '../../core/index.ts'
 import type { ProblemCode, TextProblem } from '../../core/checks/language/index.ts'
-import { listQuickFixes, omitExplainedProblems } from './known-problems.ts'
+import { rankFixCandidates, omitProblemsCoveredByFindings } from './known-problems.ts'
 
 const fix = (kind: Fix['kind'], title: string): Fix => ({ kind, title, patch: {} })
 const finding = (...fixes: readonly Fix[]): Finding => {
@@ -19,7 +19,7 @@ const problem = (title?: string): TextProblem => ({
   ...(title && { fix: { title, edits: [{ range, text: 'b' }] } }),
 })
 const shown = (problems: readonly TextProblem[], findings: readonly Finding[]): string[] =>
-  listQuickFixes(problems, findings).map(({ kind, title }) => `${kind} ${title}`)
+  rankFixCandidates(problems, findings).map(({ kind, title }) => `${kind} ${title}`)
 
 test('lists text edits first, then safe fixes', () =>
   expect(
@@ -63,5 +63,5 @@ test.each<[string, TextProblem, Finding, boolean]>([
   ['advice', problemAt('schema', 'a.b'), findingAt('store-default', 'a.b', 'info'), true],
   ['another matter', problemAt('duplicate-key', 'a.b'), findingAt('etcd-replicas-even', 'a.b'), true],
 ])('beside %s', (_, first, other, stays) =>
-  expect(omitExplainedProblems([first], [other])).toEqual(stays ? [first] : []),
+  expect(omitProblemsCoveredByFindings([first], [other])).toEqual(stays ? [first] : []),
 )

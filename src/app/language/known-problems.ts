@@ -20,7 +20,7 @@ export function isSchemaFinding({ rule }: Finding): boolean {
 }
 
 /** Omits each problem about a value that an error or warning of the rules explains better. */
-export function omitExplainedProblems(
+export function omitProblemsCoveredByFindings(
   problems: readonly TextProblem[],
   findings: readonly Finding[],
 ): readonly TextProblem[] {
@@ -39,7 +39,7 @@ export function omitExplainedProblems(
  * Lists the fixes with the most likely one first: text edits, then safe fixes, then all other fixes. Of two
  * fixes with the same title, the first is kept. That favours a text edit, which changes nothing else.
  */
-export function listQuickFixes(
+export function rankFixCandidates(
   problems: readonly TextProblem[],
   findings: readonly Finding[],
 ): readonly FixCandidate[] {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { loadCatalog, type Catalog } from '../../core/index.ts'
-import { createLanguageClient, type AskLanguageWorker } from './language-client.ts'
-import type { LanguageQuestion, LanguageReply, LanguageRequest } from './serve-questions.ts'
+import { createEditorWorkerClient, type EditorWorkerQuery } from './language-client.ts'
+import type { EditorQuery, MessageFromEditorWorker, MessageToEditorWorker } from './serve-questions.ts'
 
-const question: LanguageQuestion = { kind: 'problems', text: 'a: 1\n' }
+const question: EditorQuery = { kind: 'problems', text: 'a: 1\n' }
 const never = new AbortController().signal
 
 async function catalogOf(minor: string): Promise<Catalog> {
@@ -13,18 +13,21 @@ async function catalogOf(minor: string): Promise<Catalog> {
 }
 
 interface Watched {
-  readonly ask: AskLanguageWorker
-  readonly sent: readonly LanguageRequest[]
-  readonly reply: (reply: LanguageReply) => void
+  readonly ask: EditorWorkerQuery
+  readonly sent: readonly MessageToEditorWorker[]
+  readonly reply: (reply: MessageFromEditorWorker) => void
   readonly fail: () => void
   readonly starts: () => number
 }
 
 /** A client whose worker only records requests. */
 function client(): Watched {
-  const sent: LanguageRequest[] = []
-  const started: { readonly onReply: (reply: LanguageReply) => void; readonly onFailure: () => void }[] = []
-  const ask = createLanguageClient((onReply, onFailure) => {
+  const sent: MessageToEditorWorker[] = []
+  const started: {
+    readonly onReply: (reply: MessageFromEditorWorker) => void
+    readonly onFailure: () => void
+  }[] = []
+  const ask = createEditorWorkerClient((onReply, onFailure) => {
     started.push({ onReply, onFailure })
     return { post: (request) => sent.push(request), end: () => undefined }
   })
@@ -37,7 +40,7 @@ function client(): Watched {
   }
 }
 
-const kinds = (sent: readonly LanguageRequest[]): readonly string[] => sent.map(({ kind }) => kind)
+const kinds = (sent: readonly MessageToEditorWorker[]): readonly string[] => sent.map(({ kind }) => kind)
 
 test('sends the version once and again after it changes', async () => {
   const { ask, sent, starts } = client()

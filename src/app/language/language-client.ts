@@ -1,7 +1,12 @@
 import type { Catalog } from '../../core/index.ts'
 import { getLanguageId } from '../../i18n/index.ts'
 import { type WorkerConnector, WorkerClient } from '../base/loading/worker-client.ts'
-import type { LanguageAnswer, LanguageQuestion, LanguageReply, LanguageRequest } from './serve-questions.ts'
+import type {
+  EditorAnswer,
+  EditorQuery,
+  MessageFromEditorWorker,
+  MessageToEditorWorker,
+} from './serve-questions.ts'
 
 // The page's side of the worker that computes completions, hover help and problems for the values editor.
 
@@ -9,11 +14,11 @@ import type { LanguageAnswer, LanguageQuestion, LanguageReply, LanguageRequest }
  * Sends a query about a values text, which the worker answers with the catalog of one chart version. Resolves
  * with null if the query was cancelled or the worker cannot answer.
  */
-export type AskLanguageWorker = (
+export type EditorWorkerQuery = (
   catalog: Catalog,
-  query: LanguageQuestion,
+  query: EditorQuery,
   signal: AbortSignal,
-) => Promise<LanguageAnswer | null>
+) => Promise<EditorAnswer | null>
 
 /** Limits the retries if the worker's script cannot be loaded. */
 const maxWorkerStarts = 3
@@ -21,16 +26,19 @@ const maxWorkerStarts = 3
 /**
  * Returns a function that starts the worker with the first query, and restarts it a few times after failures.
  */
-export function createLanguageClient(
-  connectWorker: WorkerConnector<LanguageRequest, LanguageReply>,
-): AskLanguageWorker {
-  const worker = new WorkerClient<LanguageRequest, LanguageReply, LanguageAnswer>(connectWorker, {
-    onReply: handleReply,
-  })
+export function createEditorWorkerClient(
+  connectWorker: WorkerConnector<MessageToEditorWorker, MessageFromEditorWorker>,
+): EditorWorkerQuery {
+  const worker = new WorkerClient<MessageToEditorWorker, MessageFromEditorWorker, EditorAnswer>(
+    connectWorker,
+    {
+      onReply: handleReply,
+    },
+  )
   let catalogInWorker: Catalog | null = null
   let startCount = 0
 
-  function handleReply({ id, answer }: LanguageReply): void {
+  function handleReply({ id, answer }: MessageFromEditorWorker): void {
     const hasFailed = answer.kind === 'failed'
     // Loading the worker's data may succeed next time, so the next query sends the catalog again.
     if (hasFailed) catalogInWorker = null

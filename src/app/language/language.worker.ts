@@ -1,7 +1,7 @@
-import { loadLanguage, type LanguageRequest, serveQuestions } from './serve-questions.ts'
+import { loadEditorData, type MessageToEditorWorker, createEditorMessageHandler } from './serve-questions.ts'
 
 // The worker that computes completions, hover help and problems for the values editor, so that they do not
 // block the page.
 
-const handleMessage = serveQuestions(loadLanguage, (reply) => postMessage(reply))
-addEventListener('message', ({ data }: MessageEvent<LanguageRequest>) => void handleMessage(data))
+const handleMessage = createEditorMessageHandler(loadEditorData, (reply) => postMessage(reply))
+addEventListener('message', ({ data }: MessageEvent<MessageToEditorWorker>) => void handleMessage(data))

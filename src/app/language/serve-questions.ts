@@ -3,13 +3,13 @@ import {
   listCompletions,
   findHover,
   findValuesTextProblems,
-  type LanguageData,
+  type EditorChartData,
   type Completion,
   type Hover,
   type TextProblem,
 } from '../../core/checks/language/index.ts'
 import type { LanguageId } from '../../i18n/index.ts'
-import { loadLocale } from '../../i18n/languages.ts'
+import { loadLanguageInWorker } from '../../i18n/languages.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
@@ -17,42 +17,42 @@ import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 // The page sends queries for the completions, hover help or problems of a text, and the worker answers them.
 
 /** Offsets count UTF-16 code units. */
-export type LanguageQuestion =
+export type EditorQuery =
   | { readonly kind: 'complete'; readonly text: string; readonly offset: number }
   | { readonly kind: 'hover'; readonly text: string; readonly offset: number }
   | { readonly kind: 'problems'; readonly text: string }
 
 /** An answer has the kind of its query, or is `failed` if it could not be computed. */
-export type LanguageAnswer =
+export type EditorAnswer =
   | { readonly kind: 'complete'; readonly result: readonly Completion[] }
   | { readonly kind: 'hover'; readonly result: Hover | null }
   | { readonly kind: 'problems'; readonly result: readonly TextProblem[] }
   | { readonly kind: 'failed' }
 
 /** `configure` sets the chart version and the user's language, such as German, for all later queries. */
-export type LanguageRequest =
+export type MessageToEditorWorker =
   | { readonly kind: 'configure'; readonly catalog: Catalog; readonly language: LanguageId }
-  | { readonly kind: 'ask'; readonly id: number; readonly question: LanguageQuestion }
+  | { readonly kind: 'ask'; readonly id: number; readonly question: EditorQuery }
   | { readonly kind: 'cancel'; readonly id: number }
 
-export interface LanguageReply {
+export interface MessageFromEditorWorker {
   /** The ID of the query that is answered. */
   readonly id: number
-  readonly answer: LanguageAnswer
+  readonly answer: EditorAnswer
 }
 
 /**
  * Returns the function that handles the messages from the page. If `loadData` fails, every query is answered
  * with `failed` until the next `configure`.
  */
-export function serveQuestions(
-  loadData: (catalog: Catalog, userLanguageId: LanguageId) => Promise<LanguageData>,
-  postToPage: (message: LanguageReply) => void,
-): (message: LanguageRequest) => Promise<void> {
+export function createEditorMessageHandler(
+  loadData: (catalog: Catalog, userLanguageId: LanguageId) => Promise<EditorChartData>,
+  postToPage: (message: MessageFromEditorWorker) => void,
+): (message: MessageToEditorWorker) => Promise<void> {
   const pendingQueryIds = new Set<number>()
-  let editorDataPromise: Promise<LanguageData | null> = Promise.resolve(null)
+  let editorDataPromise: Promise<EditorChartData | null> = Promise.resolve(null)
 
-  async function answerUnlessCancelled(id: number, query: LanguageQuestion): Promise<void> {
+  async function answerUnlessCancelled(id: number, query: EditorQuery): Promise<void> {
     pendingQueryIds.add(id)
     const editorData = await editorDataPromise
     // Let a `cancel` message that is already on its way arrive first.
@@ -87,18 +87,18 @@ export function serveQuestions(
  * Loads everything that is needed to answer queries about a chart version. Rejects if a part cannot be
  * loaded.
  */
-export async function loadLanguage(catalog: Catalog, userLanguageId: LanguageId): Promise<LanguageData> {
+export async function loadEditorData(catalog: Catalog, userLanguageId: LanguageId): Promise<EditorChartData> {
   // Lifetimes say in which chart versions each setting exists. Loading the locale only activates the
   // translations, so it has no result.
   const [lifetimes, knownSettingsTree] = await Promise.all([
     loadLifetimeLookup(),
     loadKnownSettingsTree(),
-    loadLocale(userLanguageId),
+    loadLanguageInWorker(userLanguageId),
   ])
-  return { catalog, lifetimes, settings: knownSettingsTree, help: findHelpText }
+  return { catalog, findLifetime: lifetimes, knownSettings: knownSettingsTree, findHelpText }
 }
 
-function computeAnswer(query: LanguageQuestion, editorData: LanguageData): LanguageAnswer {
+function computeAnswer(query: EditorQuery, editorData: EditorChartData): EditorAnswer {
   const { kind, text } = query
   if (kind === 'complete') return { kind, result: listCompletions(text, query.offset, editorData) }
   if (kind === 'hover') return { kind, result: findHover(text, query.offset, editorData) }

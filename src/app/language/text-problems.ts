@@ -2,9 +2,9 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { Catalog } from '../../core/index.ts'
 import type { TextProblem } from '../../core/checks/language/index.ts'
-import { toEditorText } from '../../editor/text.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
 import { type WizardState, getWizardState, subscribe } from '../base/state/store.ts'
-import { askLanguage } from './ask-language.ts'
+import { queryEditorWorker } from './ask-language.ts'
 
 // Has a worker check the text of the values editor for problems, such as syntax errors and unknown keys, and
 // keeps the latest result.
@@ -57,7 +57,7 @@ export async function findTextProblems(
 ): Promise<readonly TextProblem[] | null> {
   const { latestResult } = useCheckStore.getState()
   if (latestResult && isSameInput(latestResult, { text, catalog })) return latestResult.problems
-  const answer = await askLanguage(catalog, { kind: 'problems', text }, signal)
+  const answer = await queryEditorWorker(catalog, { kind: 'problems', text }, signal)
   return answer?.kind === 'problems' ? answer.result : null
 }
 
@@ -66,7 +66,7 @@ export async function findTextProblems(
  * file.
  */
 export function getShownEditorText({ config, view }: WizardState): string {
-  return toEditorText(config.invalidText ?? view.valuesYaml)
+  return stripBomAndCrlf(config.invalidText ?? view.valuesYaml)
 }
 
 function scheduleCheck(): void {

@@ -1,15 +1,15 @@
-import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.ts'
+import { resolveHostlessMode, type Finding, type Fix } from '../../core/index.ts'
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
-import { flushEditorText, startUndoStep } from '../base/state/edit-values.ts'
+import { applyEditorTextToConfig, startUndoStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
-import { findMarkers } from '../base/routing/place-finding.ts'
+import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { revealInManifests } from '../base/routing/reveal-in-output.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
-import { askLanguage } from './ask-language.ts'
-import { listQuickFixes } from './known-problems.ts'
+import { queryEditorWorker } from './ask-language.ts'
+import { rankFixCandidates } from './known-problems.ts'
 import { findTextProblems, getShownEditorText } from './text-problems.ts'
 
 // Provides the values editor with completions, hover help and quick fixes. A quick fix repairs either a
@@ -26,22 +26,30 @@ type FixPreviewer = (fix: Fix) => void
 export function createValuesLanguageService(previewFix: FixPreviewer): LanguageService {
   return {
     complete: async (text, offset, signal) => {
-      const answer = await askLanguage(getWizardState().catalog, { kind: 'complete', text, offset }, signal)
+      const answer = await queryEditorWorker(
+        getWizardState().catalog,
+        { kind: 'complete', text, offset },
+        signal,
+      )
       return answer?.kind === 'complete' ? answer.result : []
     },
     hover: async (text, offset, signal) => {
-      const answer = await askLanguage(getWizardState().catalog, { kind: 'hover', text, offset }, signal)
+      const answer = await queryEditorWorker(
+        getWizardState().catalog,
+        { kind: 'hover', text, offset },
+        signal,
+      )
       return answer?.kind === 'hover' ? answer.result : null
     },
     hoverAction: ({ path }) => {
       // Standalone and Docker, which have a deployment mode, render no manifests.
-      const hasManifests = !resolveDeploymentMode(getWizardState().config)
+      const hasManifests = !resolveHostlessMode(getWizardState().config)
       return hasManifests ? { title: t`Show in the manifests`, run: () => revealInManifests(path) } : null
     },
     fixes: async (text, lines, signal) => {
       const allProblems = (await findTextProblems(text, getWizardState().catalog, signal)) ?? []
       const problems = allProblems.filter(({ range }) => overlapsLines(range, lines))
-      const rankedFixes = listQuickFixes(problems, listFindingsInLines(text, lines))
+      const rankedFixes = rankFixCandidates(problems, listFindingsInLines(text, lines))
       return rankedFixes.map((candidate, index): QuickFix => {
         const isTopRanked = index === 0
         if (candidate.kind === 'text') return buildTextQuickFix(candidate.fix, isTopRanked)
@@ -56,7 +64,7 @@ function listFindingsInLines(text: string, lines: LineRange): readonly Finding[]
   // The findings refer to the last valid values, so they do not apply to any other text.
   const isCheckedText = state.config.invalidText === null && text === getShownEditorText(state)
   if (!isCheckedText) return []
-  return findMarkers(text, state.view.findings)
+  return locateFindingsInText(text, state.view.findings)
     .filter(({ marker }) => overlapsLines(marker, lines))
     .map(({ finding }) => finding)
 }
@@ -77,7 +85,7 @@ function buildTextQuickFix(fix: TextFix, isTopRanked: boolean): QuickFix {
       startUndoStep()
       applyEdits(fix.edits)
       // Write the edited text to the config now, and keep later typing out of this undo step.
-      flushEditorText()
+      applyEditorTextToConfig()
       startUndoStep()
     },
   }
@@ -94,7 +102,7 @@ function buildFindingQuickFix(fix: Fix, isTopRanked: boolean, previewFix: FixPre
     isPreferred: isTopRanked && fix.kind === 'safe',
     run: () => {
       // Write pending keystrokes to the config before the fix changes it.
-      flushEditorText()
+      applyEditorTextToConfig()
       if (shouldPreview) previewFix(fix)
       else dispatch({ type: 'fix', patch: fix.patch })
     },

@@ -1,7 +1,7 @@
 import { createTrustedScriptUrl } from '../../editor/worker-starter.ts'
 import { t } from '../../i18n/index.ts'
-import type { FillCacheReply, Message } from '../../sw/cache.ts'
-import { reloadPage } from '../base/loading/load-failure.ts'
+import type { FillCacheReply, ServiceWorkerMessage } from '../../sw/cache.ts'
+import { saveWorkThenReload } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { createIdleWaiter } from './when-idle.ts'
 
@@ -74,7 +74,7 @@ function cacheFileBatch(worker: ServiceWorker, firstFileIndex: number): Promise<
   return new Promise((resolve) => {
     pagePort.addEventListener('message', (event) => resolve(event.data as FillCacheReply), { once: true })
     pagePort.start()
-    worker.postMessage({ fill: firstFileIndex } satisfies Message, [workerPort])
+    worker.postMessage({ fill: firstFileIndex } satisfies ServiceWorkerMessage, [workerPort])
   })
 }
 
@@ -140,8 +140,13 @@ function watchOtherTabs(
  * new version. If the work cannot be saved, the user is asked first.
  */
 function offerReload(registration: ServiceWorkerRegistration, text: string): void {
-  const saveWorkAndUpdate = (): void => reloadPage(() => activateAndReload(registration))
-  notify({ tone: 'info', text, action: { title: t`Reload`, onClick: saveWorkAndUpdate }, isOffer: true })
+  const saveWorkAndUpdate = (): void => saveWorkThenReload(() => activateAndReload(registration))
+  notify({
+    tone: 'info',
+    text,
+    action: { title: t`Reload`, onClick: saveWorkAndUpdate },
+    shouldStayUntilDismissed: true,
+  })
 }
 
 /** Reloads once the new worker is active, or immediately if another tab has already activated it. */
@@ -152,5 +157,5 @@ function activateAndReload({ waiting: waitingWorker }: ServiceWorkerRegistration
   }
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true })
   isSwitchingWorker = true
-  waitingWorker.postMessage('take-over' satisfies Message, [])
+  waitingWorker.postMessage('take-over' satisfies ServiceWorkerMessage, [])
 }

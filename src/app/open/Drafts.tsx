@@ -13,7 +13,7 @@ import styles from './OpenExisting.module.css'
 // The list of drafts in the view "Open existing". A draft is earlier work that is saved in this browser.
 
 /** Opening a draft copies it into this tab and keeps the draft. */
-export function Drafts(): React.JSX.Element {
+export function DraftList(): React.JSX.Element {
   const [drafts, setDrafts] = useState(listRecentDrafts)
   const headingRef = useRef<HTMLHeadingElement>(null)
   const timeFormat = createTimeFormat()
@@ -25,7 +25,7 @@ export function Drafts(): React.JSX.Element {
   return (
     <section className={styles['part']}>
       <h2 ref={headingRef} tabIndex={-1}>
-        {messages.drafts()}
+        {messages.draftsHeading()}
       </h2>
       {drafts.length > 0 && (
         <Panel>
@@ -42,10 +42,10 @@ export function Drafts(): React.JSX.Element {
         </Panel>
       )}
       <p>
-        {drafts.length === 0 && messages.noDrafts()} {messages.draftsLead(maxDrafts)}{' '}
+        {drafts.length === 0 && messages.noDrafts()} {messages.draftsExplanation(maxDrafts)}{' '}
         {drafts.length > 1 && (
           <Button variant="link" size="small" onClick={() => deleteDrafts(drafts)}>
-            {messages.removeAll()}
+            {messages.deleteAllButton()}
           </Button>
         )}
       </p>
@@ -61,7 +61,7 @@ interface DraftRowProps {
 
 function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Element {
   const releaseName = draft.config.release.name
-  const savedTimeMs = draft.saved
+  const savedTimeMs = draft.savedAtMs
   return (
     <li>
       <div>
@@ -75,11 +75,16 @@ function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Ele
           )}
         </span>
       </div>
-      <Button size="small" variant="quiet" aria-label={messages.removeDraft(releaseName)} onClick={onDelete}>
-        {messages.remove()}
+      <Button
+        size="small"
+        variant="quiet"
+        aria-label={messages.deleteDraftLabel(releaseName)}
+        onClick={onDelete}
+      >
+        {messages.deleteButton()}
       </Button>
-      <Button size="small" aria-label={messages.openDraft(releaseName)} onClick={() => openDraft(draft)}>
-        {messages.open()}
+      <Button size="small" aria-label={messages.openDraftLabel(releaseName)} onClick={() => openDraft(draft)}>
+        {messages.openButton()}
       </Button>
     </li>
   )

@@ -16,7 +16,7 @@ import styles from './OpenExisting.module.css'
 const placeholderRelease: ListedRelease = { name: 'NAME', namespace: 'NAMESPACE' }
 
 /** If the user has pasted the output of `helm list`, its names are filled into the commands. */
-export function FromCluster(): React.JSX.Element {
+export function HelmCommandsSection(): React.JSX.Element {
   const releases = useImportState((state) => state.helmListReleases)
   const [selectedId, setSelectedId] = useState('')
   const { name, namespace } = findSelectedRelease(releases, selectedId) ?? placeholderRelease
@@ -25,27 +25,27 @@ export function FromCluster(): React.JSX.Element {
   const uniqueIds = [...new Set(releases.map(formatReleaseId))]
   return (
     <section className={styles['part']}>
-      <h2>{messages.getIt()}</h2>
+      <h2>{messages.fromClusterHeading()}</h2>
       <CommandBlock text={helmListCommand} />
       <p aria-live="polite" data-listed={hasReleases}>
-        {hasReleases ? messages.listed(releases.length) : messages.firstCommand()}
+        {hasReleases ? messages.helmListResult(releases.length) : messages.pasteHelmListHint()}
       </p>
       {releases.length > 1 && (
         <SelectInput
-          aria-label={messages.whichOne()}
+          aria-label={messages.whichRelease()}
           value={selectedId}
           options={[
-            { value: '', label: messages.whichOne() },
+            { value: '', label: messages.whichRelease() },
             ...uniqueIds.map((id) => ({ value: id, label: id })),
           ]}
           onChange={({ target }) => setSelectedId(target.value)}
         />
       )}
       <CommandBlock text={buildHelmGetCommands(name, namespace)} />
-      <p>{messages.gitIsBetter()}</p>
+      <p>{messages.preferGitFileHint()}</p>
       <p>
         <Button variant="link" size="small" aria-haspopup="dialog" onClick={openClusterTable}>
-          {messages.listAll()}
+          {messages.listAllClustersButton()}
         </Button>
       </p>
     </section>

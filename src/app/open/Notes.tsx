@@ -1,17 +1,17 @@
 import { formatPath } from '../../core/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
 import styles from './Notes.module.css'
-import type { ParsedSource } from '../import/open-release.ts'
-import { groupNotes } from './note-groups.ts'
+import type { ParsedImport } from '../import/open-release.ts'
+import { groupImportNotes } from './note-groups.ts'
 
 /**
  * Lists the notes of an import: which settings were unknown, missing, changed or moved. Only the unknown ones
  * are expanded.
  */
-export function Notes({ parsedImport }: { readonly parsedImport: ParsedSource }): React.JSX.Element {
+export function ImportNotes({ parsedImport }: { readonly parsedImport: ParsedImport }): React.JSX.Element {
   return (
     <>
-      {groupNotes(parsedImport.imported.notes, parsedImport.minor).map((group) => (
+      {groupImportNotes(parsedImport.imported.notes, parsedImport.chartMinor).map((group) => (
         <details key={group.kind} className={styles['notes']} open={group.kind === 'unknown'}>
           <summary>
             {group.title} <span>{group.notes.length}</span>

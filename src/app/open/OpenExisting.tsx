@@ -2,10 +2,10 @@ import { useRef } from 'react'
 import type { ImportFailure } from '../../core/exchange/import/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { useClusters } from '../base/state/clusters.ts'
-import { diagnoseText } from '../base/state/dropped.ts'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { openTroubleshootingWithText } from '../base/state/dropped.ts'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { openChosenFiles } from '../import/take-files.ts'
 import {
   setImportAnswers,
@@ -13,12 +13,12 @@ import {
   setTypedImportText,
   useImportState,
 } from '../import/import-session.ts'
-import { importFolder } from '../import/many-files.ts'
-import { Drafts } from './Drafts.tsx'
-import { FromCluster } from './FromCluster.tsx'
+import { importChosenFolder } from '../import/many-files.ts'
+import { DraftList } from './Drafts.tsx'
+import { HelmCommandsSection } from './FromCluster.tsx'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
-import { Questions } from './Questions.tsx'
+import { ReleaseDetailsForm } from './Questions.tsx'
 
 // The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
 // shows why the input cannot be read, or asks for the details that it lacks.
@@ -31,9 +31,9 @@ const contextLineCount = 2
 
 export default function OpenExisting(): React.JSX.Element {
   // This view is shown in place of the wizard's first step.
-  const headingRef = useStepTitle('start', messages.title())
+  const headingRef = useStepHeadingRef('start', messages.title())
   const { text, readError, parseFailure, parsedRelease } = useImportState()
-  const clusterCount = useClusters(({ fleet }) => fleet.clusters.length)
+  const clusterCount = useClusters(({ assessment }) => assessment.clusters.length)
   const textAreaRef = useRef<HTMLTextAreaElement>(null)
   const hasError = Boolean(readError ?? parseFailure)
   return (
@@ -42,20 +42,21 @@ export default function OpenExisting(): React.JSX.Element {
         {messages.title()}
       </h1>
       <p className={styles['lead']}>
-        {messages.lead()} {clusterCount > 0 && <a href="#clusters">{messages.toList(clusterCount)}</a>}
+        {messages.introduction()}{' '}
+        {clusterCount > 0 && <a href="#clusters">{messages.clusterListLink(clusterCount)}</a>}
       </p>
       <Panel className={styles['source']}>
         <ImportTextArea textAreaRef={textAreaRef} text={text} isInvalid={parseFailure !== null} />
         <div className={styles['foot']}>
-          <FileChooser title={messages.chooseFiles()} onChoose={openChosenFiles} />
-          <FileChooser title={messages.chooseFolder()} onChoose={importFolder} isFolder />
-          <span>{messages.orDrop()}</span>
+          <FileChooser label={messages.chooseFiles()} onChoose={openChosenFiles} />
+          <FileChooser label={messages.chooseFolder()} onChoose={importChosenFolder} shouldChooseFolder />
+          <span>{messages.dropHint()}</span>
         </div>
       </Panel>
       <div role="alert">
         {hasError && (
           <Panel className={styles['found']}>
-            <VerdictLine tone="error">{readError ?? parseFailure?.message}</VerdictLine>
+            <StatusText tone="error">{readError ?? parseFailure?.message}</StatusText>
             {parseFailure && (
               <ParseFailureButtons
                 failure={parseFailure}
@@ -65,8 +66,8 @@ export default function OpenExisting(): React.JSX.Element {
           </Panel>
         )}
       </div>
-      {parsedRelease ? <Questions parsedImport={parsedRelease} /> : <FromCluster />}
-      <Drafts />
+      {parsedRelease ? <ReleaseDetailsForm parsedImport={parsedRelease} /> : <HelmCommandsSection />}
+      <DraftList />
     </div>
   )
 }
@@ -84,9 +85,9 @@ function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): 
   return (
     <textarea
       ref={textAreaRef}
-      aria-label={messages.text()}
+      aria-label={messages.textAreaLabel()}
       aria-invalid={isInvalid ? true : undefined}
-      placeholder={messages.paste()}
+      placeholder={messages.textAreaPlaceholder()}
       autoComplete="off"
       autoCapitalize="off"
       spellCheck={false}
@@ -116,7 +117,7 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
   if (failure.reason === 'several') {
     return (
       <AnswerButtons
-        question={messages.whichOne()}
+        question={messages.whichRelease()}
         answers={failure.options}
         onAnswer={(releaseName) => setImportAnswers({ release: releaseName })}
       />
@@ -136,8 +137,8 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
       <Button size="small" onClick={onShowLine}>
         {messages.showLine(failure.line)}
       </Button>
-      <Button size="small" onClick={() => diagnoseText(useImportState.getState().text)}>
-        {messages.isError()}
+      <Button size="small" onClick={() => openTroubleshootingWithText(useImportState.getState().text)}>
+        {messages.diagnoseButton()}
       </Button>
     </>
   )

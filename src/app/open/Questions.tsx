@@ -5,25 +5,29 @@ import { installerIds, installerTraitsById } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
-import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { formatSettingCount } from '../base/text/describe-config.ts'
 import { setTypedImportText, findStatedMinor } from '../import/import-session.ts'
 import {
   hasSettingsInSecondFile,
-  openAsNew,
+  openAsNewCluster,
   openRunningRelease,
-  type ParsedSource,
+  type ParsedImport,
 } from '../import/open-release.ts'
 import { helmListCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
-import { Notes } from './Notes.tsx'
+import { ImportNotes } from './Notes.tsx'
 import styles from './OpenExisting.module.css'
 import { type ReleaseDetailsState, useReleaseDetailsForm } from './release-details-form.ts'
 
 // The form that appears after a text was imported. It asks for the details of the running release that the
 // text lacks, such as its version and name, and lists what the import has left out or changed.
 
-export function Questions({ parsedImport }: { readonly parsedImport: ParsedSource }): React.JSX.Element {
+export function ReleaseDetailsForm({
+  parsedImport,
+}: {
+  readonly parsedImport: ParsedImport
+}): React.JSX.Element {
   const { imported } = parsedImport
   const form = useReleaseDetailsForm(parsedImport)
   // Values that had to be converted are from before 0.20, unless the text names its chart version.
@@ -36,30 +40,30 @@ export function Questions({ parsedImport }: { readonly parsedImport: ParsedSourc
   })
   const startNewCluster = (): void => {
     if (!form.canOpen) return
-    openAsNew(imported, parsedImport.minor, form.enteredDetails)
+    openAsNewCluster(imported, parsedImport.chartMinor, form.enteredDetails)
     clearImportText()
   }
 
   return (
     <form onSubmit={(event) => void submitAsRunningRelease(event)}>
       <Panel className={styles['found']}>
-        <VerdictLine tone="ok">{summariseImport(imported)}</VerdictLine>
+        <StatusText tone="ok">{summariseImport(imported)}</StatusText>
         {isTooOldToUpgrade ? (
-          <p>{messages.tooOld()}</p>
+          <p>{messages.versionTooOld()}</p>
         ) : (
           <MissingDetailFields imported={imported} form={form} />
         )}
         {hasSettingsInSecondFile(imported) && (
-          <VerdictLine tone="warning">{messages.secondFile()}</VerdictLine>
+          <StatusText tone="warning">{messages.settingsInSecondFileWarning()}</StatusText>
         )}
-        <Notes parsedImport={parsedImport} />
+        <ImportNotes parsedImport={parsedImport} />
         <div className={styles['actions']}>
           {!isTooOldToUpgrade && (
             <Button type="submit" variant="primary">
-              {messages.open()}
+              {messages.openButton()}
             </Button>
           )}
-          <Button onClick={startNewCluster}>{messages.startAnew()}</Button>
+          <Button onClick={startNewCluster}>{messages.startNewClusterButton()}</Button>
         </div>
       </Panel>
     </form>
@@ -78,8 +82,8 @@ function summariseImport(imported: ImportedRelease): string {
   const releaseName = imported.release.name
   const minorInText = findStatedMinor(imported)
   if (releaseName && minorInText)
-    return messages.found(releaseName, imported.exactChartVersion ?? minorInText)
-  return messages.read(imported.title, formatSettingCount(imported.values))
+    return messages.runningReleaseSummary(releaseName, imported.exactChartVersion ?? minorInText)
+  return messages.importSummary(imported.title, formatSettingCount(imported.values))
 }
 
 interface MissingDetailFieldsProps {
@@ -96,26 +100,26 @@ function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): Reac
       <div className={styles['told']}>
         {lacksVersion && (
           <TextField
-            label={messages.version()}
+            label={messages.versionLabel()}
             isRequired
             error={errors.version}
             inputProps={register('version')}
           />
         )}
         {imported.release.name === undefined && (
-          <TextField label={messages.name()} error={errors.name} inputProps={register('name')} />
+          <TextField label={messages.nameLabel()} error={errors.name} inputProps={register('name')} />
         )}
         {imported.release.namespace === undefined && (
           <TextField
-            label={messages.namespace()}
+            label={messages.namespaceLabel()}
             error={errors.namespace}
             inputProps={register('namespace')}
           />
         )}
         {!imported.installer && <InstallerField inputProps={register('tool')} />}
       </div>
-      {form.isPrefilled && <p>{messages.offered()}</p>}
-      {!form.hasNameAndNamespace && <p>{messages.withoutNames()}</p>}
+      {form.isPrefilled && <p>{messages.prefilledFromCommentsHint()}</p>}
+      {!form.hasNameAndNamespace && <p>{messages.missingNamesHint()}</p>}
       {lacksVersion && (
         <div>
           <p>{messages.versionHelp()}</p>
@@ -132,7 +136,7 @@ function InstallerField({ inputProps }: { readonly inputProps: UseFormRegisterRe
   const installerOptions = installerIds.map((value) => ({ value, label: installerTraitsById[value].title }))
   return (
     <div>
-      <label htmlFor={id}>{messages.installedBy()}</label>
+      <label htmlFor={id}>{messages.installerLabel()}</label>
       <SelectInput id={id} options={[emptyOption, ...installerOptions]} {...inputProps} />
     </div>
   )

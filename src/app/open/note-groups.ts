@@ -41,7 +41,7 @@ const listGroupHeadings = (chartMinor: string): readonly GroupHeading[] => [
 ]
 
 /** Groups import notes by kind and omits empty groups. */
-export const groupNotes = (notes: readonly ImportNote[], chartMinor: string): readonly NoteGroup[] =>
+export const groupImportNotes = (notes: readonly ImportNote[], chartMinor: string): readonly NoteGroup[] =>
   listGroupHeadings(chartMinor)
     .map((heading) => ({ ...heading, notes: notes.filter(({ kind }) => kind === heading.kind) }))
     .filter((group) => group.notes.length > 0)

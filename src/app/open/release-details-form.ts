@@ -3,11 +3,11 @@ import { useForm, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/index.ts'
-import { readDownloadFacts } from '../../wizard/steps/start/open-file.ts'
+import { parseDownloadComments } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { setImportAnswers, findStatedMinor } from '../import/import-session.ts'
-import type { ParsedSource, StatedRelease } from '../import/open-release.ts'
+import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 
 // Holds and validates the answers of the form that asks for what an imported text does not say about its
@@ -34,7 +34,7 @@ const optionalNameSchema = createParserSchema<string>((text) =>
   text.trim() === '' ? { ok: true, value: '' } : parseDnsLabel(text.trim()),
 )
 
-export function useReleaseDetailsForm(parsedImport: ParsedSource) {
+export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const { imported } = parsedImport
   const prefilledAnswers = useMemo(() => readAnswersFromComments(imported), [imported])
   const schema = createAnswersSchema(imported)
@@ -57,7 +57,7 @@ export function useReleaseDetailsForm(parsedImport: ParsedSource) {
     name: findError('name'),
     namespace: findError('namespace'),
   }
-  const enteredDetails: StatedRelease = {
+  const enteredDetails: EnteredReleaseDetails = {
     name: answers.name.trim(),
     namespace: answers.namespace.trim(),
     exactChartVersion: enteredVersion?.exactChartVersion,
@@ -80,8 +80,8 @@ export function useReleaseDetailsForm(parsedImport: ParsedSource) {
  * Has the text parsed again if the user has entered another chart minor. Returns false until the new result
  * has arrived.
  */
-function useImportForMinor(parsedImport: ParsedSource, enteredMinor: string | undefined): boolean {
-  const parsedMinor = parsedImport.minor
+function useImportForMinor(parsedImport: ParsedImport, enteredMinor: string | undefined): boolean {
+  const parsedMinor = parsedImport.chartMinor
   const wantedMinor = enteredMinor ?? parsedMinor
   useEffect(() => {
     if (wantedMinor !== parsedMinor) setImportAnswers({ chart: wantedMinor })
@@ -98,7 +98,7 @@ function readAnswersFromComments(imported: ImportedRelease) {
   if (imported.declaredChart?.isFromHeader) return { version: imported.exactChartVersion ?? '' }
   const isVersionInText = Boolean(findStatedMinor(imported))
   if (isVersionInText) return null
-  return readDownloadFacts(imported.valuesFileText ?? '')
+  return parseDownloadComments(imported.valuesFileText ?? '')
 }
 
 function createAnswersSchema(imported: ImportedRelease) {
@@ -107,7 +107,9 @@ function createAnswersSchema(imported: ImportedRelease) {
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const newestMinor = chartMinorsNewestFirst[0] ?? ''
   return z.object({
-    version: z.string().check(z.refine(isAcceptedVersion, messages.badVersion(oldestMinor, newestMinor))),
+    version: z
+      .string()
+      .check(z.refine(isAcceptedVersion, messages.invalidVersionError(oldestMinor, newestMinor))),
     name: optionalNameSchema,
     namespace: optionalNameSchema,
     tool: z.string(),

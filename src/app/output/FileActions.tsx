@@ -4,16 +4,16 @@ import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
-import { actionMessages as messages } from './messages.ts'
+import { outputToolbarMessages as messages } from './messages.ts'
 
 // The Copy and Download buttons above the output tabs. They are rendered before the code of any tab has
 // loaded, so the visible tab registers its text with them later.
 
 interface FileActionsProps {
   /** Screen readers say this after the words "Copy" and "Download". */
-  readonly name: string
+  readonly contentName: string
   /** Selects the generated files to download, such as the values file or the manifests. */
-  readonly parcel: DeliveryKind
+  readonly downloadKind: DeliveryKind
 }
 
 interface VisibleTab {
@@ -25,21 +25,21 @@ interface VisibleTab {
 
 const useVisibleTab = create<VisibleTab>()(() => ({ getText: null }))
 
-export function FileActions(props: FileActionsProps): React.JSX.Element {
+export function CopyAndDownloadButtons(props: FileActionsProps): React.JSX.Element {
   const { getText, customDownload } = useVisibleTab()
   return (
     <>
       <CopyButton
         getText={() => getText?.() ?? ''}
-        contentName={props.name}
+        contentName={props.contentName}
         variant="plain"
         disabled={!getText}
       />
       <Button
         size="small"
-        aria-label={messages.downloadNamed(props.name)}
+        aria-label={messages.downloadNamed(props.contentName)}
         disabled={!getText}
-        onClick={customDownload ?? (() => downloadGeneratedFiles(props.parcel))}
+        onClick={customDownload ?? (() => downloadGeneratedFiles(props.downloadKind))}
       >
         {messages.download()}
       </Button>
@@ -48,7 +48,7 @@ export function FileActions(props: FileActionsProps): React.JSX.Element {
 }
 
 /** Connects the buttons to the calling tab for as long as that tab is mounted. */
-export function useCopyableText(getText: VisibleTab['getText'], customDownload?: () => void): void {
+export function useRegisterTabText(getText: VisibleTab['getText'], customDownload?: () => void): void {
   useEffect(() => {
     useVisibleTab.setState({ getText, customDownload })
     // This disables both buttons, so `customDownload` need not be reset.
@@ -61,5 +61,5 @@ export function useCopyableText(getText: VisibleTab['getText'], customDownload?:
  * errors.
  */
 function downloadGeneratedFiles(kind: DeliveryKind): void {
-  void import('../export/save.ts').then((module) => module.downloadParcel(kind), reportLoadFailure)
+  void import('../export/save.ts').then((module) => module.startDownload(kind), reportLoadFailure)
 }

@@ -3,7 +3,7 @@ import styles from './FirstValues.module.css'
 import { PlainText } from './PlainText.tsx'
 
 /** Shows the values file as plain text until the values editor has loaded. */
-export function FirstValues(): React.JSX.Element {
+export function ValuesEditorPlaceholder(): React.JSX.Element {
   return (
     <div className={styles['text']}>
       <PlainText label="values.yaml" text={useValuesText()} />

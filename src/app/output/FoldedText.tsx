@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { findBlocks, findVisibleLine } from '../../editor/blocks.ts'
-import { toEditorText } from '../../editor/text.ts'
+import { findAutoFoldRanges, findVisibleLine } from '../../editor/blocks.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
 import { t } from '../../i18n/index.ts'
 import styles from './FoldedText.module.css'
 import { PlainText, type PlainTextProps } from './PlainText.tsx'
@@ -15,8 +15,8 @@ interface FoldedTextProps extends PlainTextProps {
 
 export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): React.JSX.Element {
   const [unfoldedBlockNames, setUnfoldedBlockNames] = useState<readonly string[]>([])
-  const text = toEditorText(props.text)
-  const foldableBlocks = findBlocks(text, autoFoldPattern)
+  const text = stripBomAndCrlf(props.text)
+  const foldableBlocks = findAutoFoldRanges(text, autoFoldPattern)
   const foldedBlocks = foldableBlocks.filter(({ name }) => !unfoldedBlockNames.includes(name))
   const { visibleText, visibleLineNumbers, toRowNumber } = foldText(text, foldedBlocks)
   const rowRequest = useRowRequest(props.lineRequest, toRowNumber)
@@ -30,7 +30,7 @@ export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): Reac
   /** Only the first row of a block has a button. */
   function renderFoldButton(rowNumber: number): React.ReactNode {
     const lineNumber = visibleLineNumbers[rowNumber - 1]
-    const block = foldableBlocks.find(({ line }) => line === lineNumber)
+    const block = foldableBlocks.find(({ firstLine }) => firstLine === lineNumber)
     if (!block) return null
     return (
       <button
@@ -62,7 +62,7 @@ export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): Reac
  * Leaves out all but the first line of each folded block. `toRowNumber` maps a line that is left out to the
  * row of its block.
  */
-function foldText(text: string, foldedBlocks: ReturnType<typeof findBlocks>) {
+function foldText(text: string, foldedBlocks: ReturnType<typeof findAutoFoldRanges>) {
   const lines = text.split('\n')
   const allLineNumbers = lines.map((_, index) => index + 1)
   const isVisible = (lineNumber: number): boolean => findVisibleLine(foldedBlocks, lineNumber) === lineNumber

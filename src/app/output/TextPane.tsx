@@ -3,7 +3,7 @@ import type { CodePaneProps } from '../../editor/CodePane.tsx'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { Button } from '../../ui/Button.tsx'
 import { keepIndentation } from '../../ui/keep-indentation.ts'
-import { useShownTheme } from '../base/state/preferences.ts'
+import { useEffectiveTheme } from '../base/state/preferences.ts'
 import { useWizard } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 import { isNarrowScreen } from '../base/state/output-view.ts'
@@ -38,7 +38,7 @@ export function TextPane({
   ...paneProps
 }: TextPaneProps): React.JSX.Element {
   const shouldLoadEditor = useShouldLoadEditor()
-  const theme = useShownTheme()
+  const theme = useEffectiveTheme()
   const { label, text, editCallbacks } = paneProps
   const readOnlyView = <FoldedText {...paneProps} />
   // This view is for phones, and for an editor that has failed to load. Without `editCallbacks`, the file is

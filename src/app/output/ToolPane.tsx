@@ -1,7 +1,7 @@
 import { useCallback } from 'react'
-import { useDelivery } from '../export/delivery.ts'
+import { useGeneratedFiles } from '../export/delivery.ts'
 import styles from './ValuesPane.module.css'
-import { useCopyableText } from './FileActions.tsx'
+import { useRegisterTabText } from './FileActions.tsx'
 import { TextPane } from './TextPane.tsx'
 
 /**
@@ -9,13 +9,13 @@ import { TextPane } from './TextPane.tsx'
  * Flux or Terraform. If there is no file, it says why.
  */
 export default function ToolPane(): React.JSX.Element {
-  const installerOutput = useDelivery('tool')
+  const installerOutput = useGeneratedFiles('tool')
   const [mainFile] = installerOutput.files
 
   // Give the text to the Copy and Download buttons above the tab. Null disables them.
   const fileText = mainFile?.text ?? ''
   const getFileText = useCallback(() => fileText, [fileText])
-  useCopyableText(mainFile ? getFileText : null)
+  useRegisterTabText(mainFile ? getFileText : null)
 
   if (!mainFile) return <p className={styles['note']}>{installerOutput.problem}</p>
   const syntax = mainFile.language === 'yaml' ? 'yaml' : 'plaintext'

@@ -1,21 +1,21 @@
 import { lazy, useCallback, useMemo } from 'react'
 import { nestValuesText, namePlaceholder } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
-import { toEditorText } from '../../editor/text.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
 import { Kbd, RichText } from '../../ui/Text.tsx'
-import { editValues, flushEditorText, getEditorText } from '../base/state/edit-values.ts'
+import { handleEditorTextChange, applyEditorTextToConfig, getEditorText } from '../base/state/edit-values.ts'
 import { useIsNarrowScreen } from '../base/state/output-view.ts'
-import { type FindingMarker, findMarkers } from '../base/routing/place-finding.ts'
+import { type FindingMarker, locateFindingsInText } from '../base/routing/place-finding.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { getWizardState, useValuesText, useWizard, selectValuesText } from '../base/state/store.ts'
-import { useCopyableText } from './FileActions.tsx'
-import { announceTyping, useEditorHighlight } from './follow-form.ts'
+import { useRegisterTabText } from './FileActions.tsx'
+import { markNextChangeAsTyped, useEditorHighlight } from './follow-form.ts'
 import { generatedManifestPattern } from './long-blocks.ts'
 import { messages } from './messages.ts'
 import { TextPane } from './TextPane.tsx'
 import styles from './ValuesPane.module.css'
 import { listFleetNames, useShownMemberState, useShownMemberName } from '../base/state/shown-cluster.ts'
-import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
+import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 
 // The output tab "values.yaml". It shows the values file in an editor, which scrolls to the field that the
 // user is working on in the form. In a fleet, several virtual clusters (its members) share that file, and the
@@ -33,15 +33,15 @@ const ValuesEditor = lazy(() => loadEditor(() => import('../language/ValuesEdito
 /** Undo and redo first write pending keystrokes to the config, so that the history includes them. */
 const editCallbacks = {
   onEdit: (text: string): void => {
-    announceTyping()
-    editValues(text)
+    markNextChangeAsTyped()
+    handleEditorTextChange(text)
   },
   onUndo: (): void => {
-    flushEditorText()
+    applyEditorTextToConfig()
     undo()
   },
   onRedo: (): void => {
-    flushEditorText()
+    applyEditorTextToConfig()
     redo()
   },
 }
@@ -58,8 +58,10 @@ export default function ValuesPane(): React.JSX.Element {
       {isMemberSelected ? <FleetMemberValues /> : <EditableValues />}
       {isFleet && (
         <p className={styles['clusters']}>
-          <ClusterChoice until="shared-values" />
-          {isMemberSelected ? messages.merged() : messages.placeholder(namePlaceholder)}
+          <FleetMemberSelect defaultView="shared-values" />
+          {isMemberSelected
+            ? messages.mergedValuesReadOnly()
+            : messages.clusterNamePlaceholderHint(namePlaceholder)}
         </p>
       )}
     </div>
@@ -70,7 +72,7 @@ export default function ValuesPane(): React.JSX.Element {
 function FleetMemberValues(): React.JSX.Element {
   const text = useShownMemberState('shared-values', selectValuesText)
   const getText = useCallback(() => text, [text])
-  useCopyableText(getText)
+  useRegisterTabText(getText)
   return <TextPane label="values.yaml" text={text} />
 }
 
@@ -81,7 +83,7 @@ function EditableValues(): React.JSX.Element {
   const isTextComputed = useWizard((state) => state.areRulesLoaded)
   const { pathLabel, removalExtent, ...highlightProps } = useEditorHighlight()
   const findingMarkers = useFindingMarkersOnPhone(text)
-  useCopyableText(isTextComputed ? buildCompleteFileText : null)
+  useRegisterTabText(isTextComputed ? buildCompleteFileText : null)
   return (
     <div className={styles['body']}>
       <div className={styles['editor']} data-values-editor>
@@ -95,7 +97,7 @@ function EditableValues(): React.JSX.Element {
           editor={ValuesEditor}
         />
       </div>
-      {isTextComputed && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
+      {isTextComputed && text === '' && <p className={styles['note']}>{messages.fileIsEmpty()}</p>}
       <WrapperChartHint />
       <Footer pathLabel={pathLabel} removalExtent={removalExtent} />
     </div>
@@ -115,7 +117,7 @@ function useFindingMarkersOnPhone(text: string): readonly FindingMarker[] {
   return useMemo(() => {
     if (!findings) return []
     const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
-    return findMarkers(toEditorText(text), errorsAndWarnings).map(({ marker }) => marker)
+    return locateFindingsInText(stripBomAndCrlf(text), errorsAndWarnings).map(({ marker }) => marker)
   }, [text, findings])
 }
 
@@ -133,7 +135,7 @@ function WrapperChartHint(): React.JSX.Element | null {
   const userChart = useWizard((state) => state.catalog.userChart)
   if (!userChart || userChart.valuesPrefix.length === 0) return null
   const wrapperKey = userChart.valuesPrefix.join('.')
-  return <p className={styles['note']}>{messages.below(wrapperKey, userChart.name)}</p>
+  return <p className={styles['note']}>{messages.valuesNestedUnderKey(wrapperKey, userChart.name)}</p>
 }
 
 /**
@@ -145,14 +147,14 @@ function Footer({ pathLabel, removalExtent }: FooterProps): React.JSX.Element {
     <p className={styles['foot']}>
       {removalExtent && (
         <span className={styles['removed']}>
-          {removalExtent === 'all' ? messages.removed() : messages.removedFrom()}
+          {removalExtent === 'all' ? messages.removedSettingLabel() : messages.removedLinesLabel()}
         </span>
       )}
       <code className={styles['path']} data-testid="marked-path">
         <bdi>{pathLabel}</bdi>
       </code>
       <span className={styles['hint']}>
-        <RichText text={messages.leaveEditor()} marks={keyTagRenderers} />
+        <RichText text={messages.leaveEditorHint()} renderersByTag={keyTagRenderers} />
       </span>
     </p>
   )

@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
-import { compareFiles, type PathTest } from './changed-lines.ts'
+import { compareValuesTexts, type PathPredicate } from './changed-lines.ts'
 
 const isBelow =
-  (key: string): PathTest =>
+  (key: string): PathPredicate =>
   (path) =>
     path[0] === key
 
 /** The main change as `2-4 a.b`, or `below 2 a.b` if it was removed. */
-function describeMain(before: string, after: string, ...preferences: readonly PathTest[]): string | null {
-  const { mainChange: main } = compareFiles(before, after, preferences)
+function describeMain(
+  before: string,
+  after: string,
+  ...preferences: readonly PathPredicate[]
+): string | null {
+  const { mainChange: main } = compareValuesTexts(before, after, preferences)
   if (!main) return null
   const lines = main.isRemoved ? `below ${main.firstLine}` : `${main.firstLine}-${main.lastLine}`
   return `${lines} ${main.path.join('.')}`.trim()
@@ -27,7 +31,10 @@ test.each<[string, string, string, number[], number[], string | null]>([
   ['a repaired text', 'a: 1\nb: [\n', 'a: 1\nb: []\n', [2], [], '2-2 b'],
   ['another file', 'a: 1\n', '- 1\n'.repeat(1100), [], [], null],
 ])('%s', (_, before, after, lines, gaps, main) => {
-  expect(compareFiles(before, after, [])).toMatchObject({ changedLines: lines, linesAboveRemovals: gaps })
+  expect(compareValuesTexts(before, after, [])).toMatchObject({
+    changedLines: lines,
+    linesAboveRemovals: gaps,
+  })
   expect(describeMain(before, after)).toBe(main)
 })
 

@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { findLinePaths, isPathPrefix, type Path } from '../../core/index.ts'
+import { listPathsByLineIndex, isPathPrefix, type Path } from '../../core/index.ts'
 
 // Compares the values file before and after an action, so that the editor can highlight the changed lines and
 // scroll to the most relevant change. Line numbers start at 1, and refer to the new text unless stated
@@ -24,7 +24,7 @@ interface MainChange {
   readonly isRemoved: boolean
 }
 
-export type PathTest = (path: Path) => boolean
+export type PathPredicate = (path: Path) => boolean
 
 /** A line of the old or the new text, with the path of the setting to which it belongs. */
 interface Line {
@@ -64,10 +64,10 @@ const listIndexPattern = /^\d+$/
  * Compares two values files line by line. `priorityTests` select the main change: it is a changed setting
  * that passes the earliest possible test, or else any changed setting.
  */
-export function compareFiles(
+export function compareValuesTexts(
   oldText: string,
   newText: string,
-  priorityTests: readonly PathTest[],
+  priorityTests: readonly PathPredicate[],
 ): ValuesDifference {
   const hunks = findHunks(oldText, newText)
   const [firstHunk] = hunks
@@ -128,7 +128,7 @@ function groupIntoHunks(
 
 /** `hasPaths` is false, and every path is empty, if the text cannot be parsed. */
 function parseLines(text: string): { readonly lines: readonly Line[]; readonly hasPaths: boolean } {
-  const paths = findLinePaths(text)
+  const paths = listPathsByLineIndex(text)
   const lines = text
     .split('\n')
     .map((lineText, index): Line => ({ number: index + 1, text: lineText, path: paths?.[index] ?? [] }))
@@ -146,7 +146,7 @@ function joinPathAndText(line: Line): string {
 }
 
 /** Tries one test after another. For each test, an added value is preferred to a removed one. */
-function findMainChange(hunks: readonly Hunk[], priorityTests: readonly PathTest[]): MainChange | null {
+function findMainChange(hunks: readonly Hunk[], priorityTests: readonly PathPredicate[]): MainChange | null {
   // If a hunk adds a value that passes a priority test, the user wants to see that value, and not what it has
   // replaced.
   const addsPriorityValue = ({ addedLines }: Hunk): boolean =>
@@ -159,7 +159,7 @@ function findMainChange(hunks: readonly Hunk[], priorityTests: readonly PathTest
   return null
 }
 
-function findAddition(hunks: readonly Hunk[], isRelevant: PathTest): MainChange | null {
+function findAddition(hunks: readonly Hunk[], isRelevant: PathPredicate): MainChange | null {
   for (const { addedLines, startLineNumber } of hunks) {
     const valueLine = findValueLine(addedLines, isRelevant)
     if (!valueLine) continue
@@ -173,7 +173,7 @@ function findAddition(hunks: readonly Hunk[], isRelevant: PathTest): MainChange 
   return null
 }
 
-function findRemoval(hunks: readonly Hunk[], isRelevant: PathTest): MainChange | null {
+function findRemoval(hunks: readonly Hunk[], isRelevant: PathPredicate): MainChange | null {
   for (const hunk of hunks) {
     const valueLine = findValueLine(hunk.removedLines, isRelevant)
     if (!valueLine) continue
@@ -212,7 +212,7 @@ function onlyRemovesValues({ addedLines, removedLines }: Hunk): boolean {
   return removedLines.some(hasValue) && !addedLines.some(hasValue)
 }
 
-function findValueLine(lines: readonly Line[], isRelevant: PathTest): Line | undefined {
+function findValueLine(lines: readonly Line[], isRelevant: PathPredicate): Line | undefined {
   return lines.find((line) => hasValue(line) && isRelevant(line.path))
 }
 

@@ -1,7 +1,7 @@
 import { isSameJson, formatPath, createYamlLocator, type Path } from '../../core/index.ts'
-import { findBlocks, hidesLine } from '../../editor/blocks.ts'
+import { findAutoFoldRanges, isFoldHidingLine } from '../../editor/blocks.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
-import { toEditorText } from '../../editor/text.ts'
+import { stripBomAndCrlf } from '../../editor/text.ts'
 import { listStepFields, valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import { getWizardState, selectValuesText, type WizardState } from '../base/state/store.ts'
 import type { ValuesDifference } from './changed-lines.ts'
@@ -103,7 +103,7 @@ export function isSettingInValuesText(path: Path): boolean {
 }
 
 export function selectNormalisedValuesText(state: WizardState): string {
-  return toEditorText(selectValuesText(state))
+  return stripBomAndCrlf(selectValuesText(state))
 }
 
 function getRemovalExtent(removedPath: Path): 'all' | 'part' {
@@ -116,9 +116,9 @@ function getRemovalExtent(removedPath: Path): 'all' | 'part' {
  */
 function formatFoldedLineSuffix(text: string, difference: ValuesDifference): string {
   const { changedLines, linesAboveRemovals, mainChange } = difference
-  const foldedBlocks = findBlocks(text, generatedManifestPattern)
+  const foldedBlocks = findAutoFoldRanges(text, generatedManifestPattern)
   const changedFoldedLines = changedLines.filter((line) =>
-    foldedBlocks.some((block) => hidesLine(block, line)),
+    foldedBlocks.some((block) => isFoldHidingLine(block, line)),
   )
   const isSingleLineChange = changedFoldedLines.length === 1 && linesAboveRemovals.length === 0
   if (!mainChange || !isSingleLineChange) return ''
@@ -144,7 +144,7 @@ function findStepLine(stepId: string): number | null {
 function findSettingLine(path: Path): number | null {
   const location = locateSettingOrParent(path)
   // The location of a parent has a smaller depth.
-  return location?.depth === path.length ? location.startLine : null
+  return location?.foundKeyCount === path.length ? location.startLine : null
 }
 
 /** Locates a setting in the current values file, or its nearest parent if the file lacks the setting. */

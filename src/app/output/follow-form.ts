@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import { isSameJson, isPathPrefix, type Path } from '../../core/index.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { isSameJson, isPathPrefix, type Path, type Config } from '../../core/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFormLocations } from '../../wizard/steps/field-index.ts'
-import { readView, useView } from '../base/routing/route.ts'
+import { readValidView, useView } from '../base/routing/route.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { notify } from '../base/state/notices.ts'
 import {
@@ -13,7 +13,7 @@ import {
   selectValuesText,
   type WizardState,
 } from '../base/state/store.ts'
-import { compareFiles, type PathTest } from './changed-lines.ts'
+import { compareValuesTexts, type PathPredicate } from './changed-lines.ts'
 import {
   buildChangeHighlight,
   buildFocusHighlight,
@@ -26,9 +26,8 @@ import {
   selectNormalisedValuesText,
 } from './editor-highlight.ts'
 import { messages } from './messages.ts'
-import { subscribeToFieldChoice } from './on-field-chosen.ts'
-import type { Config } from '../../core/config.ts'
-import { useRevealRequest } from '../base/routing/reveal-in-output.ts'
+import { subscribeToUserFieldFocus } from './on-field-chosen.ts'
+import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a
 // step, focused a field, changed the config, or followed a link to a line.
@@ -55,13 +54,13 @@ const follower: FollowerState = {
 
 const useHighlightStore = create<EditorHighlight>()(() => emptyEditorHighlight)
 
-const stepIds = steps.map(({ id }) => id)
+const stepIds = wizardStepOutlines.map(({ id }) => id)
 
 /** Returns the lines that the values editor should highlight and scroll to, and keeps them up to date. */
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const revealRequest = useRevealRequest()
+  const revealRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
     if (areRulesLoaded) followOpenedView(viewId)
@@ -81,7 +80,7 @@ export function useEditorHighlight(): EditorHighlight {
  * Call this before the editor itself changes the config. What the user types there is neither highlighted nor
  * scrolled to.
  */
-export function announceTyping(): void {
+export function markNextChangeAsTyped(): void {
   follower.isNextChangeTyped = true
 }
 
@@ -95,7 +94,7 @@ function subscribeOnce(): void {
     lastState = newState
     if (newState.config !== oldState.config) followConfigChange(oldState, newState)
   })
-  subscribeToFieldChoice((path) => setHighlight(buildSettingHighlight(path)))
+  subscribeToUserFieldFocus((path) => setHighlight(buildSettingHighlight(path)))
 }
 
 function followOpenedView(viewId: string): void {
@@ -114,7 +113,7 @@ function followOpenedView(viewId: string): void {
 
 function followConfigChange(oldState: WizardState, newState: WizardState): void {
   if (isChangeHiddenByInvalidText(oldState.config, newState.config)) {
-    notify({ tone: 'info', text: messages.waitsForRepair() })
+    notify({ tone: 'info', text: messages.changeHiddenByFileError() })
   }
   const wasTypedInEditor = follower.isNextChangeTyped
   follower.isNextChangeTyped = false
@@ -133,8 +132,8 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
 
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
-  if (wasRenamed) return buildRenamingHighlight(compareFiles(oldText, newText, []))
-  const difference = compareFiles(oldText, newText, listChangePriorityTests())
+  if (wasRenamed) return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
+  const difference = compareValuesTexts(oldText, newText, listChangePriorityTests())
   return buildChangeHighlight(difference, newText, useHighlightStore.getState())
 }
 
@@ -142,12 +141,12 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
  * Among several changed settings, the user looks first for those of the focused field, and then for those of
  * the current step.
  */
-function listChangePriorityTests(): readonly PathTest[] {
+function listChangePriorityTests(): readonly PathPredicate[] {
   const fieldPath = findFocusedFieldPath() ?? []
-  const viewId = readView(stepIds)
-  const belongsToFocusedField: PathTest = (path) =>
+  const viewId = readValidView(stepIds)
+  const belongsToFocusedField: PathPredicate = (path) =>
     fieldPath.length > 0 && (isPathPrefix(fieldPath, path) || isPathPrefix(path, fieldPath))
-  const belongsToCurrentStep: PathTest = (path) =>
+  const belongsToCurrentStep: PathPredicate = (path) =>
     findFormLocations(path).some(({ stepId }) => stepId === viewId)
   return [belongsToFocusedField, belongsToCurrentStep]
 }
@@ -177,7 +176,7 @@ function isChangeHiddenByInvalidText(oldConfig: Config, newConfig: Config): bool
 }
 
 function setHighlight(highlight: EditorHighlight): void {
-  follower.highlightViewId = readView(stepIds)
+  follower.highlightViewId = readValidView(stepIds)
   useHighlightStore.setState(highlight)
 }
 

@@ -3,38 +3,39 @@ import { t } from '../../i18n/index.ts'
 // The texts of the output pane, which shows the values file and the manifests.
 
 /** The texts of the buttons beside the output tabs. They are separate because the page needs them at once. */
-export const actionMessages = {
+export const outputToolbarMessages = {
   /** Follows the words "Copy" and "Download". */
-  manifests: () => t`manifests`,
+  manifestsNoun: () => t`manifests`,
   download: () => t`Download`,
   downloadNamed: (name: string) => t`Download ${name}`,
-  more: () => t`More for the output`,
+  moreActions: () => t`More for the output`,
 }
 
 export const messages = {
-  waitsForRepair: () => t`The file will show this change once its error is fixed.`,
-  merged: () => t`The shared values, merged with those of this cluster. Read-only.`,
-  placeholder: (placeholder: string) => t`In a value, ${placeholder} is replaced by each cluster’s name.`,
-  nothingSet: () => t`The file is empty: the chart defaults apply.`,
-  below: (key: string, parentChartName: string) =>
+  changeHiddenByFileError: () => t`The file will show this change once its error is fixed.`,
+  mergedValuesReadOnly: () => t`The shared values, merged with those of this cluster. Read-only.`,
+  clusterNamePlaceholderHint: (placeholder: string) =>
+    t`In a value, ${placeholder} is replaced by each cluster’s name.`,
+  fileIsEmpty: () => t`The file is empty: the chart defaults apply.`,
+  valuesNestedUnderKey: (key: string, parentChartName: string) =>
     t`In the file, these values are nested under "${key}", where ${parentChartName} expects them.`,
   /** The path of the setting follows. */
-  removed: () => t`Removed:`,
+  removedSettingLabel: () => t`Removed:`,
   /** The path of the setting follows. */
-  removedFrom: () => t`Lines removed from:`,
+  removedLinesLabel: () => t`Lines removed from:`,
   edit: () => t`Edit`,
   done: () => t`Done`,
-  leaveEditor: () => t`<key>Esc</key>, then <key>Tab</key> leaves the editor`,
+  leaveEditorHint: () => t`<key>Esc</key>, then <key>Tab</key> leaves the editor`,
 
   manifests: () => t`Manifests`,
   goToObject: () => t`Go to an object`,
-  objects: (count: number) => t`${count} objects`,
+  objectCount: (count: number) => t`${count} objects`,
   changed: () => t`changed`,
   previousChange: () => t`Previous change`,
   nextChange: () => t`Next change`,
   assumedKubeVersion: (version: string) =>
     t`Rendered for Kubernetes ${version} on the host. <link>Set your version</link> for exact results.`,
-  twoParts: (version: string) =>
+  kubeVersionLacksPatch: (version: string) =>
     t`${version} is treated as ${version}.0, as in Helm 3. Helm 4 passes it to this chart unchanged, which leads to different image tags. Enter all three parts.`,
   whyNoManifests: () => t`Why there are no manifests`,
   helmRejects: () => t`Helm would reject these values`,

@@ -10,7 +10,7 @@ const userInputEvents = ['pointerdown', 'keydown']
  * After a change of the config, the page may move the focus itself, for example away from the button of a
  * fix. That is ignored, so that the output keeps showing the change.
  */
-export function subscribeToFieldChoice(listener: (path: Path) => void): () => void {
+export function subscribeToUserFieldFocus(listener: (path: Path) => void): () => void {
   let lastConfig = getWizardState().config
   let hasConfigChangedSinceInput = false
   const onUserInput = (): void => {

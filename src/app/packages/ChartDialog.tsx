@@ -1,6 +1,6 @@
 import type { SettingChange } from '../../core/index.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { messages } from '../base/loading/offered-charts.ts'
+import { chartPackageMessages } from '../base/loading/offered-charts.ts'
 import type { ChartDifferences } from '../base/state/open-dialog.ts'
 import styles from './ChartDialog.module.css'
 
@@ -19,10 +19,10 @@ interface ChartDialogProps {
 export default function ChartDialog({ differences, onClose }: ChartDialogProps): React.JSX.Element {
   const { title, baseVersion, changes } = differences
   return (
-    <Dialog title={messages.title(title, baseVersion)} onClose={onClose} wide>
-      <ChangeList title={messages.added()} changes={changes.filter(isAdded)} />
-      <ChangeList title={messages.changed()} changes={changes.filter(isModified)} />
-      <ChangeList title={messages.gone()} changes={changes.filter(isRemoved)} />
+    <Dialog title={chartPackageMessages.differencesTitle(title, baseVersion)} onClose={onClose} isWide>
+      <ChangeList title={chartPackageMessages.addedSettings()} changes={changes.filter(isAdded)} />
+      <ChangeList title={chartPackageMessages.changedSettings()} changes={changes.filter(isModified)} />
+      <ChangeList title={chartPackageMessages.removedSettings()} changes={changes.filter(isRemoved)} />
     </Dialog>
   )
 }

@@ -10,17 +10,17 @@ import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
 import { useDeferredOutput } from '../../ui/pending-loads.ts'
-import { copyNames } from '../../ui/messages.ts'
+import { copyButtonAriaLabels } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { clearRequestedChapter, useRequestedChapter } from '../base/state/output-view.ts'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { explainMissingRunbook, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
+import { readRunbookFailureReason, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
 import styles from './RunbookPage.module.css'
 import { useShownMemberState } from '../base/state/shown-cluster.ts'
-import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
+import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
@@ -34,8 +34,8 @@ const settingPathPattern = /^[a-z]\w*(\.\w+)+$/i
 
 export default function RunbookPage(): React.JSX.Element {
   const runbook = useRunbook()
-  const titleRef = useStepTitle('runbook', t`Runbook`)
-  const hasChapters = runbook !== null && explainMissingRunbook(runbook) === null
+  const titleRef = useStepHeadingRef('runbook', t`Runbook`)
+  const hasChapters = runbook !== null && readRunbookFailureReason(runbook) === null
   return (
     <article className={styles['page']} aria-label={t`Runbook`}>
       <h1 ref={titleRef} tabIndex={-1}>
@@ -66,7 +66,7 @@ interface RunbookProps {
 }
 
 function RunbookOrFailure({ runbook }: RunbookProps): React.JSX.Element {
-  const failureReason = explainMissingRunbook(runbook)
+  const failureReason = readRunbookFailureReason(runbook)
   return failureReason === null ? (
     <RunbookContent runbook={runbook} />
   ) : (
@@ -85,7 +85,7 @@ function FailureNotice({ reason }: { readonly reason: string }): React.JSX.Eleme
         <p>
           <RichText
             text={t`<link>Findings</link> explain how to fix it.`}
-            marks={{ link: renderFindingsLink }}
+            renderersByTag={{ link: renderFindingsLink }}
           />
         </p>
       )}
@@ -140,10 +140,10 @@ function buildHeadingId(chapterId: string): string {
 
 function Toolbar({ runbook }: RunbookProps): React.JSX.Element {
   const getMarkdown = (): string => formatRunbookMarkdown(runbook)
-  const copyMarkdownLabel = copyNames.idle(t`Markdown`)
+  const copyMarkdownLabel = copyButtonAriaLabels.idle(t`Markdown`)
   return (
     <div className={styles['actions']}>
-      <ClusterChoice until="first-member" />
+      <FleetMemberSelect defaultView="first-member" />
       <CopyButton getText={getMarkdown} label={copyMarkdownLabel} variant="plain" />
       <DownloadButton fileName={buildRunbookFileName()} getText={getMarkdown} size="small">
         {t`Download Markdown`}

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject } from '../../core/index.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildRunbookFiles } from './runbook-files.ts'
 
 async function filesOf(overrides: JsonObject): Promise<ReturnType<typeof buildRunbookFiles>> {
-  const version = await loadVersion(defaultConfig.chart)
+  const version = await loadChartOfMinor(defaultConfig.chart)
   if (!version) throw new Error('the default chart is missing')
   const release = { ...defaultConfig.release, name: 'team-a', namespace: 'tenants' }
   const config = { ...defaultConfig, release, overrides }

@@ -1,6 +1,6 @@
 import { deriveTopology } from '../../core/index.ts'
 import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../core/operate/runbook/runbook.ts'
-import type { TargetFile } from '../../core/exchange/installers/index.ts'
+import type { DownloadFile } from '../../core/exchange/installers/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
@@ -10,7 +10,7 @@ import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
 
 /** Returns the reason why the runbook could not be built; null if it was built. */
-export function explainMissingRunbook({ sections }: Runbook): string | null {
+export function readRunbookFailureReason({ sections }: Runbook): string | null {
   // Instead of failing, the core returns a runbook with the section `missing`, which starts with the reason.
   const section = sections.find(({ id }) => id === 'missing')
   if (!section) return null
@@ -23,16 +23,21 @@ export function explainMissingRunbook({ sections }: Runbook): string | null {
  * rules and chart templates have loaded.
  */
 export function buildPageRunbook({ config, catalog, view }: FormState): Runbook {
-  return buildRunbook({ config, catalog, view, topology: deriveTopology(view.effective, catalog.minor) })
+  return buildRunbook({
+    config,
+    catalog,
+    view,
+    topology: deriveTopology(view.effectiveValues, catalog.minor),
+  })
 }
 
 /**
  * Builds the Markdown file for a download bundle, or no file if the runbook could not be built. It never
  * contains passwords.
  */
-export function buildRunbookFiles(state: FormState, fileName = 'RUNBOOK.md'): readonly TargetFile[] {
+export function buildRunbookFiles(state: FormState, fileName = 'RUNBOOK.md'): readonly DownloadFile[] {
   const runbook = buildPageRunbook(state)
-  if (explainMissingRunbook(runbook) !== null) return []
+  if (readRunbookFailureReason(runbook) !== null) return []
   return [{ name: fileName, text: formatRunbookMarkdown(runbook), language: 'markdown' }]
 }
 
@@ -40,9 +45,9 @@ export function buildRunbookFiles(state: FormState, fileName = 'RUNBOOK.md'): re
  * Builds a separate runbook for each of several virtual clusters, because the commands contain the cluster's
  * name.
  */
-export async function buildFleetRunbooks(clusterNames: readonly string[]): Promise<readonly TargetFile[]> {
+export async function buildFleetRunbooks(clusterNames: readonly string[]): Promise<readonly DownloadFile[]> {
   const state = getWizardState()
-  const files: TargetFile[] = []
+  const files: DownloadFile[] = []
   for (const name of clusterNames) {
     await yieldToEventLoop()
     files.push(...buildRunbookFiles(buildMemberState(state, name), `runbooks/${name}.md`))

@@ -1,10 +1,9 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { defaultConfig, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const password = 'hunter2secret'
 const named: Config = {

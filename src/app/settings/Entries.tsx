@@ -6,10 +6,15 @@ import { Button, IconButton } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { openSetting } from '../base/routing/setting-address.ts'
+import { openSettingAndFocus } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useDeepEqualSelector, useWizard } from '../base/state/store.ts'
-import { buildAddItemPatch, buildAddKeyPatch, listEntryKeys, buildRemoveEntryPatch } from './edit-entries.ts'
+import {
+  buildAddListItemPatch,
+  buildAddMapEntryPatch,
+  listEntryKeys,
+  buildRemoveEntryPatch,
+} from './edit-entries.ts'
 import styles from './Entries.module.css'
 import { settingEntryMessages as messages } from './messages.ts'
 import { SettingLink } from './SectionChildren.tsx'
@@ -33,15 +38,15 @@ interface SettingEntriesProps {
 
 export function SettingEntries({ path, pathInEntry = [], isList }: SettingEntriesProps): React.JSX.Element {
   // The keys of a list are its indexes.
-  const keys = useDeepEqualSelector(({ view }) => listEntryKeys(view.effective, path))
+  const keys = useDeepEqualSelector(({ view }) => listEntryKeys(view.effectiveValues, path))
   const defaults = useWizard(({ catalog }) => catalog.defaults)
 
   function addAndOpenEntry(key: string): void {
     const patch = isList
-      ? buildAddItemPatch(getWizardState().view.effective, path)
-      : buildAddKeyPatch(path, key)
+      ? buildAddListItemPatch(getWizardState().view.effectiveValues, path)
+      : buildAddMapEntryPatch(path, key)
     dispatchEdit(patch)
-    openSetting([...path, key, ...pathInEntry], /* focusTarget */ 'control')
+    openSettingAndFocus([...path, key, ...pathInEntry], /* focusTarget */ 'control')
   }
 
   return (

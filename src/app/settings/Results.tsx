@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { getAtPath, type JsonObject } from '../../core/index.ts'
 import { EmptyState, Kbd } from '../../ui/Text.tsx'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
-import { splitQueryWords } from '../../wizard/search/query.ts'
+import { listWordsToHighlight } from '../../wizard/search/query.ts'
 import { type FoundSetting, searchSettings } from '../../wizard/search/search.ts'
 import { useSearchQuery } from '../base/routing/setting-address.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -11,8 +11,8 @@ import { findSearchResultTarget } from './landing.ts'
 import { searchResultMessages as messages } from './messages.ts'
 import styles from './Results.module.css'
 import { SearchResultOption } from './SearchResultOption.tsx'
-import { useLifetimes } from './use-lifetimes.ts'
-import type { FilterName } from './tree-filters.ts'
+import { useSettingVersionRanges } from './use-lifetimes.ts'
+import type { SettingsFilterId } from './tree-filters.ts'
 import type { FormState } from '../../wizard/form/step.ts'
 import { type SearchIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
@@ -51,11 +51,11 @@ const resultGroups: readonly ResultGroup[] = [
 ]
 
 interface ResultsProps {
-  readonly filterId: FilterName
+  readonly filterId: SettingsFilterId
   readonly filterControl: React.ReactNode
 }
 
-export function Results({ filterId, filterControl }: ResultsProps): React.JSX.Element {
+export function SettingsSearchResults({ filterId, filterControl }: ResultsProps): React.JSX.Element {
   const { text: query, selectedIndex } = useSearchQuery()
   const results = useSearchResults(query, filterId)
   // The button for more results applies only to the query for which it was clicked.
@@ -78,7 +78,7 @@ export function Results({ filterId, filterControl }: ResultsProps): React.JSX.El
   )
 }
 
-function useSearchResults(query: string, filterId: FilterName): readonly FoundSetting[] {
+function useSearchResults(query: string, filterId: SettingsFilterId): readonly FoundSetting[] {
   const overrides = useWizard((state) => state.view.minimalOverrides)
   const indexes = useSearchIndexes()
   const config = useWizard((state) => state.config)
@@ -97,15 +97,15 @@ function useSearchResults(query: string, filterId: FilterName): readonly FoundSe
 function useSearchIndexes(): readonly SearchIndex[] {
   const catalog = useWizard((state) => state.catalog)
   const overrides = useWizard((state) => state.view.minimalOverrides)
-  const versionRanges = useLifetimes()
-  const chartIndex = buildSearchIndex(catalog, versionRanges.all, listSearchGuides)
+  const versionRanges = useSettingVersionRanges()
+  const chartIndex = buildSearchIndex(catalog, versionRanges.rangesOfAllSettings, listSearchGuides)
   return useMemo(
     () => [chartIndex, buildUserPathIndex(catalog, overrides, chartIndex)],
     [catalog, overrides, chartIndex],
   )
 }
 
-function passesFilter(result: SearchEntry, filterId: FilterName, overrides: JsonObject): boolean {
+function passesFilter(result: SearchEntry, filterId: SettingsFilterId, overrides: JsonObject): boolean {
   switch (filterId) {
     case 'all':
       return true
@@ -124,7 +124,7 @@ function passesFilter(result: SearchEntry, filterId: FilterName, overrides: Json
  */
 function removeStepIfFieldIsHidden(result: FoundSetting, formState: FormState): FoundSetting {
   if (!isFieldInStep(result)) return result
-  const isFieldVisible = findSearchResultTarget(result, formState).place !== null
+  const isFieldVisible = findSearchResultTarget(result, formState).formLocation !== null
   return isFieldVisible ? result : { ...result, stepTitle: null }
 }
 
@@ -136,7 +136,7 @@ function isFieldInStep({ stepTitle, guide }: SearchEntry): boolean {
  * Checks whether the result has exactly the path of the query, or meets the need that the query describes.
  */
 function isBestMatch(result: FoundSetting): boolean {
-  return result.isAnswer === true
+  return result.isDirectMatch === true
 }
 
 interface ResultListProps {
@@ -151,7 +151,7 @@ function ResultList({ results, query, selectedIndex }: ResultListProps): React.J
   const orderedResults = filledGroups.flatMap(({ members }) => members)
   const selectedResult = orderedResults[Math.min(selectedIndex, orderedResults.length - 1)]
   // Single letters are not highlighted.
-  const highlightedWords = splitQueryWords(query).filter((word) => word.length > 1)
+  const highlightedWords = listWordsToHighlight(query).filter((word) => word.length > 1)
   return (
     <div id="search-results" role="listbox" aria-label={messages.listLabel()} className={styles['list']}>
       {filledGroups.map(({ id, getTitle, members }) => (
@@ -181,7 +181,7 @@ function groupResults(results: readonly FoundSetting[]) {
 }
 
 /** Names the keyboard shortcuts that work while the search field has the focus. */
-export function SearchKeys(): React.JSX.Element {
+export function SearchKeyboardHints(): React.JSX.Element {
   return (
     <small className={styles['keys']} aria-hidden="true">
       <span>

@@ -1,11 +1,11 @@
 import { formatPath, getAtPath, isObject, type Json } from '../../core/index.ts'
-import { classNames } from '../../ui/Button.tsx'
-import { Breakable } from '../../ui/Text.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
+import { BreakAfterDots } from '../../ui/Text.tsx'
 import { findQuestionByPath } from '../../wizard/steps/field-index.ts'
 import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
-import { openFieldPlace } from '../base/routing/open-field.ts'
-import { endSearch } from '../base/routing/setting-address.ts'
+import { goToFormLocation } from '../base/routing/open-field.ts'
+import { clearSearch } from '../base/routing/setting-address.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
 import { splitBySearchMatches } from './highlight.ts'
 import { findLensField, findSearchResultTarget } from './landing.ts'
@@ -50,7 +50,7 @@ export function SearchResultOption({
       role="option"
       tabIndex={-1}
       aria-selected={isSelected}
-      className={classNames(styles['result'], isSelected && styles['chosen'])}
+      className={joinClassNames(styles['result'], isSelected && styles['chosen'])}
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => openResult(result)}
     >
@@ -61,10 +61,10 @@ export function SearchResultOption({
         {result.stepTitle}{' '}
         <SettingTags needsLicence={result.needsLicence} isDeprecated={result.isDeprecated} />
       </span>
-      <span className={classNames(styles['path'], guide && styles['words'])}>
+      <span className={joinClassNames(styles['path'], guide && styles['words'])}>
         <HighlightedText text={subtitle} words={highlightedWords} />
       </span>
-      <span className={classNames(styles['value'], isChanged && styles['own'])}>
+      <span className={joinClassNames(styles['value'], isChanged && styles['own'])}>
         {formatValueColumn(result, value)}
       </span>
     </div>
@@ -76,10 +76,10 @@ function scrollIntoView(option: HTMLElement | null): void {
 }
 
 function openResult(result: SearchEntry): void {
-  endSearch()
+  clearSearch()
   if (result.guide) return result.guide.open()
   const target = findSearchResultTarget(result, getWizardState())
-  return openFieldPlace(target.path, target.place)
+  return goToFormLocation(target.settingPath, target.formLocation)
 }
 
 interface HighlightedTextProps {
@@ -92,15 +92,15 @@ function HighlightedText({ text, words }: HighlightedTextProps): React.JSX.Eleme
   return (
     <>
       {splitBySearchMatches(text, words).map((part, index) =>
-        part.hit ? (
+        part.isMatch ? (
           // Parts have no other identity than their position.
           // eslint-disable-next-line react/no-array-index-key
           <mark key={index} className={styles['hit']}>
-            <Breakable text={part.text} />
+            <BreakAfterDots text={part.text} />
           </mark>
         ) : (
           // eslint-disable-next-line react/no-array-index-key
-          <Breakable key={index} text={part.text} />
+          <BreakAfterDots key={index} text={part.text} />
         ),
       )}
     </>
@@ -120,8 +120,8 @@ function findAnswerTitle(result: SearchEntry, state: WizardState): string | unde
  */
 function readCurrentValue(result: SearchEntry, { view }: WizardState): Json | undefined {
   const field = findLensField(result)
-  if (!field?.lens) return getAtPath(view.effective, result.editedPath)
-  const wholeValue = getAtPath(view.effective, field.path.split('.'))
+  if (!field?.lens) return getAtPath(view.effectiveValues, result.editedPath)
+  const wholeValue = getAtPath(view.effectiveValues, field.path.split('.'))
   return field.lens.read(wholeValue) ?? field.lens.defaultValue
 }
 

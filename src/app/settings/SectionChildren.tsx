@@ -1,22 +1,22 @@
 import { useMemo } from 'react'
 import { type Catalog, type ChartSetting, getAtPath, type Path } from '../../core/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { Count, VisuallyHidden } from '../../ui/Text.tsx'
+import { FindingCountBadge, VisuallyHidden } from '../../ui/Text.tsx'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
-import { formatSettingsAddress } from '../base/routing/setting-address.ts'
+import { formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
 import { useWizard } from '../base/state/store.ts'
 import { translateEntry } from '../form/entry-texts.ts'
 import { FieldRow } from '../form/FieldRow.tsx'
 import styles from './Entries.module.css'
 import { settingDetailMessages } from './messages.ts'
-import { formatRowLabel, listRowFindings } from './row-summary.ts'
+import { buildSettingRowLabel, listRowFindings } from './row-summary.ts'
 import { SettingTags } from './SettingTags.tsx'
 import { isWildcardKey } from './tree.ts'
-import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
+import { findWizardField, buildFallbackField } from '../../wizard/help/setting-field.ts'
 
 // Shows the content of a section in the view "All settings": a form field for each plain setting, and a link
 // to each subsection.
@@ -37,7 +37,7 @@ export function SectionChildren(props: SectionChildrenProps): React.JSX.Element 
       {editableSettings.length > 0 && (
         <div className={styles['rows']}>
           {editableSettings.map(({ path, setting }) => (
-            <SettingRow key={formatFullPath(path)} setting={setting} />
+            <SettingFormField key={formatFullPath(path)} setting={setting} />
           ))}
         </div>
       )}
@@ -80,14 +80,14 @@ function splitChildren(
  * Shows the form field that a setting has in the wizard's steps, or else a generic one. It works for any
  * path, including list items and keys with dots.
  */
-export function SettingRow({ setting }: { readonly setting: ChartSetting }): React.JSX.Element {
+export function SettingFormField({ setting }: { readonly setting: ChartSetting }): React.JSX.Element {
   const wizardField = useWizard((state) => findWizardField(setting.path, state))
   const field = useMemo(() => {
-    if (!wizardField) return buildGenericField(setting)
+    if (!wizardField) return buildFallbackField(setting)
     // Outside its step, a field has room for the long help.
     return { ...translateEntry(wizardField), help: findHelpText(setting.path) ?? '' }
   }, [wizardField, setting])
-  return <FieldRow entry={field} facts={setting} />
+  return <FieldRow entry={field} setting={setting} />
 }
 
 /**
@@ -97,12 +97,12 @@ export function SettingRow({ setting }: { readonly setting: ChartSetting }): Rea
 export function SettingLink({ path }: { readonly path: Path }): React.JSX.Element {
   const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
   const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
-  const value = useWizard(({ view }) => getAtPath(view.effective, path))
+  const value = useWizard(({ view }) => getAtPath(view.effectiveValues, path))
   const findings = useWizard(({ view }) => view.findings)
   const findingCounts = countFindings(listRowFindings(findings, { path, isExpanded: false }))
-  const { keyText, description } = formatRowLabel({ path, value })
+  const { keyText, description } = buildSettingRowLabel({ path, value })
   return (
-    <a href={`#${formatSettingsAddress(path)}`} className={styles['link']}>
+    <a href={`#${formatSettingsRoute(path)}`} className={styles['link']}>
       <span className={styles['name']}>{keyText}</span>
       <span className={styles['title']}>{description}</span>
       {isChanged && (
@@ -112,8 +112,8 @@ export function SettingLink({ path }: { readonly path: Path }): React.JSX.Elemen
         </span>
       )}
       <SettingTags {...setting} />
-      <Count severity="error" count={findingCounts.error} />
-      <Count severity="warning" count={findingCounts.warning} />
+      <FindingCountBadge severity="error" count={findingCounts.error} />
+      <FindingCountBadge severity="warning" count={findingCounts.warning} />
       <Icon name="chevron-right" size={14} />
     </a>
   )

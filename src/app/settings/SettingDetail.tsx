@@ -16,20 +16,20 @@ import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
-import { formatSettingsAddress } from '../base/routing/setting-address.ts'
+import { formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
 import { SettingEntries } from './Entries.tsx'
 import { absentSettingMessages, settingDetailMessages } from './messages.ts'
-import { findMissingSegment } from './edit-entries.ts'
-import { useLifetimes } from './use-lifetimes.ts'
+import { findMissingEntryIndex } from './edit-entries.ts'
+import { useSettingVersionRanges } from './use-lifetimes.ts'
 import styles from './SettingDetail.module.css'
-import { SectionChildren, SettingRow } from './SectionChildren.tsx'
+import { SectionChildren, SettingFormField } from './SectionChildren.tsx'
 import { SettingProperties } from './SettingProperties.tsx'
 import { SettingTags } from './SettingTags.tsx'
-import { findTreeNode, findEntryPattern, isListIndexKey, isWildcardKey } from './tree.ts'
+import { findTreeNode, findEntrySchemaNode, isListIndexKey, isWildcardKey } from './tree.ts'
 
 // The detail pane of "All settings". It shows the description, the form field and the subsections of one
 // setting or section. An "entry" is an item of a list, or a key of a free-form map.
@@ -83,11 +83,11 @@ function Breadcrumbs({ path }: PathProps): React.JSX.Element {
     <nav aria-label={settingDetailMessages.breadcrumbsLabel()} className={styles['crumbs']}>
       <ol>
         <li>
-          <a href={`#${formatSettingsAddress([])}`}>{settingDetailMessages.rootBreadcrumb()}</a>
+          <a href={`#${formatSettingsRoute([])}`}>{settingDetailMessages.rootBreadcrumb()}</a>
         </li>
         {parents.map((parent) => (
           <li key={formatFullPath(parent.path)}>
-            <a href={`#${formatSettingsAddress(parent.path)}`}>{parent.label}</a>
+            <a href={`#${formatSettingsRoute(parent.path)}`}>{parent.label}</a>
           </li>
         ))}
       </ol>
@@ -100,13 +100,13 @@ function ExistingSetting({ setting }: SettingProps): React.JSX.Element {
   const { path } = setting
   const catalog = useWizard((state) => state.catalog)
   // A path such as `env[].name` cannot be edited, because it leads through an entry that does not exist yet.
-  const missingEntryIndex = useWizard((state) => findMissingSegment(path, state))
+  const missingEntryIndex = useWizard((state) => findMissingEntryIndex(path, state))
   const isEditable = missingEntryIndex === null
   const schemaNode = useMemo(() => findTreeNode(buildCatalogTree(catalog), path), [catalog, path])
   // A mere section accepts no value. A path inside a free-form map has no schema node, but accepts one.
-  const acceptsValue = schemaNode?.isField ?? true
+  const acceptsValue = schemaNode?.acceptsValue ?? true
   const hasFormField = isEditable && acceptsValue
-  const hasEntriesWithSettings = schemaNode !== null && findEntryPattern(schemaNode) !== null
+  const hasEntriesWithSettings = schemaNode !== null && findEntrySchemaNode(schemaNode) !== null
   return (
     <>
       {/* A form field has its own description. */}
@@ -118,7 +118,7 @@ function ExistingSetting({ setting }: SettingProps): React.JSX.Element {
       {isEditable && hasEntriesWithSettings && (
         <SettingEntries path={path} isList={setting.type === 'array'} />
       )}
-      {hasFormField && <SettingRow setting={setting} />}
+      {hasFormField && <SettingFormField setting={setting} />}
       {schemaNode && <SectionChildren path={path} schemaNode={schemaNode} isEditable={isEditable} />}
       <SettingProperties setting={setting} acceptsValue={acceptsValue} />
     </>
@@ -175,7 +175,7 @@ function EntryChooser({ path, missingEntryIndex }: EntryChooserProps): React.JSX
       <p className={styles['pattern']}>
         <RichText
           text={settingDetailMessages.chooseOrAddEntry()}
-          marks={{ path: () => <code>{formatFullPath(collectionPath)}</code> }}
+          renderersByTag={{ path: () => <code>{formatFullPath(collectionPath)}</code> }}
         />
       </p>
       <SettingEntries path={collectionPath} pathInEntry={pathInEntry} isList={isList} />
@@ -190,7 +190,7 @@ function EntryChooser({ path, missingEntryIndex }: EntryChooserProps): React.JSX
 function AbsentSetting({ path }: PathProps): React.JSX.Element {
   const catalog = useWizard((state) => state.catalog)
   const isSet = useWizard(({ config }) => getAtPath(config.overrides, path) !== undefined)
-  const versionRange = useLifetimes().of(path)
+  const versionRange = useSettingVersionRanges().findRange(path)
   const helpText = findHelpText(path)
   return (
     <div className={styles['absent']}>
@@ -225,12 +225,12 @@ function SimilarSettingHint({
   const siblingKeys = parentNode ? [...parentNode.children.keys()] : []
   const similarKey = findSimilarName(path.at(-1) ?? '', siblingKeys)
   if (similarKey === null) return null
-  const href = `#${formatSettingsAddress([...parentPath, similarKey])}`
+  const href = `#${formatSettingsRoute([...parentPath, similarKey])}`
   return (
     <p>
       <RichText
         text={absentSettingMessages.didYouMean(similarKey)}
-        marks={{ link: (linkText) => <a href={href}>{linkText}</a> }}
+        renderersByTag={{ link: (linkText) => <a href={href}>{linkText}</a> }}
       />
     </p>
   )

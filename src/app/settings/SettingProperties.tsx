@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { ChartSetting, Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import {
   describeAllowedValues,
@@ -11,10 +11,10 @@ import {
 } from '../../wizard/help/setting-words.ts'
 import { useWizard } from '../base/state/store.ts'
 import { settingPropertyMessages as messages } from './messages.ts'
-import { useLifetimes } from './use-lifetimes.ts'
+import { useSettingVersionRanges } from './use-lifetimes.ts'
 import styles from './SettingDetail.module.css'
 import { SettingTags } from './SettingTags.tsx'
-import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
+import { findWizardField, buildFallbackField } from '../../wizard/help/setting-field.ts'
 
 // Lists the properties of a setting in the view "All settings": its type, default and allowed values, the
 // chart versions that have it, and the step of the wizard that edits it.
@@ -28,10 +28,10 @@ interface SettingPropertiesProps {
 export function SettingProperties({ setting, acceptsValue }: SettingPropertiesProps): React.JSX.Element {
   const wizardField = useWizard((state) => findWizardField(setting.path, state))
   const allowedValuesText = useMemo(
-    () => describeAllowedValues(setting, wizardField ?? buildGenericField(setting)),
+    () => describeAllowedValues(setting, wizardField ?? buildFallbackField(setting)),
     [wizardField, setting],
   )
-  const versionRange = useLifetimes().of(setting.path)
+  const versionRange = useSettingVersionRanges().findRange(setting.path)
   const step = wizardField ? findEditingStep(setting.path) : undefined
   return (
     <dl className={styles['facts']}>
@@ -53,7 +53,7 @@ export function SettingProperties({ setting, acceptsValue }: SettingPropertiesPr
 
 function findEditingStep(path: Path) {
   const stepId = findFirstFormLocation(path)?.stepId
-  return steps.find(({ id }) => id === stepId)
+  return wizardStepOutlines.find(({ id }) => id === stepId)
 }
 
 function TypeAndDefault({ setting }: { readonly setting: ChartSetting }): React.JSX.Element {

@@ -1,20 +1,20 @@
 import { memo, useCallback, useRef, useState } from 'react'
 import { getAtPath, type Path } from '../../core/index.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { Count, VisuallyHidden } from '../../ui/Text.tsx'
+import { FindingCountBadge, VisuallyHidden } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
 import { navigate } from '../base/routing/route.ts'
 import { useWizard } from '../base/state/store.ts'
-import { openSetting, formatSettingsAddress } from '../base/routing/setting-address.ts'
+import { openSettingAndFocus, formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { SettingTags } from './SettingTags.tsx'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
 import { settingsTreeMessages } from './messages.ts'
 import styles from './SettingsTree.module.css'
-import { formatRowLabel, listRowFindings } from './row-summary.ts'
-import type { FilterName } from './tree-filters.ts'
-import { isCollapsedSection, resolveTreeKey, type TreeKeyboardAction } from './tree-keyboard.ts'
+import { buildSettingRowLabel, listRowFindings } from './row-summary.ts'
+import type { SettingsFilterId } from './tree-filters.ts'
+import { isCollapsedSection, findTreeKeyboardAction, type TreeKeyboardAction } from './tree-keyboard.ts'
 import type { TreeRow } from './tree.ts'
 import { useTreeRows } from './use-tree-rows.ts'
 
@@ -23,7 +23,7 @@ import { useTreeRows } from './use-tree-rows.ts'
 
 interface SettingsTreeProps {
   readonly selectedPath: Path
-  readonly filterId: FilterName
+  readonly filterId: SettingsFilterId
 }
 
 export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): React.JSX.Element {
@@ -52,16 +52,17 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
       case 'collapse':
         return setExpanded(action.rowIds, { isExpanded: false })
       case 'select':
-        if (isCollapsedSection(action.row)) setExpanded([action.row.text], { isExpanded: true })
-        if (action.shouldFocusDetailPane) return openSetting(action.row.path, /* focusTarget */ 'heading')
-        return navigate(formatSettingsAddress(action.row.path))
+        if (isCollapsedSection(action.row)) setExpanded([action.row.id], { isExpanded: true })
+        if (action.shouldFocusDetailPane)
+          return openSettingAndFocus(action.row.path, /* focusTarget */ 'heading')
+        return navigate(formatSettingsRoute(action.row.path))
     }
   }
 
   function handleKeyDown(event: React.KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    const focusedIndex = rows.findIndex((row) => row.text === tabStopRowId)
-    const action = resolveTreeKey(event.key, rows, focusedIndex)
+    const focusedIndex = rows.findIndex((row) => row.id === tabStopRowId)
+    const action = findTreeKeyboardAction(event.key, rows, focusedIndex)
     if (!action) return
     event.preventDefault()
     runAction(action)
@@ -79,10 +80,10 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
     >
       {rows.map((row) => (
         <Row
-          key={row.text}
+          key={row.id}
           row={row}
-          isSelected={row.text === selectedRowId}
-          isTabStop={row.text === tabStopRowId}
+          isSelected={row.id === selectedRowId}
+          isTabStop={row.id === tabStopRowId}
           onToggle={toggleRow}
           onFocus={setFocusedRowId}
         />
@@ -93,8 +94,8 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
 
 /** The Tab key reaches exactly one row: the first preferred row that is visible, or else the top row. */
 function chooseTabStop(rows: readonly TreeRow[], preferredRowIds: readonly string[]): string {
-  const isVisible = (rowId: string): boolean => rows.some((row) => row.text === rowId)
-  return preferredRowIds.find(isVisible) ?? rows[0]?.text ?? ''
+  const isVisible = (rowId: string): boolean => rows.some((row) => row.id === rowId)
+  return preferredRowIds.find(isVisible) ?? rows[0]?.id ?? ''
 }
 
 function findRowElement(tree: HTMLElement | null, rowId: string): HTMLElement | null | undefined {
@@ -120,17 +121,19 @@ function Row({
   const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
   const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
   const findings = useWizard(({ view }) => view.findings)
-  const findingCounts = countFindings(listRowFindings(findings, { path, isExpanded: row.open === true }))
-  const { keyText, description } = formatRowLabel({ path, value })
+  const findingCounts = countFindings(
+    listRowFindings(findings, { path, isExpanded: row.isExpanded === true }),
+  )
+  const { keyText, description } = buildSettingRowLabel({ path, value })
   return (
     <RowLink
       {...interactionProps}
-      rowId={row.text}
-      href={`#${formatSettingsAddress(path)}`}
+      rowId={row.id}
+      href={`#${formatSettingsRoute(path)}`}
       level={row.level}
-      positionAmongSiblings={row.position}
-      siblingCount={row.size}
-      isExpanded={row.open}
+      positionAmongSiblings={row.positionAmongSiblings}
+      siblingCount={row.siblingCount}
+      isExpanded={row.isExpanded}
       keyText={keyText}
       description={description}
       isChanged={isChanged}
@@ -181,7 +184,7 @@ const RowLink = memo(function RowLink(props: RowLinkProps): React.JSX.Element {
       aria-expanded={isExpanded ?? undefined}
       aria-selected={isSelected}
       tabIndex={props.isTabStop ? 0 : -1}
-      className={classNames(styles['row'], isSelected && styles['selected'])}
+      className={joinClassNames(styles['row'], isSelected && styles['selected'])}
       style={{ '--level': level - 1 } as React.CSSProperties}
       onFocus={() => onFocus(rowId)}
       onClick={() => {
@@ -222,7 +225,7 @@ function ToggleArrow({ isExpanded, onToggle }: ToggleArrowProps): React.JSX.Elem
     // eslint-disable-next-line jsx-a11y/click-events-have-key-events
     <span
       aria-hidden="true"
-      className={classNames(styles['arrow'], isExpanded && styles['open'])}
+      className={joinClassNames(styles['arrow'], isExpanded && styles['open'])}
       onClick={(event) => {
         event.preventDefault()
         event.stopPropagation()
@@ -247,8 +250,8 @@ function RowLabel(props: RowLabelProps): React.JSX.Element {
           </span>
         )}
         <SettingTags needsLicence={needsLicence} isDeprecated={isDeprecated} />
-        <Count severity="error" count={errorCount} />
-        <Count severity="warning" count={warningCount} />
+        <FindingCountBadge severity="error" count={errorCount} />
+        <FindingCountBadge severity="warning" count={warningCount} />
       </span>
     </>
   )

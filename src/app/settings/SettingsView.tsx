@@ -3,7 +3,7 @@ import type { Path } from '../../core/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { EmptyState } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
-import { StepContext } from '../form/FieldFindings.tsx'
+import { StepIdContext } from '../form/FieldFindings.tsx'
 import { Page } from '../base/components/Page.tsx'
 import { useWizard } from '../base/state/store.ts'
 import {
@@ -13,18 +13,18 @@ import {
   useSearchQuery,
 } from '../base/routing/setting-address.ts'
 import { settingsFilterLabels, settingsViewMessages as messages } from './messages.ts'
-import { Results, SearchKeys } from './Results.tsx'
+import { SettingsSearchResults, SearchKeyboardHints } from './Results.tsx'
 import { SettingDetail } from './SettingDetail.tsx'
 import { SettingsTree } from './SettingsTree.tsx'
 import styles from './SettingsView.module.css'
-import type { FilterName } from './tree-filters.ts'
-import { useSettingPath, type AddressedSetting } from './use-setting-path.ts'
+import type { SettingsFilterId } from './tree-filters.ts'
+import { useSettingSelection, type SettingSelection } from './use-setting-path.ts'
 import { retryUntilRendered } from '../base/loading/when-rendered.ts'
 
 // The view "All settings". During a search, it shows the results. Otherwise it shows the tree of all settings
 // of the chart, and beside it the detail pane for the setting that the URL names.
 
-const filterIds: readonly FilterName[] = ['all', 'changed', 'pro', 'deprecated']
+const filterIds: readonly SettingsFilterId[] = ['all', 'changed', 'pro', 'deprecated']
 
 /** An invalid address is quoted only up to this length. */
 const maxQuotedAddressLength = 200
@@ -40,36 +40,40 @@ const detailPaneSelectors = {
 }
 
 export default function SettingsView(): React.JSX.Element {
-  const selection = useSettingPath()
+  const selection = useSettingSelection()
   const viewTitleRef = useRef<HTMLHeadingElement>(null)
   const chartVersion = useWizard((state) => state.catalog.chartVersion)
-  const [filterId, setFilterId] = useState<FilterName>('all')
+  const [filterId, setFilterId] = useState<SettingsFilterId>('all')
   const isSearching = useSearchQuery(({ text }) => text.trim() !== '')
   useTitleAndFocus(selection, viewTitleRef)
   const hasDetailPane = !isSearching && selection.kind !== 'none'
   const filterControl = <FilterControl filterId={filterId} onChange={setFilterId} />
   return (
-    <StepContext value="settings">
-      <Page foot={isSearching && <SearchKeys />}>
+    <StepIdContext value="settings">
+      <Page footer={isSearching && <SearchKeyboardHints />}>
         <div className={styles['view']} data-detail={hasDetailPane ? true : undefined}>
           <h1 ref={viewTitleRef} tabIndex={-1}>
             {messages.title()}
           </h1>
           {!isSearching && <p className={styles['lead']}>{messages.introduction(chartVersion)}</p>}
-          {isSearching ? <Results filterId={filterId} filterControl={filterControl} /> : filterControl}
+          {isSearching ? (
+            <SettingsSearchResults filterId={filterId} filterControl={filterControl} />
+          ) : (
+            filterControl
+          )}
           <div className={styles['panes']} hidden={isSearching}>
             <TreePane selection={selection} filterId={filterId} />
             <DetailPane selection={selection} />
           </div>
         </div>
       </Page>
-    </StepContext>
+    </StepIdContext>
   )
 }
 
 interface FilterControlProps {
-  readonly filterId: FilterName
-  readonly onChange: (filterId: FilterName) => void
+  readonly filterId: SettingsFilterId
+  readonly onChange: (filterId: SettingsFilterId) => void
 }
 
 function FilterControl({ filterId, onChange }: FilterControlProps): React.JSX.Element {
@@ -85,8 +89,8 @@ function FilterControl({ filterId, onChange }: FilterControlProps): React.JSX.El
 }
 
 interface TreePaneProps {
-  readonly selection: AddressedSetting
-  readonly filterId: FilterName
+  readonly selection: SettingSelection
+  readonly filterId: SettingsFilterId
 }
 
 function TreePane({ selection, filterId }: TreePaneProps): React.JSX.Element {
@@ -100,7 +104,7 @@ function TreePane({ selection, filterId }: TreePaneProps): React.JSX.Element {
 }
 
 /** Explains an empty tree. Renders nothing if the filter matches any setting. */
-function NoMatchesNotice({ filterId }: { readonly filterId: FilterName }): React.JSX.Element | null {
+function NoMatchesNotice({ filterId }: { readonly filterId: SettingsFilterId }): React.JSX.Element | null {
   const hasNoMatches = useWizard(({ view, catalog }) => {
     if (filterId === 'changed') return Object.keys(view.minimalOverrides).length === 0
     if (filterId === 'deprecated') return catalog.deprecated.length === 0 && catalog.rejected.length === 0
@@ -112,7 +116,7 @@ function NoMatchesNotice({ filterId }: { readonly filterId: FilterName }): React
   return <EmptyState title={messages.noneDeprecated()} />
 }
 
-function DetailPane({ selection }: { readonly selection: AddressedSetting }): React.JSX.Element | null {
+function DetailPane({ selection }: { readonly selection: SettingSelection }): React.JSX.Element | null {
   if (selection.kind === 'none') return null
   if (selection.kind === 'path') return <SettingDetail path={selection.path} />
   return (
@@ -122,7 +126,7 @@ function DetailPane({ selection }: { readonly selection: AddressedSetting }): Re
   )
 }
 
-function updateDocumentTitle(selection: AddressedSetting): void {
+function updateDocumentTitle(selection: SettingSelection): void {
   const name = selection.kind === 'path' ? formatFullPath(selection.path) : messages.title()
   document.title = messages.documentTitle(name)
 }
@@ -132,7 +136,7 @@ function updateDocumentTitle(selection: AddressedSetting): void {
  * that opens a setting may request where the focus goes.
  */
 function useTitleAndFocus(
-  selection: AddressedSetting,
+  selection: SettingSelection,
   viewTitleRef: React.RefObject<HTMLElement | null>,
 ): void {
   const hasJustOpened = useRef(true)

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { defaultConfig, loadCatalog, deriveValuesOnly, parseValuesPath } from '../../core/index.ts'
 import {
-  buildAddItemPatch,
-  buildAddKeyPatch,
+  buildAddListItemPatch,
+  buildAddMapEntryPatch,
   listEntryKeys,
-  findMissingSegment,
+  findMissingEntryIndex,
   buildRemoveEntryPatch,
 } from './edit-entries.ts'
 
@@ -24,7 +24,7 @@ test.each([
 ])('finds for %s with %j the missing entry at %s', (text, overrides, expected) => {
   const config = { ...defaultConfig, overrides }
   expect(
-    findMissingSegment(parseValuesPath(text) ?? [], {
+    findMissingEntryIndex(parseValuesPath(text) ?? [], {
       catalog,
       config,
       view: deriveValuesOnly(config, catalog),
@@ -40,11 +40,13 @@ describe('entries', () => {
     expect(listEntryKeys({}, path)).toEqual([])
   })
   test('adds entries without changing others', () => {
-    expect(buildAddItemPatch({ plugins: [{ a: 1 }] }, path).edits).toEqual([
+    expect(buildAddListItemPatch({ plugins: [{ a: 1 }] }, path).edits).toEqual([
       { op: 'set', path, value: [{ a: 1 }, {}] },
     ])
-    expect(buildAddItemPatch({}, path).edits).toEqual([{ op: 'set', path, value: [{}] }])
-    expect(buildAddKeyPatch(path, 'a.b').edits).toEqual([{ op: 'set', path: ['plugins', 'a.b'], value: {} }])
+    expect(buildAddListItemPatch({}, path).edits).toEqual([{ op: 'set', path, value: [{}] }])
+    expect(buildAddMapEntryPatch(path, 'a.b').edits).toEqual([
+      { op: 'set', path: ['plugins', 'a.b'], value: {} },
+    ])
   })
   test('removes entries and deletes default ones with null', () => {
     expect(buildRemoveEntryPatch({}, ['plugins', 'x']).edits).toEqual([

@@ -1,6 +1,13 @@
-import { asMap, findChartSetting, getAtPath, type JsonObject, asList, type Path } from '../../core/index.ts'
+import {
+  asMap,
+  findChartSetting,
+  getAtPath,
+  type JsonObject,
+  asList,
+  type Path,
+  type ConfigPatch,
+} from '../../core/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
-import type { ConfigPatch } from '../../core/config.ts'
 
 // Builds the config patches that add and remove entries in the view "All settings". An entry is an item of a
 // list, or a key of a map with its value.
@@ -12,12 +19,12 @@ export function listEntryKeys(values: JsonObject, path: Path): readonly string[]
 }
 
 /** Appends an item to a list. Sets the whole list, because Helm replaces lists. */
-export function buildAddItemPatch(values: JsonObject, path: Path): ConfigPatch {
+export function buildAddListItemPatch(values: JsonObject, path: Path): ConfigPatch {
   return { edits: [{ op: 'set', path, value: [...asList(getAtPath(values, path)), {}] }] }
 }
 
 /** Adds an empty entry to a map. */
-export const buildAddKeyPatch = (path: Path, key: string): ConfigPatch => ({
+export const buildAddMapEntryPatch = (path: Path, key: string): ConfigPatch => ({
   edits: [{ op: 'set', path: [...path, key], value: {} }],
 })
 
@@ -35,12 +42,12 @@ export function buildRemoveEntryPatch(defaults: JsonObject, path: Path): ConfigP
  *
  * A path from the schema has `[]` for any item of a list, and `*` for any key of a map.
  */
-export function findMissingSegment(path: Path, { catalog, config, view }: FormState): number | null {
+export function findMissingEntryIndex(path: Path, { catalog, config, view }: FormState): number | null {
   for (const [index, key] of path.entries()) {
     if (key === '[]') return index
     const entryPath = path.slice(0, index + 1)
     // The values may also have a key that is literally `*`.
-    const isMapWildcard = key === '*' && getAtPath(view.effective, entryPath) === undefined
+    const isMapWildcard = key === '*' && getAtPath(view.effectiveValues, entryPath) === undefined
     if (isMapWildcard) return index
     // Only items in the overrides count. One of a default list cannot be set, because Helm replaces the whole
     // list.

@@ -1,10 +1,10 @@
 import { t, translate } from '../../i18n/index.ts'
 import { questions } from '../../wizard/questions/index.ts'
 import type { Guide } from '../../wizard/search/search-entries.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { allFieldSets, getEntryElementId, findQuestionByPath } from '../../wizard/steps/field-index.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
-import { openField, openRow, restrictionsFold } from '../base/routing/open-field.ts'
+import { goToSettingField, goToStepRow, restrictionsSectionId } from '../base/routing/open-field.ts'
 import { navigate } from '../base/routing/route.ts'
 
 // Lists the "guides" for the settings search. A guide is a search result that is not a single chart setting,
@@ -27,21 +27,21 @@ function listSetUpGuides(): readonly Guide[] {
       title: t`Audit log`,
       locationTitle: t`Access`,
       help: t`Flags, policy, volume and mount`,
-      open: () => openField([...apiServerArgsPath, '--audit-policy-file']),
+      open: () => goToSettingField([...apiServerArgsPath, '--audit-policy-file']),
     }),
     createFormGuide({
       id: 'oidc',
       title: t`Sign-in with OIDC`,
       locationTitle: t`Access`,
       help: t`Issuer, client, administrators and their kubeconfig`,
-      open: () => openField([...apiServerArgsPath, '--oidc-groups-prefix']),
+      open: () => goToSettingField([...apiServerArgsPath, '--oidc-groups-prefix']),
     }),
     createFormGuide({
       id: 'backups',
       title: t`Backups`,
       locationTitle: t`Persistence`,
       help: t`Scheduled or manual, depending on the backing store`,
-      open: () => openRow('persistence', 'backups'),
+      open: () => goToStepRow('persistence', 'backups'),
     }),
     createFormGuide({
       id: 'tool',
@@ -62,14 +62,14 @@ function listSetUpGuides(): readonly Guide[] {
       title: t`HTTP proxy`,
       locationTitle: t`Start`,
       help: t`With the NO_PROXY that this configuration needs`,
-      open: () => openRow('start', 'option.proxy', restrictionsFold),
+      open: () => goToStepRow('start', 'option.proxy', restrictionsSectionId),
     }),
     createFormGuide({
       id: 'dns-zones',
       title: t`DNS zones of your company`,
       locationTitle: t`Workloads`,
       help: t`With the exception in the network policy`,
-      open: () => openField(['networking', 'advanced', 'clusterDomain']),
+      open: () => goToSettingField(['networking', 'advanced', 'clusterDomain']),
     }),
   ]
 }
@@ -102,14 +102,14 @@ function listQuestionGuides(setUpGuides: readonly Guide[]): readonly Guide[] {
 }
 
 function createQuestionGuide({ id, title, step: stepId, help = '' }: (typeof questions)[number]): Guide {
-  const stepTitle = steps.find((step) => step.id === stepId)?.title ?? ''
+  const stepTitle = wizardStepOutlines.find((step) => step.id === stepId)?.title ?? ''
   const sectionId = findSectionToExpand(id)
   return createFormGuide({
     id,
     title: translate(title),
     locationTitle: translate(stepTitle),
     help: translate(help),
-    open: () => openRow(stepId, id, sectionId),
+    open: () => goToStepRow(stepId, id, sectionId),
   })
 }
 
@@ -120,7 +120,7 @@ function findSectionToExpand(questionId: string): string | null {
   )
   if (fieldSet) return fieldSet.id
   // The options of the starting points, such as `option.offline`, are in the section for restrictions.
-  return questionId.startsWith('option.') ? restrictionsFold : null
+  return questionId.startsWith('option.') ? restrictionsSectionId : null
 }
 
 function listChapterGuides(): readonly Guide[] {

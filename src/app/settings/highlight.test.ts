@@ -9,6 +9,8 @@ test.each([
   ['İstanbul', ['i'], 'İstanbul'],
   ['none', [], 'none'],
 ])('marks %s with %j as %s', (text, words, expected) => {
-  const marked = splitBySearchMatches(text, words).map((part) => (part.hit ? `<${part.text}>` : part.text))
+  const marked = splitBySearchMatches(text, words).map((part) =>
+    part.isMatch ? `<${part.text}>` : part.text,
+  )
   expect(marked.join('')).toBe(expected)
 })

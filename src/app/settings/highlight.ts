@@ -1,6 +1,6 @@
 interface TextPart {
   readonly text: string
-  readonly hit: boolean
+  readonly isMatch: boolean
 }
 
 /**
@@ -16,7 +16,7 @@ export function splitBySearchMatches(text: string, searchWords: readonly string[
     const isMatch = matchedIndexes.has(partStart)
     const isEndOfPart = index === text.length || matchedIndexes.has(index) !== isMatch
     if (!isEndOfPart) continue
-    parts.push({ text: text.slice(partStart, index), hit: isMatch })
+    parts.push({ text: text.slice(partStart, index), isMatch })
     partStart = index
   }
   return parts

@@ -4,6 +4,7 @@ import {
   loadSettingLifetimes,
   loadCatalog,
   chartMinorsNewestFirst,
+  type Config,
 } from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { searchSettings } from '../../wizard/search/search.ts'
@@ -11,7 +12,6 @@ import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizar
 import { isEntryShown } from '../form/shown.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './landing.ts'
-import type { Config } from '../../core/config.ts'
 import { buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 async function searchIn(config: Config) {
@@ -34,20 +34,23 @@ suite.each([chartMinorsNewestFirst[0], chartMinorsNewestFirst.at(-1)])('in chart
           entries.filter((entry) => isEntryShown(entry, input)).map(getEntryElementId),
         ),
     )
-    const docs = [...index.docs.values()].filter(
+    const docs = [...index.entriesByPath.values()].filter(
       ({ guide, onlyInOtherVersions }) => !guide && !onlyInOtherVersions,
     )
     const lost = docs.filter((doc) => {
-      const { place, path } = findSearchResultTarget(doc, input)
-      if (!place) return shown.has(doc.pathText) || findChartSetting(input.catalog, path) === null
+      const { formLocation, settingPath } = findSearchResultTarget(doc, input)
+      if (!formLocation)
+        return shown.has(doc.pathText) || findChartSetting(input.catalog, settingPath) === null
       // The tables of backing stores and synced kinds are not form entries, so `shown` does not contain their
       // anchors.
-      if (place.anchor === 'stores' || place.anchor.startsWith('sync')) return false
+      if (formLocation.anchor === 'stores' || formLocation.anchor.startsWith('sync')) return false
       const isItsChoice =
-        place.entry && 'questionId' in place.entry && place.entry.paths.includes(doc.pathText)
+        formLocation.entry &&
+        'questionId' in formLocation.entry &&
+        formLocation.entry.paths.includes(doc.pathText)
       return shown.has(doc.pathText) && !isItsChoice
-        ? place.anchor !== doc.pathText
-        : !shown.has(place.anchor)
+        ? formLocation.anchor !== doc.pathText
+        : !shown.has(formLocation.anchor)
     })
     expect(docs.length).toBeGreaterThan(500)
     expect(lost.map(({ pathText }) => pathText)).toEqual([])
@@ -63,5 +66,5 @@ test.each([
 ])('"%s" leads to %s', async (query, anchor) => {
   const { input, index } = await searchIn(firstVisit())
   const [best] = searchSettings([index], query)
-  expect(best && (best.guide?.id ?? findSearchResultTarget(best, input).place?.anchor)).toBe(anchor)
+  expect(best && (best.guide?.id ?? findSearchResultTarget(best, input).formLocation?.anchor)).toBe(anchor)
 })

@@ -1,31 +1,31 @@
-import { resolveDeploymentMode, type Path } from '../../core/index.ts'
+import { resolveHostlessMode, type Path } from '../../core/index.ts'
 import type { FieldEntry, FormState } from '../../wizard/form/step.ts'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import {
   listRelatedQuestionLocations,
   type FormLocation,
   findFormLocations,
   lensFieldsByElementId,
 } from '../../wizard/steps/field-index.ts'
-import { isPlaceShown } from '../form/shown.ts'
+import { isFormLocationShown } from '../form/shown.ts'
 
 // Decides where a click on a search result leads: to a form field in a step of the wizard or, if no such
 // field is visible, to the setting in the view "All settings".
 
 interface SearchResultTarget {
   /** It is null if no step shows a field for the result. */
-  readonly place: FormLocation | null
+  readonly formLocation: FormLocation | null
   /** The setting to open in "All settings" in that case. */
-  readonly path: Path
+  readonly settingPath: Path
 }
 
 export function findSearchResultTarget(result: SearchEntry, formState: FormState): SearchResultTarget {
   const visibleLocation = listCandidateLocations(result).find(
-    (location) => !isInSkippedStep(location, formState) && isPlaceShown(location, formState),
+    (location) => !isInSkippedStep(location, formState) && isFormLocationShown(location, formState),
   )
   const wholeSettingPath = findLensField(result)?.path.split('.')
-  return { place: visibleLocation ?? null, path: wholeSettingPath ?? result.path }
+  return { formLocation: visibleLocation ?? null, settingPath: wholeSettingPath ?? result.path }
 }
 
 /** Lists the fields in the steps that a result could lead to, best first. */
@@ -59,7 +59,7 @@ export function findLensField(result: SearchEntry): FieldEntry | undefined {
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */
 function isInSkippedStep({ stepId }: FormLocation, { config }: FormState): boolean {
-  const hasHostCluster = resolveDeploymentMode(config) === null
+  const hasHostCluster = resolveHostlessMode(config) === null
   if (hasHostCluster) return false
-  return steps.some((step) => step.id === stepId && step.needsHost)
+  return wizardStepOutlines.some((step) => step.id === stepId && step.needsHostCluster)
 }

@@ -18,7 +18,7 @@ interface RowLabel {
   readonly description: string
 }
 
-export function formatRowLabel({
+export function buildSettingRowLabel({
   path,
   value,
 }: {

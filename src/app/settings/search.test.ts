@@ -155,8 +155,8 @@ test.each(endsOf(chartMinorsNewestFirst))('finds every path by its own text in c
   const facts = await loadCatalog(minor)
   if (!facts) throw new Error(`No facts of ${minor}`)
   const index = buildSearchIndex(facts, lifetimes, listSearchGuides)
-  expect(lifetimes.filter(([text]) => !index.docs.has(text))).toEqual([])
-  for (const text of [...index.docs.keys()].filter((_, at) => at % 197 === 0))
+  expect(lifetimes.filter(([text]) => !index.entriesByPath.has(text))).toEqual([])
+  for (const text of [...index.entriesByPath.keys()].filter((_, at) => at % 197 === 0))
     expect(searchSettings([index], text)[0]?.pathText).toBe(text)
 })
 
@@ -166,7 +166,7 @@ test('finds keys and items of the user, including keys with dots', () => {
     sync: { toHost: { pods: { patches: [{ path: 'x' }] } } },
   }
   const own = buildUserPathIndex(catalog, values, buildSearchIndex(catalog, lifetimes, listSearchGuides))
-  expect([...own.docs.keys()]).toEqual([
+  expect([...own.entriesByPath.keys()]).toEqual([
     'controlPlane.statefulSet.labels["team.example/owner"]',
     'sync.toHost.pods.patches[0]',
     'sync.toHost.pods.patches[0].path',
@@ -186,7 +186,7 @@ test('partial matches among the own values do not outrank a complete match', () 
 
 test('every key of the chart finds a setting with that key first', () => {
   const index = buildSearchIndex(catalog, lifetimes, listSearchGuides)
-  const settings = [...index.docs.values()].filter(
+  const settings = [...index.entriesByPath.values()].filter(
     ({ pathText, onlyInOtherVersions }) => !onlyInOtherVersions && !pathText.includes('/'),
   )
   const keys = new Set(settings.flatMap(({ path }) => path.slice(-1)).filter((key) => /^[a-z]/i.test(key)))

@@ -20,7 +20,7 @@ import {
 import type { WizardState } from '../base/state/store.ts'
 import { chooseControlKind } from '../form/control-kind.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import { findWizardField, buildGenericField } from '../../wizard/help/setting-field.ts'
+import { findWizardField, buildFallbackField } from '../../wizard/help/setting-field.ts'
 
 async function factsOf(minor: string): Promise<Catalog> {
   const catalog = await loadCatalog(minor)
@@ -58,7 +58,7 @@ describe('every listed path', () => {
       const facts = await factsOf(minor)
       const state = stateOf(facts)
       const speechless = listChartSettings(facts).filter((field) => {
-        const entry = findWizardField(field.path, state) ?? buildGenericField(field)
+        const entry = findWizardField(field.path, state) ?? buildFallbackField(field)
         const words = [
           entry.title,
           chooseControlKind(field, entry),
@@ -76,7 +76,7 @@ describe('every listed path', () => {
     async (minor) => {
       const facts = await factsOf(minor)
       const strangers = listChartSettings(facts).filter((field) => {
-        const { options } = buildGenericField(field)
+        const { options } = buildFallbackField(field)
         return options && typeof field.default === 'string' && !['', ...options].includes(field.default)
       })
       expect(strangers).toEqual([])
@@ -104,7 +104,7 @@ test.each([
 ])('edits %s with a %s control', (text, kind) => {
   const facts = factsAt(text)
   expect(
-    chooseControlKind(facts, findWizardField(facts.path, stateOf(catalog)) ?? buildGenericField(facts)),
+    chooseControlKind(facts, findWizardField(facts.path, stateOf(catalog)) ?? buildFallbackField(facts)),
   ).toBe(kind)
 })
 
@@ -120,7 +120,7 @@ describe('wizard field of a path', () => {
     ).toBeNull()
   })
   test('shows the path if there is no help', () => {
-    const entry = buildGenericField(factsAt('global.some.thing'))
+    const entry = buildFallbackField(factsAt('global.some.thing'))
     expect(entry).toMatchObject({ path: 'global.some.thing', title: 'thing', help: '' })
   })
 })
@@ -147,7 +147,7 @@ test.each([
   const facts = factsAt(text)
   const allowed = describeAllowedValues(
     facts,
-    findWizardField(facts.path, stateOf(catalog)) ?? buildGenericField(facts),
+    findWizardField(facts.path, stateOf(catalog)) ?? buildFallbackField(facts),
   )
   expect(allowed).toEqual(expected)
 })

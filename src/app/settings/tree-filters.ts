@@ -6,13 +6,13 @@ import type { SettingTreeFilter } from './tree.ts'
 // them.
 
 /** `changed` shows the settings that differ from the chart defaults, and `pro` those that need a licence. */
-export type FilterName = 'all' | 'changed' | 'pro' | 'deprecated'
+export type SettingsFilterId = 'all' | 'changed' | 'pro' | 'deprecated'
 
 /** Matches the dots and the `[]` in a path such as `a.b[].c`. */
 const pathSeparatorPattern = /\.|\[\]/g
 
 export function createTreeFilter(
-  filterId: FilterName,
+  filterId: SettingsFilterId,
   catalog: Catalog,
   overrides: JsonObject,
 ): SettingTreeFilter {

@@ -14,7 +14,7 @@ export type TreeKeyboardAction =
 const letterOrDigitPattern = /^[\p{L}\p{N}]$/u
 
 /** Returns null if the key has no effect on the focused row. */
-export function resolveTreeKey(
+export function findTreeKeyboardAction(
   pressedKey: string,
   rows: readonly TreeRow[],
   focusedIndex: number,
@@ -33,10 +33,10 @@ export function resolveTreeKey(
     case 'End':
       return createFocusAction(rows.at(-1))
     case 'ArrowRight':
-      if (isCollapsedSection(row)) return { kind: 'expand', rowIds: [row.text] }
-      return row.open ? createFocusAction(nextRow) : null
+      if (isCollapsedSection(row)) return { kind: 'expand', rowIds: [row.id] }
+      return row.isExpanded ? createFocusAction(nextRow) : null
     case 'ArrowLeft':
-      if (row.open) return { kind: 'collapse', rowIds: [row.text] }
+      if (row.isExpanded) return { kind: 'collapse', rowIds: [row.id] }
       return createFocusAction(findParentRow(row, rows.slice(0, focusedIndex)))
     case 'Enter':
       return { kind: 'select', row, shouldFocusDetailPane: true }
@@ -52,11 +52,11 @@ export function resolveTreeKey(
 
 /** A row without children is neither expanded nor collapsed. */
 export function isCollapsedSection(row: TreeRow): boolean {
-  return row.open === false
+  return row.isExpanded === false
 }
 
 function createFocusAction(row: TreeRow | undefined): TreeKeyboardAction | null {
-  return row ? { kind: 'focus', rowId: row.text } : null
+  return row ? { kind: 'focus', rowId: row.id } : null
 }
 
 function findParentRow(row: TreeRow, rowsAbove: readonly TreeRow[]): TreeRow | undefined {
@@ -69,7 +69,7 @@ function listCollapsedSiblingIds(row: TreeRow, rows: readonly TreeRow[]): readon
   const siblings = rows.filter(
     ({ path }) => path.length === row.path.length && isPathPrefix(parentPath, path),
   )
-  return siblings.filter(isCollapsedSection).map((sibling) => sibling.text)
+  return siblings.filter(isCollapsedSection).map((sibling) => sibling.id)
 }
 
 /** Searches the rows below the focused one, and then continues at the top. */

@@ -8,10 +8,10 @@ import {
 } from '../../core/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree, type TreeNode } from '../../wizard/search/catalog-tree.ts'
-import { formatRowLabel } from './row-summary.ts'
-import { createTreeFilter, type FilterName } from './tree-filters.ts'
-import { resolveTreeKey } from './tree-keyboard.ts'
-import { findTreeNode, findEntryPattern, listTreeRows, type TreeRow } from './tree.ts'
+import { buildSettingRowLabel } from './row-summary.ts'
+import { createTreeFilter, type SettingsFilterId } from './tree-filters.ts'
+import { findTreeKeyboardAction } from './tree-keyboard.ts'
+import { findTreeNode, findEntrySchemaNode, listTreeRows, type TreeRow } from './tree.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 
 let catalog: Catalog
@@ -24,15 +24,15 @@ beforeAll(async () => {
 const rowsOf = (
   open: readonly string[],
   values: JsonObject = {},
-  name: FilterName = 'all',
+  name: SettingsFilterId = 'all',
 ): readonly TreeRow[] =>
   listTreeRows({
     root: buildCatalogTree(catalog),
-    values: { ...catalog.defaults, ...values },
+    effectiveValues: { ...catalog.defaults, ...values },
     filter: createTreeFilter(name, catalog, values),
-    isOpen: (text, usually) => usually || open.includes(text),
+    isSectionExpanded: (text, usually) => usually || open.includes(text),
   })
-const texts = (rows: readonly TreeRow[]): string[] => rows.map(({ text }) => text)
+const texts = (rows: readonly TreeRow[]): string[] => rows.map(({ id }) => id)
 
 function* nodesOf(node: TreeNode): Generator<TreeNode> {
   for (const below of node.children.values()) {
@@ -47,7 +47,7 @@ describe('the tree', () => {
     if (!facts) throw new Error(`No facts of ${minor}`)
     const fields = new Set(
       [...nodesOf(buildCatalogTree(facts))]
-        .filter(({ isField }) => isField)
+        .filter(({ acceptsValue }) => acceptsValue)
         .map(({ path }) => formatFullPath(path)),
     )
     expect(listChartSettings(facts).filter(({ path }) => !fields.has(formatFullPath(path)))).toEqual([])
@@ -57,17 +57,19 @@ describe('the tree', () => {
     const rows = rowsOf([])
     expect(texts(rows)).toContain('controlPlane')
     expect(new Set(rows.map(({ level }) => level))).toEqual(new Set([1]))
-    expect(rows.map(({ position }) => position)).toEqual(rows.map((_, index) => index + 1))
-    expect(rows.find(({ text }) => text === 'controlPlane')?.open).toBe(false)
-    expect(rows.find(({ text }) => text === 'serviceCIDR')?.open).toBeNull()
+    expect(rows.map(({ positionAmongSiblings }) => positionAmongSiblings)).toEqual(
+      rows.map((_, index) => index + 1),
+    )
+    expect(rows.find(({ id }) => id === 'controlPlane')?.isExpanded).toBe(false)
+    expect(rows.find(({ id }) => id === 'serviceCIDR')?.isExpanded).toBeNull()
   })
 
   test('shows the children of an expanded section', () => {
     const rows = rowsOf(['networking', 'networking.resolveDNS'])
     expect(texts(rows)).toContain('networking.serviceCIDR')
-    const wildcardRow = rows.find(({ text }) => text === 'networking.resolveDNS[]')
+    const wildcardRow = rows.find(({ id }) => id === 'networking.resolveDNS[]')
     expect(wildcardRow?.level).toBe(3)
-    expect(wildcardRow?.open).toBe(false)
+    expect(wildcardRow?.isExpanded).toBe(false)
   })
 
   test('shows custom keys and items, including keys with dots', () => {
@@ -150,32 +152,35 @@ describe('a key', () => {
     ['/', 'networking', null],
   ])('%s on %s', (key, text, expected) => {
     const rows = rowsOf(open)
-    const index = rows.findIndex((row) => row.text === text)
-    expect(resolveTreeKey(key, rows, index)).toEqual(expected)
+    const index = rows.findIndex((row) => row.id === text)
+    expect(findTreeKeyboardAction(key, rows, index)).toEqual(expected)
   })
 
   test('opens a setting and moves the focus with Enter, but not with Space', () => {
     const rows = rowsOf([])
-    expect(resolveTreeKey('Enter', rows, 0)).toMatchObject({
+    expect(findTreeKeyboardAction('Enter', rows, 0)).toMatchObject({
       kind: 'select',
       row: { path: ['global'] },
       shouldFocusDetailPane: true,
     })
-    expect(resolveTreeKey(' ', rows, 0)).toMatchObject({ kind: 'select', shouldFocusDetailPane: false })
+    expect(findTreeKeyboardAction(' ', rows, 0)).toMatchObject({
+      kind: 'select',
+      shouldFocusDetailPane: false,
+    })
   })
 
   test('expands all siblings with *', () => {
     const rows = rowsOf(open)
-    const action = resolveTreeKey(
+    const action = findTreeKeyboardAction(
       '*',
       rows,
-      rows.findIndex(({ text }) => text === 'networking.serviceCIDR'),
+      rows.findIndex(({ id }) => id === 'networking.serviceCIDR'),
     )
     expect(action).toEqual({ kind: 'expand', rowIds: expect.arrayContaining(['networking.resolveDNS']) })
   })
 
   test('does nothing in an empty tree', () => {
-    expect(resolveTreeKey('ArrowDown', [], -1)).toBeNull()
+    expect(findTreeKeyboardAction('ArrowDown', [], -1)).toBeNull()
   })
 })
 
@@ -187,7 +192,7 @@ test.each([
   ['controlPlane.statefulSet', false],
 ])('knows whether the entries of %s have their own settings: %s', (text, expected) => {
   const node = findTreeNode(buildCatalogTree(catalog), text.split('.'))
-  expect(node && findEntryPattern(node) !== null).toBe(expected)
+  expect(node && findEntrySchemaNode(node) !== null).toBe(expected)
 })
 
 test.each([
@@ -197,13 +202,17 @@ test.each([
   [null, 'empty'],
   ['text', '"text"'],
 ])('summarises the list item %j as %s', (value, description) => {
-  expect(formatRowLabel({ path: ['list', '0'], value })).toEqual({ keyText: '[0]', description })
+  expect(buildSettingRowLabel({ path: ['list', '0'], value })).toEqual({ keyText: '[0]', description })
 })
 
 test('shows a title only if it says more than the key', () => {
-  expect(formatRowLabel({ path: ['sync', 'toHost', 'pods'] })).toEqual({ keyText: 'pods', description: '' })
-  expect(formatRowLabel({ path: ['controlPlane'] }).description).toBe('')
+  expect(buildSettingRowLabel({ path: ['sync', 'toHost', 'pods'] })).toEqual({
+    keyText: 'pods',
+    description: '',
+  })
+  expect(buildSettingRowLabel({ path: ['controlPlane'] }).description).toBe('')
   expect(
-    formatRowLabel({ path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'] }).description,
+    buildSettingRowLabel({ path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'] })
+      .description,
   ).toBe('Control-plane replicas')
 })

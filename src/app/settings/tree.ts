@@ -18,15 +18,15 @@ export interface SettingTreeItem {
 /** A visible row of the tree. */
 export interface TreeRow extends SettingTreeItem {
   /** The path as text, which is unique in the tree. */
-  readonly text: string
+  readonly id: string
   /** The depth of nesting, starting at 1. */
   readonly level: number
   /** It starts at 1. */
-  readonly position: number
+  readonly positionAmongSiblings: number
   /** It includes the row itself. */
-  readonly size: number
+  readonly siblingCount: number
   /** It is null for a row without children. */
-  readonly open: boolean | null
+  readonly isExpanded: boolean | null
 }
 
 /** Decides whether an item is shown, and whether it is expanded until the user collapses it. */
@@ -34,9 +34,9 @@ export type SettingTreeFilter = (item: SettingTreeItem) => 'expanded' | 'collaps
 
 interface TreeInput {
   readonly root: TreeNode
-  readonly values: JsonObject
+  readonly effectiveValues: JsonObject
   readonly filter: SettingTreeFilter
-  readonly isOpen: (rowId: string, isExpandedByDefault: boolean) => boolean
+  readonly isSectionExpanded: (rowId: string, isExpandedByDefault: boolean) => boolean
 }
 
 /** The tree shows only this many entries of a list or map. Its own page shows all of them. */
@@ -47,7 +47,12 @@ export const isWildcardKey = (key: string): boolean => key === '[]' || key === '
 export const isListIndexKey = (key: string): boolean => /^\d+$/.test(key)
 
 /** Lists all visible rows, from top to bottom. */
-export function listTreeRows({ root, values, filter, isOpen }: TreeInput): readonly TreeRow[] {
+export function listTreeRows({
+  root,
+  effectiveValues,
+  filter,
+  isSectionExpanded,
+}: TreeInput): readonly TreeRow[] {
   const rows: TreeRow[] = []
   const listVisibleChildren = (item: SettingTreeItem): readonly SettingTreeItem[] =>
     listChildren(item).filter((child) => filter(child) !== 'hidden')
@@ -56,21 +61,21 @@ export function listTreeRows({ root, values, filter, isOpen }: TreeInput): reado
     for (const [index, item] of siblings.entries()) {
       const id = formatFullPath(item.path)
       const children = listVisibleChildren(item)
-      const isExpanded = children.length > 0 ? isOpen(id, filter(item) === 'expanded') : null
+      const isExpanded = children.length > 0 ? isSectionExpanded(id, filter(item) === 'expanded') : null
       const row: TreeRow = {
         ...item,
-        text: id,
+        id,
         level,
-        position: index + 1,
-        size: siblings.length,
-        open: isExpanded,
+        positionAmongSiblings: index + 1,
+        siblingCount: siblings.length,
+        isExpanded,
       }
       rows.push(row)
       if (isExpanded) addRows(children, level + 1)
     }
   }
 
-  addRows(listVisibleChildren({ path: [], schemaNode: root, value: values }), 1)
+  addRows(listVisibleChildren({ path: [], schemaNode: root, value: effectiveValues }), 1)
   return rows
 }
 
@@ -126,7 +131,7 @@ function listEntryKeysInValue({ schemaNode, value }: SettingTreeItem): readonly 
 
 /** Creates the node for a key about which the schema says nothing. */
 function createLeafNode(path: Path): TreeNode {
-  return { path, isField: true, children: new Map() }
+  return { path, acceptsValue: true, children: new Map() }
 }
 
 /**
@@ -152,7 +157,7 @@ function findChildNode({ children }: TreeNode, key: string): TreeNode | undefine
  * Finds the node with the settings that every entry of a list or map has, such as `plugins.*` for `plugins`.
  * Returns null if the entries have no settings of their own.
  */
-export function findEntryPattern(node: TreeNode): TreeNode | null {
+export function findEntrySchemaNode(node: TreeNode): TreeNode | null {
   const entryNode = findWildcardChild(node)?.schemaNode
   return entryNode && entryNode.children.size > 0 ? entryNode : null
 }

@@ -6,18 +6,18 @@ import type { LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 
 interface SettingVersionRanges {
   /** Covers the settings of all chart versions. */
-  readonly all: LoadedLifetimes
+  readonly rangesOfAllSettings: LoadedLifetimes
   /** Returns null if no chart version has the setting. */
-  readonly of: (path: Path) => Lifetime | null
+  readonly findRange: (path: Path) => Lifetime | null
 }
 
 // Loading starts as soon as this module is imported, while the view renders.
 const rangesPromise = loadVersionRanges()
 
 /** Suspends until the data is loaded. */
-export const useLifetimes = (): SettingVersionRanges => use(rangesPromise)
+export const useSettingVersionRanges = (): SettingVersionRanges => use(rangesPromise)
 
 async function loadVersionRanges(): Promise<SettingVersionRanges> {
   const [rangesOfAllSettings, findRange] = await Promise.all([loadSettingLifetimes(), loadLifetimeLookup()])
-  return { all: rangesOfAllSettings, of: findRange }
+  return { rangesOfAllSettings, findRange }
 }

@@ -1,10 +1,10 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import { type Path, parseValuesPath } from '../../core/index.ts'
-import { readCurrentAddress, subscribeToNavigation } from '../base/routing/route.ts'
+import { readCurrentRoute, subscribeToNavigation } from '../base/routing/route.ts'
 
 // Reads the selected setting from an address such as `#settings/sync.toHost`.
 
-export type AddressedSetting =
+export type SettingSelection =
   | { readonly kind: 'none' }
   | { readonly kind: 'path'; readonly path: Path }
   /** The address has a text that cannot be parsed as a path. */
@@ -14,16 +14,16 @@ export type AddressedSetting =
 const settingAddressPattern = /^settings\/(?<encodedPath>.+)$/
 
 /** Returns the same object as long as the address does not change. */
-export function useSettingPath(): AddressedSetting {
+export function useSettingSelection(): SettingSelection {
   const encodedPath = useSyncExternalStore(subscribeToNavigation, readEncodedPath)
   return useMemo(() => parseSelection(encodedPath), [encodedPath])
 }
 
 function readEncodedPath(): string {
-  return settingAddressPattern.exec(readCurrentAddress())?.groups?.['encodedPath'] ?? ''
+  return settingAddressPattern.exec(readCurrentRoute())?.groups?.['encodedPath'] ?? ''
 }
 
-function parseSelection(encodedPath: string): AddressedSetting {
+function parseSelection(encodedPath: string): SettingSelection {
   if (encodedPath === '') return { kind: 'none' }
   const pathText = decodeOrNull(encodedPath)
   if (pathText === null) return { kind: 'invalid', text: encodedPath }

@@ -3,7 +3,7 @@ import type { Path } from '../../core/index.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { useWizard } from '../base/state/store.ts'
-import { createTreeFilter, type FilterName, formatPathPrefixes } from './tree-filters.ts'
+import { createTreeFilter, type SettingsFilterId, formatPathPrefixes } from './tree-filters.ts'
 import { listTreeRows, type TreeRow } from './tree.ts'
 
 // Computes the visible rows of the settings tree, and remembers which sections the user has expanded or
@@ -22,18 +22,18 @@ interface UserToggle {
   readonly selectedRowId: string
 }
 
-export function useTreeRows(selectedPath: Path, filterId: FilterName): VisibleTreeRows {
+export function useTreeRows(selectedPath: Path, filterId: SettingsFilterId): VisibleTreeRows {
   const catalog = useWizard((state) => state.catalog)
-  const effectiveValues = useWizard((state) => state.view.effective)
+  const effectiveValues = useWizard((state) => state.view.effectiveValues)
   const overrides = useWizard((state) => state.view.minimalOverrides)
   const { isSectionExpanded, setExpanded } = useExpandedSections(selectedPath)
   const rows = useMemo(
     () =>
       listTreeRows({
         root: buildCatalogTree(catalog),
-        values: effectiveValues,
+        effectiveValues,
         filter: createTreeFilter(filterId, catalog, overrides),
-        isOpen: isSectionExpanded,
+        isSectionExpanded,
       }),
     [catalog, effectiveValues, filterId, overrides, isSectionExpanded],
   )

@@ -1,9 +1,8 @@
 import { Fragment } from 'react'
-import type { Config } from '../../core/config.ts'
-import { listCurrentMarks, secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { formatPath, findEnvVariableName, type Path } from '../../core/index.ts'
+import { type Config, formatPath, findEnvVariableName, type Path } from '../../core/index.ts'
+import { listValidNotSecretMarks, secretPlaceholder } from '../../core/exchange/share/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
-import { NotASecret } from '../base/components/NotASecret.tsx'
+import { SecretMarkToggles } from '../base/components/NotASecret.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { describeSecretReason } from '../base/text/secret-reason.ts'
 import type { LinkPreview } from './make-link.ts'
@@ -24,16 +23,16 @@ interface ReviewRow {
  * Shows one row for each value to review. A replaced secret has a switch with which the user can declare it
  * harmless, or take that back.
  */
-export function LinkText(props: LinkTextProps): React.JSX.Element {
+export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const valuesDeclaredHarmless = listCurrentMarks(config)
+  const valuesDeclaredHarmless = listValidNotSecretMarks(config)
   const harmlessPaths = new Set(valuesDeclaredHarmless.map(({ path }) => formatPath(path)))
   const secretsByPath = new Map(props.replacedSecrets.map((secret) => [formatPath(secret.path), secret]))
   const rows = listReviewRows(props.freeText, [...props.replacedSecrets, ...valuesDeclaredHarmless], config)
   return (
     // The keyboard must be able to scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section aria-label={messages.textInLink()} tabIndex={0} className={styles['text']}>
+    <section aria-label={messages.reviewListLabel()} tabIndex={0} className={styles['text']}>
       <ul>
         {rows.map(({ path, text }, index) => {
           const pathText = formatPath(path)
@@ -42,9 +41,11 @@ export function LinkText(props: LinkTextProps): React.JSX.Element {
           return (
             <li key={index}>
               <PathCode path={findEnvVariableName(config.overrides, path) ?? pathText} />
-              <MarkedText text={text} />
-              {secretReason && <small>{messages.replaced(describeSecretReason(secretReason))}</small>}
-              {hasHarmlessSwitch && <NotASecret path={path} />}
+              <TextWithPlaceholders text={text} />
+              {secretReason && (
+                <small>{messages.secretReplacedBecause(describeSecretReason(secretReason))}</small>
+              )}
+              {hasHarmlessSwitch && <SecretMarkToggles path={path} />}
             </li>
           )
         })}
@@ -84,7 +85,7 @@ function isNameOfListedEnvVariable(
 }
 
 /** Shows a text, and highlights the placeholders that stand for secrets. */
-export function MarkedText({ text }: { readonly text: string }): React.JSX.Element {
+export function TextWithPlaceholders({ text }: { readonly text: string }): React.JSX.Element {
   const partsBetweenPlaceholders = text.trimEnd().split(secretPlaceholder)
   return (
     <samp>

@@ -1,21 +1,21 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { useForm, type UseFormReturn, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { listCurrentMarks } from '../../core/exchange/share/index.ts'
-import { formatMissingContent, noteLimits, reduceToAddress } from '../../core/index.ts'
-import { Button, classNames, IconButton } from '../../ui/Button.tsx'
+import { listValidNotSecretMarks } from '../../core/exchange/share/index.ts'
+import { formatOmittedContentList, senderTextLimits, omitFreeTextForUrl } from '../../core/index.ts'
+import { Button, joinClassNames, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
 import { stopClickPropagation, writeClipboard } from '../../ui/write-clipboard.ts'
-import { InputNotes } from '../base/components/ValuesToCorrect.tsx'
-import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
+import { InvalidInputWarnings } from '../base/components/ValuesToCorrect.tsx'
+import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { useWizard } from '../base/state/store.ts'
-import { LinkText, MarkedText } from './LinkText.tsx'
+import { LinkReviewList, TextWithPlaceholders } from './LinkText.tsx'
 import {
   buildLinkUrl,
   countUserComments,
-  defaultLinkChoices,
+  defaultShareLinkOptions,
   type LinkPreview,
   previewLink,
 } from './make-link.ts'
@@ -40,15 +40,12 @@ interface CopyAttempt {
 
 interface ShareDialogProps {
   /** Resolves to true if the click that opened the dialog has copied the link. */
-  readonly isCopied: Promise<boolean>
+  readonly initialCopyResult: Promise<boolean>
   readonly onClose: () => void
 }
 
-export default function ShareDialog({
-  isCopied: initialCopyResult,
-  onClose,
-}: ShareDialogProps): React.JSX.Element {
-  const invalidInputs = useValuesToCorrect()
+export default function ShareDialog({ initialCopyResult, onClose }: ShareDialogProps): React.JSX.Element {
+  const invalidInputs = useReportedInvalidInputs()
   const hasInvalidInputs = invalidInputs.length > 0
   const { form, link, isNoteAltered } = useLinkWithOptions()
   const dialogRef = useRef<HTMLDialogElement>(null)
@@ -60,7 +57,7 @@ export default function ShareDialog({
   const { copyStatus, copyLink } = useLinkCopying({ link, initialLink, initialCopyResult, dialogRef })
 
   const statusText = describeStatus(link, copyStatus)
-  const titleWithoutStatus = hasFreeText(link) ? messages.checkFirst() : messages.share()
+  const titleWithoutStatus = hasFreeText(link) ? messages.reviewFirstTitle() : messages.defaultTitle()
   const shouldAnnounceInvalidInputs = statusText !== null && hasInvalidInputs
   const isWide = wasOpenedForReview || hasInvalidInputs
   return (
@@ -70,7 +67,7 @@ export default function ShareDialog({
       tabIndex={-1}
       aria-labelledby={titleId}
       aria-describedby={descriptionId}
-      className={classNames(styles['note'], isWide && styles['wide'])}
+      className={joinClassNames(styles['note'], isWide && styles['wide'])}
     >
       <h2 id={titleId}>
         {copyStatus === 'copied' && <Icon name="check" />}
@@ -78,12 +75,14 @@ export default function ShareDialog({
         <IconButton icon="close" label={messages.close()} onClick={onClose} />
       </h2>
       <StatusRegion
-        text={shouldAnnounceInvalidInputs ? messages.lacksInput(statusText) : (statusText ?? '')}
+        text={shouldAnnounceInvalidInputs ? messages.statusWithInvalidInput(statusText) : (statusText ?? '')}
       />
-      <InputNotes inputs={invalidInputs} onLeave={onClose} isForLink />
+      <InvalidInputWarnings inputs={invalidInputs} onLeave={onClose} isInShareDialog />
       {link.limitErrorMessage === null ? (
         <>
-          <p id={descriptionId}>{hasFreeText(link) ? messages.readable() : messages.lead()}</p>
+          <p id={descriptionId}>
+            {hasFreeText(link) ? messages.lookForPasswords() : messages.recipientsGetCopy()}
+          </p>
           <LinkContentNotices link={link} />
           <LinkForm
             form={form}
@@ -95,7 +94,7 @@ export default function ShareDialog({
         </>
       ) : (
         <p id={descriptionId}>
-          {link.limitErrorMessage} {messages.passFileOn()}
+          {link.limitErrorMessage} {messages.sendFileInstead()}
         </p>
       )}
     </dialog>
@@ -108,9 +107,9 @@ function hasFreeText(link: LinkPreview): boolean {
 
 /** Returns null if there is nothing to report yet. */
 function describeStatus(link: LinkPreview, copyStatus: CopyStatus): string | null {
-  if (link.limitErrorMessage !== null) return messages.tooLarge()
-  if (copyStatus === 'copied') return messages.copied()
-  if (copyStatus === 'failed') return messages.notCopied()
+  if (link.limitErrorMessage !== null) return messages.tooLargeTitle()
+  if (copyStatus === 'copied') return messages.copiedTitle()
+  if (copyStatus === 'failed') return messages.copyFailedTitle()
   return null
 }
 
@@ -120,14 +119,17 @@ function useLinkWithOptions() {
   const view = useWizard((state) => state.view)
   const form = useForm({
     resolver: createSchemaResolver(optionsSchema),
-    defaultValues: { note: defaultLinkChoices.note, hasComments: defaultLinkChoices.hasComments },
+    defaultValues: {
+      note: defaultShareLinkOptions.note,
+      hasComments: defaultShareLinkOptions.shouldIncludeComments,
+    },
   })
   const [typedNote, shouldIncludeComments] = useWatch({
     control: form.control,
     name: ['note', 'hasComments'],
   })
   const link = useMemo(
-    () => previewLink({ config, view }, { note: typedNote, hasComments: shouldIncludeComments }),
+    () => previewLink({ config, view }, { note: typedNote, shouldIncludeComments }),
     [config, view, typedNote, shouldIncludeComments],
   )
   const isNoteAltered = link.note !== typedNote.trim()
@@ -169,15 +171,19 @@ function useLinkCopying({ link, initialLink, initialCopyResult, dialogRef }: Lin
 /** Shows the values to review, and says what the link or the URL in the address bar leaves out. */
 function LinkContentNotices({ link }: { readonly link: LinkPreview }): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const { missing: missingFromAddressBar } = useMemo(() => reduceToAddress(config), [config])
-  const hasValuesDeclaredHarmless = (): boolean => listCurrentMarks(config).length > 0
+  const { omittedContent: missingFromAddressBar } = useMemo(() => omitFreeTextForUrl(config), [config])
+  const hasValuesDeclaredHarmless = (): boolean => listValidNotSecretMarks(config).length > 0
   const hasValuesToReview =
     hasFreeText(link) || link.replacedSecrets.length > 0 || hasValuesDeclaredHarmless()
   return (
     <>
-      {hasValuesToReview && <LinkText freeText={link.freeText} replacedSecrets={link.replacedSecrets} />}
-      {config.invalidText !== null && <p>{messages.unreadText()}</p>}
-      {missingFromAddressBar && <p>{messages.notInAddress(formatMissingContent(missingFromAddressBar))}</p>}
+      {hasValuesToReview && (
+        <LinkReviewList freeText={link.freeText} replacedSecrets={link.replacedSecrets} />
+      )}
+      {config.invalidText !== null && <p>{messages.editorTextIsInvalid()}</p>}
+      {missingFromAddressBar && (
+        <p>{messages.addressBarLeavesOut(formatOmittedContentList(missingFromAddressBar))}</p>
+      )}
     </>
   )
 }
@@ -206,20 +212,20 @@ function LinkForm({
       {commentCount > 0 && (
         <label className={styles['option']}>
           <input type="checkbox" {...form.register('hasComments')} />
-          {messages.withComments(commentCount)}
+          {messages.includeComments(commentCount)}
         </label>
       )}
       <label>
-        {messages.note()}
-        <input autoComplete="off" maxLength={noteLimits.note} {...form.register('note')} />
+        {messages.addNoteLabel()}
+        <input autoComplete="off" maxLength={senderTextLimits.note} {...form.register('note')} />
       </label>
       {isNoteAltered && (
         <p>
-          {messages.noteInLink()} <MarkedText text={link.note} />
+          {messages.noteAsSentLabel()} <TextWithPlaceholders text={link.note} />
         </p>
       )}
       <label>
-        {messages.link()}
+        {messages.linkLabel()}
         <input readOnly value={buildLinkUrl(link.fragment)} onFocus={({ target }) => target.select()} />
       </label>
       {/* In WebKit, a click that reaches the body makes the Monaco editor cancel our write to the clipboard. */}

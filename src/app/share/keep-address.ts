@@ -1,17 +1,16 @@
-import { defaultConfig, memoizeRecent } from '../../core/index.ts'
+import { defaultConfig, memoizeRecent, type Config } from '../../core/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { isSameConfig } from '../base/text/describe-config.ts'
 import { isLinkFragment } from '../base/routing/link-fragment.ts'
 import { subscribeToOutputSelection, getOutputTab } from '../base/state/output-view.ts'
 import { findUneditedLink } from '../base/routing/received-link.ts'
 import {
-  readCurrentAddress,
-  readHistoryEntry,
+  readCurrentRoute,
+  readOwnHistoryEntry,
   subscribeToNavigation,
-  replaceAddress,
+  replaceUrlFragment,
 } from '../base/routing/route.ts'
 import { getWizardState, subscribe } from '../base/state/store.ts'
-import type { Config } from '../../core/config.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 
 // Keeps the current configuration encoded in the URL fragment, so that a bookmark restores it. The fragment
@@ -105,10 +104,10 @@ async function buildConfigFragment(config: Config): Promise<string | null> {
 
 /** Puts the configuration into the URL or, without one, the route. Returns whether anything was written. */
 function writeUrlIfNeeded(configFragment: string | null): boolean {
-  const route = readCurrentAddress()
+  const route = readCurrentRoute()
   const currentFragment = location.hash.slice(1)
   // Only a URL that this page has written has a history entry.
-  const currentEntry = readHistoryEntry()
+  const currentEntry = readOwnHistoryEntry()
   const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
   if (isPastedLinkPending || otherClustersRoutePattern.test(route)) return false
 
@@ -118,7 +117,7 @@ function writeUrlIfNeeded(configFragment: string | null): boolean {
   // Entering the same URL again clears the history state, which must then be written again.
   const isUpToDate = currentFragment === newFragment && isSameEntry && history.state !== null
   if (isUpToDate) return false
-  replaceAddress(newFragment, newEntry)
+  replaceUrlFragment(newFragment, newEntry)
   return true
 }
 
@@ -130,5 +129,5 @@ function ignoreLinkToCurrentRoute(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null
   const isPlainClick = !event.ctrlKey && !event.metaKey && !event.shiftKey
   if (!link || !isPlainClick) return
-  if (link.getAttribute('href') === `#${readCurrentAddress()}`) event.preventDefault()
+  if (link.getAttribute('href') === `#${readCurrentRoute()}`) event.preventDefault()
 }

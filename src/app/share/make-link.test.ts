@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { apply, decodeLink, defaultConfig } from '../../core/index.ts'
+import { applyPatch, decodeLink, defaultConfig, type Config } from '../../core/index.ts'
 import { acted, clicked, controlsOf, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { previewLink } from './make-link.ts'
-import type { Config } from '../../core/config.ts'
 
 const linkTo = (config: Config) => previewLink({ config, view: viewOf(config) })
 
@@ -20,7 +19,7 @@ test.each([
   (...answers) => {
     const fleet = { kind: 'several', names: ['payments', 'search', 'mobile'], repository: '' } as const
     const form = acted(clicked(firstVisit(), ...answers, 'alerts: on'), { type: 'name', name: 'shop' })
-    const config = apply(form, { cluster: { fleet, tool: 'flux' } })
+    const config = applyPatch(form, { cluster: { fleet, tool: 'flux' } })
     const { fragment, freeText } = linkTo(config)
     expect(freeText).toEqual([])
     expect(`https://example.github.io/vcluster-wizard/#${fragment}`.length).toBeLessThanOrEqual(600)

@@ -3,12 +3,12 @@ import {
   defaultConfig,
   type EncodedLink,
   encodeLink,
-  type LinkContents,
-  findLinkContents,
+  type HumanWrittenLinkText,
+  findHumanWrittenText,
   type Path,
+  type Config,
 } from '../../core/index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
-import type { Config } from '../../core/config.ts'
 
 // Creates the share link for the current configuration. "Free text" means values and comments in the link
 // that could contain a password, and that the user must therefore see first.
@@ -22,18 +22,18 @@ interface LinkSource {
 interface LinkOptions {
   readonly note: string
   /** Whether the link carries the values file as it is written, with its comments. */
-  readonly hasComments: boolean
+  readonly shouldIncludeComments: boolean
 }
 
-export const defaultLinkChoices: LinkOptions = { note: '', hasComments: true }
+export const defaultShareLinkOptions: LinkOptions = { note: '', shouldIncludeComments: true }
 
 /** A link and what a reader finds in it. Its `replacedSecrets` do not include those in the sender's note. */
-export interface LinkPreview extends EncodedLink, LinkContents {}
+export interface LinkPreview extends EncodedLink, HumanWrittenLinkText {}
 
 /** Builds the link, and reads it back to find out what the user must review. */
-export function previewLink(source: LinkSource, options = defaultLinkChoices): LinkPreview {
+export function previewLink(source: LinkSource, options = defaultShareLinkOptions): LinkPreview {
   const link = buildLink(source, options)
-  const { note, freeText } = findLinkContents(link.fragment, source.config)
+  const { note, freeText } = findHumanWrittenText(link.fragment, source.config)
   // The values file also has comments from the wizard, such as what to fill in. They need no review unless
   // the user wrote some too.
   const hasUserComments = countUserComments(source.config) > 0
@@ -64,7 +64,7 @@ function buildLink(source: LinkSource, options: LinkOptions): EncodedLink {
   const noStepOrTab = {}
   return encodeLink(config, defaultConfig, noStepOrTab, {
     note: options.note,
-    withComments: options.hasComments,
+    withComments: options.shouldIncludeComments,
   })
 }
 
@@ -93,7 +93,7 @@ export const buildLinkUrl = (fragment: string): string => `${location.origin}${l
  * Returns the URL of the link, if it may be copied without review.
  * @throws Error if it is too large for a link, or contains free text
  */
-export function buildOneClickLink(): string {
+export function buildShareUrlWithoutReview(): string {
   const { fragment, limitErrorMessage, freeText } = previewLink(getWizardState())
   if (limitErrorMessage !== null) throw new Error(limitErrorMessage)
   if (freeText.length > 0) throw new Error('The link contains free text')

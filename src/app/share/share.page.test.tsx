@@ -1,21 +1,22 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   decodeLink,
   type DecodedLink,
   defaultConfig,
   encodeLink,
   type Json,
+  type Edit,
+  type Config,
 } from '../../core/index.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
-import type { Edit, Config } from '../../core/config.ts'
 
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const members = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
 const tolerations = 'controlPlane.statefulSet.scheduling.tolerations'
 
-const shop = apply(defaultConfig, {
+const shop = applyPatch(defaultConfig, {
   release: { name: 'shop', namespace: 'team-shop' },
   cluster: { platform: 'eks', nodes: 3, zones: 3 },
   mutes: { 'etcd-replicas-even': 'A fifth member follows next week' },
@@ -60,7 +61,7 @@ test('one click copies a link without free text, and Escape closes the note', as
 })
 
 const words = 'Open Sesame 42'
-const annotated = apply(plain, { edits: [set('controlPlane.service.annotations.door', words)] })
+const annotated = applyPatch(plain, { edits: [set('controlPlane.service.annotations.door', words)] })
 
 test.each<[string, Config]>([
   ['an annotation', annotated],
@@ -108,7 +109,7 @@ test('leaves comments out if the sender wants it, and shows what is replaced in 
 test('shows a text as it is in the link, and why a part was replaced', async () => {
   const dataSource = 'controlPlane.backingStore.database.external.dataSource'
   const edits = [set(dataSource, 'postgres://vc:hunter2@db.example:5432/vc')]
-  const page = await openPage({ at: 'access', config: apply(plain, { edits }) })
+  const page = await openPage({ at: 'access', config: applyPatch(plain, { edits }) })
   const note = within(await share(page))
   expect(shownText()).toBe(
     `${dataSource}postgres://vc:REPLACE-ME@db.example:5432/vcReplaced: password in an addresshunter2Not a secret`,
@@ -132,7 +133,7 @@ function noise(length: number): string {
 
 test('copies nothing if the link could not be opened, and says why', async () => {
   const edits = [set(tolerations, [{ key: noise(100_000) }])]
-  const note = await share(await openPage({ at: 'access', config: apply(defaultConfig, { edits }) }))
+  const note = await share(await openPage({ at: 'access', config: applyPatch(defaultConfig, { edits }) }))
   expect(note.textContent).toMatch(/characters.*Download the values file/)
   // The link is copied as a promise. If that rejects, a browser leaves the clipboard unchanged, but the
   // test's clipboard stub rejects on the next read.
@@ -147,7 +148,7 @@ test('an address of the former read-only view opens the summary, with the accept
 
 test('"Not a secret" puts a value into the link, and can be taken back', async () => {
   const edits = [set('controlPlane.statefulSet.env', [{ name: 'MAP_TOKEN', value: 'Public123' }])]
-  const page = await openPage({ at: 'high-availability', config: apply(plain, { edits }) })
+  const page = await openPage({ at: 'high-availability', config: applyPatch(plain, { edits }) })
   const note = within(await share(page))
   await page.user.click(note.getByRole('button', { name: /^Not a secret/ }))
   await waitFor(() => expect(shownText()).not.toContain('REPLACE-ME'))

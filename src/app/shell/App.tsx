@@ -2,9 +2,9 @@ import { useEffect, useLayoutEffect, useState } from 'react'
 import { OnExportContext } from '../../ui/ExportButtons.tsx'
 import { Splitter } from '../../ui/Splitter.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
-import { steps } from '../../wizard/steps/index.ts'
-import { reportInvalidInputs } from '../export/report-invalid-inputs.ts'
-import { FormStep } from '../form/form-engine.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
+import { warnIfExportOmitsInputs } from '../export/report-invalid-inputs.ts'
+import { LazyStepPage } from '../form/form-engine.ts'
 import { DropZone } from '../import/DropZone.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { useClusters } from '../base/state/clusters.ts'
@@ -25,7 +25,7 @@ import { Dialogs } from './Dialogs.tsx'
 import { reportFirstPaint } from '../base/loading/first-paint.ts'
 import { messages } from './messages.ts'
 import { Page } from '../base/components/Page.tsx'
-import { PhoneBar, StepFoot } from './StepFoot.tsx'
+import { PhoneBar, StepFooter } from './StepFoot.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
@@ -49,7 +49,7 @@ import { useGlobalShortcuts } from './use-global-shortcuts.ts'
 // The root component. It shows the top bar and one of three tasks: Configure, Open existing or Troubleshoot.
 // Each task consists of views, such as the steps of the form, and the URL selects one by its ID: `#findings`.
 
-const stepIds = steps.map((step) => step.id)
+const stepIds = wizardStepOutlines.map((step) => step.id)
 
 /** All other views belong to Configure. */
 const taskByViewId: Readonly<Record<string, Task>> = {
@@ -83,7 +83,7 @@ export function App({ onShown }: AppProps): React.JSX.Element {
   return (
     <div className={styles['app']} onPointerOver={preloadLinkedView} onFocus={preloadLinkedView}>
       <a className={styles['skip']} href="#main" onClick={focusMainRegion}>
-        {messages.skip()}
+        {messages.skipToForm()}
       </a>
       <TopBar currentTask={task} lastStepId={lastStepId} />
       <Dialogs />
@@ -140,7 +140,7 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: canOutputHideForm })
   const isOnlyOutputVisible = isNarrowScreen ? isOutputRequested : isOutputMaximised
   return (
-    <OnExportContext value={reportInvalidInputs}>
+    <OnExportContext value={warnIfExportOmitsInputs}>
       <div
         className={styles['columns']}
         style={outputLayout.gridStyle}
@@ -174,7 +174,7 @@ function FormColumn({ viewId, lastStepId }: ConfigureViewProps): React.JSX.Eleme
   if (viewId === 'settings') return <LazySettings />
   const hasFooter = viewId !== 'what-if'
   return (
-    <Page foot={hasFooter && <StepFoot viewId={viewId} lastStepId={lastStepId} />}>
+    <Page footer={hasFooter && <StepFooter viewId={viewId} lastStepId={lastStepId} />}>
       <FormColumnBody viewId={viewId} />
     </Page>
   )
@@ -188,7 +188,7 @@ function FormColumnBody({ viewId }: ViewProps): React.JSX.Element {
   if (viewId === 'shared') return <LazySharedSummary />
   if (viewId === 'install') return <LazyInstall />
   if (viewId === 'start') return hasRunningRelease ? <LazyChanges /> : <StartStep />
-  return <FormStep id={viewId} />
+  return <LazyStepPage id={viewId} />
 }
 
 interface OutputColumnProps {
@@ -200,8 +200,8 @@ interface OutputColumnProps {
 function OutputColumn({ layout, isMainRegion }: OutputColumnProps): React.JSX.Element {
   const regionAttributes = isMainRegion ? mainRegionAttributes : {}
   return (
-    <section className={styles['output']} aria-label={messages.output()} {...regionAttributes}>
-      {isMainRegion && <VisuallyHidden as="h1">{messages.output()}</VisuallyHidden>}
+    <section className={styles['output']} aria-label={messages.outputRegionLabel()} {...regionAttributes}>
+      {isMainRegion && <VisuallyHidden as="h1">{messages.outputRegionLabel()}</VisuallyHidden>}
       {layout.mode === 'side' && (
         <Splitter
           label={messages.outputWidth()}

@@ -25,9 +25,11 @@ export function Dialogs(): React.JSX.Element {
       {dialog?.name === 'about' && <AboutDialog onClose={closeDialog} />}
       {dialog?.name === 'chart' && <ChartDialog differences={dialog.differences} onClose={closeDialog} />}
       {dialog?.name === 'host' && <HostDialog onClose={closeDialog} />}
-      {dialog?.name === 'import-running-clusters' && <HostDialog onClose={closeDialog} isForClusters />}
-      {dialog?.name === 'save' && <SaveDialog parcel={dialog.parcel} onClose={closeDialog} />}
-      {dialog?.name === 'share' && <ShareDialog isCopied={dialog.isCopied} onClose={closeDialog} />}
+      {dialog?.name === 'import-running-clusters' && (
+        <HostDialog onClose={closeDialog} shouldListVirtualClusters />
+      )}
+      {dialog?.name === 'save' && <SaveDialog deliveryKind={dialog.deliveryKind} onClose={closeDialog} />}
+      {dialog?.name === 'share' && <ShareDialog initialCopyResult={dialog.isCopied} onClose={closeDialog} />}
       {dialog?.name === 'shortcuts' && <ShortcutsDialog onClose={closeDialog} />}
       {dialog?.name === 'team' && <TeamDialog onClose={closeDialog} />}
     </LazyPart>

@@ -28,12 +28,12 @@ export function AboutDialog({ onClose }: { readonly onClose: () => void }): Reac
       <div className={styles['words']}>
         <p>{messages.purpose()}</p>
         <p>
-          {messages.version(version)} {messages.covers(oldestMinor, newestMinor)}
+          {messages.version(version)} {messages.supportedVersions(oldestMinor, newestMinor)}
         </p>
-        <p>{messages.terms()}</p>
+        <p>{messages.terminologyNote()}</p>
         <p>{messages.privacy()}</p>
         <p>
-          <RichText text={messages.licences()} marks={licenceLinkRenderers} />
+          <RichText text={messages.licences()} renderersByTag={licenceLinkRenderers} />
         </p>
       </div>
     </Dialog>
@@ -45,7 +45,7 @@ export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }): 
   return (
     <Dialog title={shortcutMessages.title()} onClose={onClose}>
       <dl className={styles['list']}>
-        {shortcutMessages.list().map(([keys, description]) => (
+        {shortcutMessages.keysAndActions().map(([keys, description]) => (
           <div key={keys}>
             <dt>
               <Kbd>{keys}</Kbd>
@@ -54,7 +54,7 @@ export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }): 
           </div>
         ))}
       </dl>
-      <p className={styles['note']}>{shortcutMessages.mac()}</p>
+      <p className={styles['note']}>{shortcutMessages.macNote()}</p>
     </Dialog>
   )
 }

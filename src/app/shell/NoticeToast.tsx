@@ -30,16 +30,17 @@ export function NoticeToast(): React.JSX.Element {
 }
 
 function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Element {
-  const { tone, text, subject = '', action } = notice
+  const { tone, text, highlightedText = '', action } = notice
   // The first occurrence of the subject is bold.
-  const [textBeforeSubject = '', ...laterParts] = subject === '' ? [text] : text.split(subject)
-  const textAfterSubject = laterParts.join(subject)
+  const [textBeforeSubject = '', ...laterParts] =
+    highlightedText === '' ? [text] : text.split(highlightedText)
+  const textAfterSubject = laterParts.join(highlightedText)
   return (
     <>
       <Icon name={tone === 'info' ? 'check' : tone} size={15} />
       <p>
         {textBeforeSubject}
-        {subject && <b>{subject}</b>}
+        {highlightedText && <b>{highlightedText}</b>}
         {textAfterSubject}
       </p>
       {action && (

@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
-import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
+import { canOfferFilePatch, useUserFiles } from '../base/state/own-files.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { useWizard } from '../base/state/store.ts'
 import {
@@ -12,13 +12,13 @@ import {
   openOutputTab,
   useOutputTab,
 } from '../base/state/output-view.ts'
-import { findToolFileName } from '../base/text/tool-file-name.ts'
+import { findSingleInstallerFileName } from '../base/text/tool-file-name.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { outputMessages as messages } from './messages.ts'
 import styles from './OutputPane.module.css'
-import { FileActions } from '../output/FileActions.tsx'
-import { actionMessages } from '../output/messages.ts'
-import { FirstValues } from '../output/FirstValues.tsx'
+import { CopyAndDownloadButtons } from '../output/FileActions.tsx'
+import { outputToolbarMessages } from '../output/messages.ts'
+import { ValuesEditorPlaceholder } from '../output/FirstValues.tsx'
 import {
   createLazyComponent,
   busyPlaceholder,
@@ -29,7 +29,7 @@ import {
 // file for the installer, the manifests and the comparison.
 
 const LazyValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
-  fallback: <FirstValues />,
+  fallback: <ValuesEditorPlaceholder />,
 })
 const ManifestsPane = createLazyComponent(() => import('../output/manifests/ManifestsPane.tsx'))
 const ToolPane = createLazyComponent(() => import('../output/ToolPane.tsx'))
@@ -40,7 +40,7 @@ interface OutputTab {
   readonly id: string
   readonly title: string
   /** Allows the title to be shortened if the tabs do not fit. */
-  readonly mayShorten?: boolean
+  readonly canShorten?: boolean
   /** Null reserves space until the number is known. */
   readonly count?: number | null
   readonly Content: React.ComponentType
@@ -56,21 +56,32 @@ export function OutputPane({ layout }: { readonly layout: OutputPaneLayout }): R
   return (
     <div className={styles['pane']}>
       <div className={styles['head']}>
-        <Tabs name="output" label={messages.output()} tabs={tabs} selected={tabId} onSelect={openOutputTab} />
+        <Tabs
+          idPrefix="output"
+          label={messages.tabListLabel()}
+          tabs={tabs}
+          selectedId={tabId}
+          onSelect={openOutputTab}
+        />
         <div className={styles['actions']}>
-          {tabId === 'values' && <FileActions name={title} parcel="text" />}
-          {tabId === 'tool' && <FileActions name={title} parcel="tool" />}
-          {tabId === 'manifests' && <FileActions name={actionMessages.manifests()} parcel="manifests" />}
+          {tabId === 'values' && <CopyAndDownloadButtons contentName={title} downloadKind="text" />}
+          {tabId === 'tool' && <CopyAndDownloadButtons contentName={title} downloadKind="tool" />}
+          {tabId === 'manifests' && (
+            <CopyAndDownloadButtons
+              contentName={outputToolbarMessages.manifestsNoun()}
+              downloadKind="manifests"
+            />
+          )}
           <Menu
             icon="more"
             variant="quiet"
             size="small"
-            label={actionMessages.more()}
+            label={outputToolbarMessages.moreActions()}
             items={() => listMenuItems(layout)}
           />
         </div>
       </div>
-      <TabPanel name="output" id={tabId} className={styles['panel']}>
+      <TabPanel idPrefix="output" tabId={tabId} className={styles['panel']}>
         {tabId === 'values' && <LazyDiagram />}
         <Suspense fallback={busyPlaceholder}>
           <Content />
@@ -84,15 +95,15 @@ function useAvailableTabs(requestedTabId: string): readonly OutputTab[] {
   // Standalone and Docker, which have a deployment mode, render no manifests.
   const hasManifests = useDeploymentMode() === null
   const manifestCount = useManifestCount()
-  const installerFileName = useWizard(({ config }) => findToolFileName(config))
+  const installerFileName = useWizard(({ config }) => findSingleInstallerFileName(config))
   const { files: userFiles } = useUserFiles()
-  const canEditUserFiles = useWizard(({ config }) => mayEditFiles(config, userFiles))
+  const canEditUserFiles = useWizard(({ config }) => canOfferFilePatch(config, userFiles))
 
   const tabs = [valuesTab]
   // The next two tabs can share an ID: the first is only for a new cluster, the second only for a running
   // one.
   if (installerFileName !== null) {
-    tabs.push({ id: 'tool', title: installerFileName, mayShorten: true, Content: ToolPane })
+    tabs.push({ id: 'tool', title: installerFileName, canShorten: true, Content: ToolPane })
   }
   if (canEditUserFiles) tabs.push({ id: 'tool', title: t`Your files`, Content: YourFilesPane })
   if (hasManifests) {

@@ -1,8 +1,8 @@
 import { Icon } from '../../ui/Icon.tsx'
 import { Kbd } from '../../ui/Text.tsx'
 import {
-  moveSelection,
-  leaveSearch,
+  moveSearchSelection,
+  clearSearchAndGoBack,
   showSearchResults,
   useSearchQuery,
 } from '../base/routing/setting-address.ts'
@@ -19,13 +19,13 @@ const handlersByKey: Readonly<Record<string, (field: HTMLElement) => void>> = {
   ArrowDown: () => {
     // An empty search lists all settings.
     if (isQueryEmpty()) showSearchResults('')
-    else moveSelection(1, countSearchResults())
+    else moveSearchSelection(1, countSearchResults())
   },
-  ArrowUp: () => moveSelection(-1, countSearchResults()),
+  ArrowUp: () => moveSearchSelection(-1, countSearchResults()),
   Enter: () => retryUntilRendered(openSelectedResult),
   Escape: (field) => {
     field.blur()
-    leaveSearch()
+    clearSearchAndGoBack()
   },
 }
 

@@ -1,6 +1,6 @@
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
@@ -38,13 +38,13 @@ interface LinkedSteps {
   readonly installStep: LinkedStep | undefined
 }
 
-export function StepFoot({ viewId, lastStepId }: FooterProps): React.JSX.Element {
+export function StepFooter({ viewId, lastStepId }: FooterProps): React.JSX.Element {
   const { previousStep, nextStep, installStep } = useLinkedSteps({ viewId, lastStepId })
   const canSkipToInstall = viewId === 'start' && installStep !== undefined
   return (
     <>
       <ReadinessLink />
-      {canSkipToInstall && <ButtonLink href="#install">{messages.skipTo(installStep.title)}</ButtonLink>}
+      {canSkipToInstall && <ButtonLink href="#install">{messages.skipToStep(installStep.title)}</ButtonLink>}
       {previousStep && <ButtonLink href={`#${previousStep.id}`}>{messages.back()}</ButtonLink>}
       <PrimaryAction viewId={viewId} nextStep={nextStep} />
     </>
@@ -62,17 +62,17 @@ export function PhoneBar({ viewId, lastStepId }: FooterProps): React.JSX.Element
   const hasProblems = tone === 'warning' || tone === 'error'
   const isBetweenSteps = previousStep !== undefined && nextStep !== undefined
   return (
-    <nav aria-label={messages.views()} className={styles['bar']}>
+    <nav aria-label={messages.phoneBarLabel()} className={styles['bar']}>
       {isOutputShown ? (
         <ButtonLink href={`#${lastStepId}`}>
           <Icon name="arrow-left" />
-          {messages.backToForm()}
+          {messages.phoneFormButton()}
         </ButtonLink>
       ) : (
         <ButtonLink href="#output" className={styles['result']}>
-          <VerdictLine tone={tone}>
-            {messages.result()} <small {...precomputedAttributes}>{shortTitle}</small>
-          </VerdictLine>
+          <StatusText tone={tone}>
+            {messages.phoneOutputButton()} <small {...precomputedAttributes}>{shortTitle}</small>
+          </StatusText>
         </ButtonLink>
       )}
       {isBetweenSteps && (
@@ -82,7 +82,7 @@ export function PhoneBar({ viewId, lastStepId }: FooterProps): React.JSX.Element
       )}
       {isOutputShown && hasProblems ? (
         <ButtonLink href="#findings">
-          <VerdictLine tone={tone}>{shortTitle}</VerdictLine>
+          <StatusText tone={tone}>{shortTitle}</StatusText>
         </ButtonLink>
       ) : (
         <PrimaryAction viewId={viewId} nextStep={nextStep} />
@@ -115,11 +115,11 @@ function ReadinessLink(): React.JSX.Element {
   const titleParts = readiness.title.split(titlePartBoundaryPattern)
   return (
     <a href="#findings" className={styles['status']} data-state={readiness.state} {...precomputedAttributes}>
-      <VerdictLine tone={readiness.tone}>
+      <StatusText tone={readiness.tone}>
         {titleParts.map((part) => (
           <span key={part}>{part}</span>
         ))}
-      </VerdictLine>
+      </StatusText>
     </a>
   )
 }
@@ -143,12 +143,12 @@ interface PrimaryActionProps {
  * user has a draft.
  */
 function PrimaryAction({ viewId, nextStep }: PrimaryActionProps): React.JSX.Element {
-  const userDraft = useReceivedLink()?.yours
-  if (viewId === 'shared' && userDraft) return <SharedLinkActions yours={userDraft} />
+  const userDraft = useReceivedLink()?.userDraftOfSameRelease
+  if (viewId === 'shared' && userDraft) return <SharedLinkActions userDraft={userDraft} />
   if (!nextStep) return <InstallActions />
   return (
     <ButtonLink href={`#${nextStep.id}`} variant="primary">
-      {messages.next(nextStep.title)}
+      {messages.nextStep(nextStep.title)}
     </ButtonLink>
   )
 }

@@ -1,17 +1,17 @@
-import { getActiveFleet } from '../../core/index.ts'
+import { getFleetIfSupported } from '../../core/index.ts'
 import { pluralSuffix, t } from '../../i18n/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
-import { useRecentAnswers } from '../base/state/recent-answers.ts'
+import { useRecentAnswerLog } from '../base/state/recent-answers.ts'
 import {
   createDeepEqualSelector,
   useDeepEqualSelector,
   useDeferredSelector,
   useWizard,
 } from '../base/state/store.ts'
-import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
-import { useExportChoices } from '../export/choices.ts'
+import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
+import { useExportOptions } from '../export/choices.ts'
 import {
   installProgramByExportFormat,
   listSeveritiesCausedByAnswers,
@@ -32,7 +32,7 @@ interface StepStatusProps {
 export default function StepStatus({ stepId, isCurrent }: StepStatusProps): React.JSX.Element {
   const allStatuses = useDeferredSelector(selectStepStatuses)
   const isUnlicensed = useReadiness().state === 'unlicensed'
-  const stepIdPerInvalidValue = useValuesToCorrect().map(({ step }) => step)
+  const stepIdPerInvalidValue = useReportedInvalidInputs().map(({ stepId: step }) => step)
   const installSummary = useInstallSummary()
   const causedCounts = useCausedFindingCounts({ stepId, isCurrent })
 
@@ -73,8 +73,8 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
  * by a program such as kubectl. Returns undefined if the usual summary applies.
  */
 function useInstallSummary(): string | undefined {
-  const { target: exportFormat } = useExportChoices()
-  const fleet = useWizard(({ config }) => getActiveFleet(config.cluster))
+  const { target: exportFormat } = useExportOptions()
+  const fleet = useWizard(({ config }) => getFleetIfSupported(config.cluster))
   const installProgram = installProgramByExportFormat[exportFormat]
   if (!fleet) return installProgram
   if (fleet.kind !== 'several') return t`One for each pull request`
@@ -86,7 +86,7 @@ function useInstallSummary(): string | undefined {
  * The current step also counts the findings that the user's latest answers there have caused on other steps.
  */
 function useCausedFindingCounts({ stepId, isCurrent }: StepStatusProps) {
-  const recentAnswers = useRecentAnswers()
+  const recentAnswers = useRecentAnswerLog()
   const severities = useDeepEqualSelector((state) =>
     isCurrent ? listSeveritiesCausedByAnswers(recentAnswers, stepId, state) : [],
   )

@@ -7,7 +7,7 @@ import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard } from '../base/state/store.ts'
-import { useSteps, useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { useStepsVisibleFromView, useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
@@ -32,7 +32,7 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
   const steps = useTitledSteps(currentViewId)
   const numberedSteps = steps.filter(({ isOptional }) => !isOptional)
   const optionalSteps = steps.filter(({ isOptional }) => isOptional)
-  const sharedViews = useReceivedLink() ? [{ id: 'shared', title: messages.shared() }] : []
+  const sharedViews = useReceivedLink() ? [{ id: 'shared', title: messages.sharedVersionTitle() }] : []
   const otherViews = [
     { id: 'findings', title: messages.findings() },
     { id: 'settings', title: messages.allSettings() },
@@ -44,14 +44,14 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
   )
   return (
     <nav ref={navRef} aria-label={messages.steps()} className={styles['nav']}>
-      <Button iconEnd="chevron-down" aria-expanded={isOpen} onClick={toggle}>
+      <Button trailingIcon="chevron-down" aria-expanded={isOpen} onClick={toggle}>
         {formatToggleLabel(currentEntry, numberedSteps)}
       </Button>
       <div className={styles['list']}>
         {sharedViews.length > 0 && <ul>{sharedViews.map(renderEntry)}</ul>}
         <ol className={styles['steps']}>{numberedSteps.map(renderEntry)}</ol>
-        <p aria-hidden="true">{messages.optional()}</p>
-        <ul className={styles['steps']} aria-label={messages.optional()}>
+        <p aria-hidden="true">{messages.optionalStepsHeading()}</p>
+        <ul className={styles['steps']} aria-label={messages.optionalStepsHeading()}>
           {optionalSteps.map(renderEntry)}
         </ul>
         <ul>
@@ -70,9 +70,9 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
 export function useTitledSteps(currentViewId: string): readonly NavEntry[] {
   const hasRunningRelease = useWizard(({ config }) => config.cluster.previous !== null)
   const replacedTitlesById: Readonly<Record<string, string>> = hasRunningRelease
-    ? { start: messages.changes(), install: messages.apply() }
+    ? { start: messages.changesStepTitle(), install: messages.applyStepTitle() }
     : {}
-  return useSteps(currentViewId).map((step) => ({
+  return useStepsVisibleFromView(currentViewId).map((step) => ({
     ...step,
     title: replacedTitlesById[step.id] ?? translate(step.title),
   }))
@@ -84,7 +84,7 @@ function formatToggleLabel(currentEntry: NavEntry | undefined, numberedSteps: re
   if (currentEntry.isOptional) return messages.optionalStep(currentEntry.title)
   if (!numberedSteps.includes(currentEntry)) return currentEntry.title
   const stepNumber = numberedSteps.indexOf(currentEntry) + 1
-  return messages.stepOf(currentEntry.title, stepNumber, numberedSteps.length)
+  return messages.numberedStep(currentEntry.title, stepNumber, numberedSteps.length)
 }
 
 interface NavItemProps {
@@ -131,11 +131,11 @@ function HostClusterItem(): React.ReactNode {
   return (
     <li>
       <button type="button" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
-        <span>{messages.host()}</span>{' '}
+        <span>{messages.hostCluster()}</span>{' '}
         {hostFacts ? (
           <HostCheckStatus host={hostFacts} />
         ) : (
-          <span className={styles['aside']}>{messages.notChecked()}</span>
+          <span className={styles['aside']}>{messages.hostNotChecked()}</span>
         )}
       </button>
     </li>

@@ -5,10 +5,10 @@ import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { waitForPendingLoads } from '../../ui/pending-loads.ts'
 import { stopClickPropagation, writeClipboard } from '../../ui/write-clipboard.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { reloadPage } from '../base/loading/load-failure.ts'
+import { saveWorkThenReload } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { isNarrowScreen } from '../base/state/output-view.ts'
-import { rememberLanguage, setTheme, useTheme } from '../base/state/preferences.ts'
+import { trySaveLanguage, setTheme, useSelectedTheme } from '../base/state/preferences.ts'
 import { navigate } from '../base/routing/route.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { startOver } from '../base/state/starting-point.ts'
@@ -50,9 +50,9 @@ export function TopBar({ currentTask, lastStepId }: TopBarProps): React.JSX.Elem
           <rect x="1.5" y="1.5" width="17" height="17" rx="5" />
           <rect x="6.5" y="6.5" width="7" height="7" rx="2" />
         </svg>
-        <span>{messages.product()}</span>
+        <span>{messages.productName()}</span>
       </a>
-      <nav aria-label={messages.tasks()} className={styles['tasks']}>
+      <nav aria-label={messages.taskLinksLabel()} className={styles['tasks']}>
         {listTaskLinks(lastStepId).map(({ task, viewId, title }) => (
           <a key={task} href={`#${viewId}`} aria-current={task === currentTask ? 'true' : undefined}>
             {title}
@@ -85,7 +85,7 @@ function ConfigureActions(): React.JSX.Element {
         <IconButton icon="redo" label={messages.redo()} onClick={redo} disabled={!canRedo} />
       </span>
       <Button className={styles['share']} onClick={copyShareLink}>
-        {messages.share()}
+        {messages.shareButton()}
       </Button>
     </>
   )
@@ -100,7 +100,7 @@ function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
   stopClickPropagation(event)
   const pendingLoads = waitForPendingLoads()
   const linkPromise = Promise.all([import('../share/make-link.ts'), pendingLoads]).then(
-    ([{ buildOneClickLink }]) => buildOneClickLink(),
+    ([{ buildShareUrlWithoutReview }]) => buildShareUrlWithoutReview(),
   )
   const isCopiedPromise = writeClipboard(linkPromise).then(
     () => true,
@@ -111,7 +111,7 @@ function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
 }
 
 function MoreMenu(props: TopBarProps): React.JSX.Element {
-  const currentTheme = useTheme()
+  const currentTheme = useSelectedTheme()
   const listItems = (): readonly MenuItem[] => {
     const phoneGroups = isNarrowScreen() ? listPhoneMenuGroups(props) : []
     const groups = [
@@ -150,7 +150,7 @@ function listPhoneMenuGroups({ currentTask, lastStepId }: TopBarProps): readonly
 function listWorkItems(): MenuGroup {
   return [
     { title: moreMessages.startOver(), icon: 'restart', onSelect: startOverAtFirstStep },
-    { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
+    { title: moreMessages.teamRules(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
   ]
 }
 
@@ -181,11 +181,11 @@ function listLanguageItems(): MenuGroup {
 function switchLanguage(id: LanguageId): void {
   if (id === getLanguageId()) return
   const reloadInNewLanguage = (): void => {
-    const isLanguageStored = rememberLanguage(id)
+    const isLanguageStored = trySaveLanguage(id)
     if (isLanguageStored) location.reload()
     else notify({ tone: 'error', text: moreMessages.languageBlocked() })
   }
-  reloadPage(reloadInNewLanguage)
+  saveWorkThenReload(reloadInNewLanguage)
 }
 
 function listHelpItems(): MenuGroup {

@@ -1,4 +1,4 @@
-import { loadDiagnosisMessages } from '../../i18n/languages.ts'
+import { loadDiagnosisTranslations } from '../../i18n/languages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The views of the page whose code is loaded on demand. A view's ID is the part of its URL after the `#`.
@@ -15,7 +15,7 @@ export const LazyWhatIf = createLazyComponent(() => import('../diagram/WhatIf.ts
 
 export const LazyTroubleshoot = createLazyComponent(async () => {
   // If the translations fail to load, a diagnosis is in English.
-  const translationsPromise = loadDiagnosisMessages().catch(() => {})
+  const translationsPromise = loadDiagnosisTranslations().catch(() => {})
   const module = await import('../troubleshoot/Troubleshoot.tsx')
   await translationsPromise
   return module

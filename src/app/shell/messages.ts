@@ -4,45 +4,45 @@ import { t } from '../../i18n/index.ts'
 // dialogs.
 
 export const messages = {
-  product: () => 'vCluster Wizard',
-  tasks: () => t`Tasks`,
+  productName: () => 'vCluster Wizard',
+  taskLinksLabel: () => t`Tasks`,
   configure: () => t`Configure`,
   openExisting: () => t`Open existing`,
   troubleshoot: () => t`Troubleshoot`,
-  changes: () => t`Changes`,
-  apply: () => t`Apply`,
-  next: (stepTitle: string) => t`Next: ${stepTitle}`,
+  changesStepTitle: () => t`Changes`,
+  applyStepTitle: () => t`Apply`,
+  nextStep: (stepTitle: string) => t`Next: ${stepTitle}`,
   back: () => t`Back`,
-  skipTo: (stepTitle: string) => t`Skip to ${stepTitle}`,
-  skip: () => t`Skip to the form`,
-  output: () => t`Output`,
+  skipToStep: (stepTitle: string) => t`Skip to ${stepTitle}`,
+  skipToForm: () => t`Skip to the form`,
+  outputRegionLabel: () => t`Output`,
   outputWidth: () => t`Output width`,
-  shared: () => t`Shared version`,
+  sharedVersionTitle: () => t`Shared version`,
   search: () => t`Search all settings`,
   escapeKey: () => 'Esc',
   undo: () => t`Undo`,
   redo: () => t`Redo`,
-  share: () => t`Share`,
+  shareButton: () => t`Share`,
 
   steps: () => t`Steps`,
-  stepOf: (title: string, stepNumber: number, stepCount: number) =>
+  numberedStep: (title: string, stepNumber: number, stepCount: number) =>
     t`${title}, step ${stepNumber} of ${stepCount}`,
-  optional: () => t`Optional`,
+  optionalStepsHeading: () => t`Optional`,
   optionalStep: (title: string) => t`${title}, optional`,
   allSettings: () => t`All settings`,
-  host: () => t`Host cluster`,
-  notChecked: () => t`not checked`,
+  hostCluster: () => t`Host cluster`,
+  hostNotChecked: () => t`not checked`,
 
-  views: () => t`Views`,
-  result: () => t`Result`,
+  phoneBarLabel: () => t`Views`,
+  phoneOutputButton: () => t`Result`,
   findings: () => t`Findings`,
-  backToForm: () => t`Settings`,
+  phoneFormButton: () => t`Settings`,
   dismiss: () => t`Dismiss`,
 }
 
 /** The output and its tabs. */
 export const outputMessages = {
-  output: () => t`Output`,
+  tabListLabel: () => t`Output`,
   manifests: () => t`Manifests`,
   compare: () => t`Compare`,
   showForm: () => t`Show the form`,
@@ -56,7 +56,7 @@ export const moreMessages = {
     t`Your browser does not let the page save a language, so the page uses the browser’s language.`,
   startOver: () => t`Start over`,
   themes: { system: () => t`System theme`, light: () => t`Light`, dark: () => t`Dark` },
-  team: () => t`Team rules`,
+  teamRules: () => t`Team rules`,
   shortcuts: () => t`Keyboard shortcuts`,
   about: () => t`About`,
 }
@@ -67,9 +67,9 @@ export const aboutMessages = {
   purpose: () =>
     t`Turns your choices into a correct values file (vCluster calls it vcluster.yaml), shows the manifests that Helm creates from it, and finds what would break.`,
   version: (version: string) => t`Version ${version}.`,
-  covers: (oldestMinor: string, newestMinor: string) =>
+  supportedVersions: (oldestMinor: string, newestMinor: string) =>
     t`Supports the vCluster charts ${oldestMinor} to ${newestMinor}. This project is independent of the makers of vCluster, who own the trademark.`,
-  terms: () =>
+  terminologyNote: () =>
     t`vCluster's documentation calls a virtual cluster "tenant cluster", and a host cluster "control plane cluster".`,
   privacy: () =>
     t`Everything runs in your browser. Nothing you enter is sent anywhere, and drafts leave out the secrets that the wizard detects.`,
@@ -80,8 +80,8 @@ export const aboutMessages = {
 /** The dialog with keyboard shortcuts. */
 export const shortcutMessages = {
   title: () => t`Keyboard shortcuts`,
-  mac: () => t`On a Mac, use Command instead of Ctrl, except for Ctrl M.`,
-  list: (): readonly (readonly [keys: string, action: string])[] => [
+  macNote: () => t`On a Mac, use Command instead of Ctrl, except for Ctrl M.`,
+  keysAndActions: (): readonly (readonly [keys: string, action: string])[] => [
     ['/', t`Search all settings`],
     [t`Ctrl Z`, t`Undo the last change (outside text fields)`],
     [t`Ctrl Shift Z`, t`Redo the last undone change`],

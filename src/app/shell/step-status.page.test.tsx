@@ -1,10 +1,9 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
-import { saveTabState } from '../base/state/tab-state.ts'
+import { trySaveTabState } from '../base/state/tab-state.ts'
 import { openPage, savedBy, type TestPage, visitPage } from '../page.fixture.tsx'
-import type { Config } from '../../core/config.ts'
 
 const main = (): ReturnType<typeof within> => within(screen.getByRole('main'))
 const listed = (name: RegExp): Promise<HTMLElement> =>
@@ -40,7 +39,7 @@ test.each(['at the field', 'in Install, after a reload'])('a suggested size is a
   await page.user.tab()
   if (place !== 'at the field') {
     await main().findByRole('link', { name: '1 value to correct' })
-    saveTabState()
+    trySaveTabState()
     page = await visitPage('install')
   }
   await page.user.click(await main().findByRole('button', { name: 'Use 50Gi' }))
@@ -77,7 +76,7 @@ test('invalid text still counts after a reload, until it is discarded', async ()
   await typeSize(page, 'big')
   await page.step(/^Install/)
   await main().findByRole('heading', { name: '1 value to correct' })
-  saveTabState()
+  trySaveTabState()
   const { user } = await visitPage('install')
   await user.click(await main().findByRole('button', { name: 'Discard the input' }))
   await waitFor(() => expect(isCounted()).toBe(false))
@@ -87,7 +86,7 @@ test.each([false, true])('invalid text leaves with its field; after a reload: %s
   const page = await openPage({ at: 'persistence' })
   await typeSize(page, 'big')
   await page.step(/^Distro/)
-  if (reloads && saveTabState()) await visitPage('distro')
+  if (reloads && trySaveTabState()) await visitPage('distro')
   await listed(/^Persistence 1 value to correct/)
   const path = 'controlPlane.statefulSet.persistence.volumeClaim.enabled'.split('.')
   act(() => dispatchEdit({ edits: [{ op: 'set', path, value: false }] }))

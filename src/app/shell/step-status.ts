@@ -6,10 +6,10 @@ import {
   listActionableFindings,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { steps } from '../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import { isStartingPointEdited } from '../../wizard/steps/start/follow.ts'
-import { readStartAnswer } from '../../wizard/steps/start/promises.ts'
+import { readSelectedPresetAnswer } from '../../wizard/steps/start/promises.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { summariseStepChanges } from '../base/state/running-values.ts'
 import { findCausedFindings, listStepsShowing, findStepForFinding } from '../base/routing/step-of-finding.ts'
@@ -80,7 +80,9 @@ function summariseAllSteps(state: WizardState): Readonly<Record<string, string>>
   const changeRows = runningChanges
     ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
     : []
-  return Object.fromEntries(steps.map(({ id }) => [id, chooseStepSummary(id, changeRows, state)]))
+  return Object.fromEntries(
+    wizardStepOutlines.map(({ id }) => [id, chooseStepSummary(id, changeRows, state)]),
+  )
 }
 
 function chooseStepSummary(stepId: string, changeRows: readonly ChangeRow[], state: WizardState): string {
@@ -112,7 +114,7 @@ function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState
  * Checks whether the user has edited the chosen preset, but not so much that it counts as "Your own values".
  */
 function isEditedVariantOfPreset({ config, view, catalog }: WizardState): boolean {
-  const isPresetStillMatched = readStartAnswer({ config, view }) === config.start.presetId
+  const isPresetStillMatched = readSelectedPresetAnswer({ config, view }) === config.start.presetId
   return isPresetStillMatched && isStartingPointEdited(config, catalog)
 }
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { openSearch } from '../base/routing/setting-address.ts'
-import { hasOwnUndo, isSlashShortcut } from '../base/components/shortcut-keys.ts'
+import { focusSearchField } from '../base/routing/setting-address.ts'
+import { hasOwnUndo, isSearchShortcut } from '../base/components/shortcut-keys.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 
 /** Handles the keyboard shortcuts for search (a slash), undo (Ctrl+Z) and redo (Ctrl+Shift+Z or Ctrl+Y). */
@@ -12,7 +12,7 @@ export function useGlobalShortcuts(): void {
 }
 
 function runShortcut(event: KeyboardEvent): void {
-  const action = isSlashShortcut(event) ? openSearch : findUndoOrRedoAction(event)
+  const action = isSearchShortcut(event) ? focusSearchField : findUndoOrRedoAction(event)
   if (!action) return
   event.preventDefault()
   action()

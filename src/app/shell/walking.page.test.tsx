@@ -85,7 +85,12 @@ test('keeps an offer until it is answered, below newer notices', async () => {
   const { user } = await openPage()
   const onClick = vi.fn<() => void>()
   act(() =>
-    notify({ tone: 'info', text: 'Something new', action: { title: 'Take it', onClick }, isOffer: true }),
+    notify({
+      tone: 'info',
+      text: 'Something new',
+      action: { title: 'Take it', onClick },
+      shouldStayUntilDismissed: true,
+    }),
   )
   act(() => notify({ tone: 'info', text: 'Done' }))
   expect(announcements()).toContain('Done')

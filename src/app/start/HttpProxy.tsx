@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../i18n/index.ts'
 import { proxyUrlInput, proxyExemptionsInput, proxyLoginInput } from '../../wizard/steps/start/proxy.ts'
-import { TextRow } from '../base/form/TextRow.tsx'
+import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { useWizard } from '../base/state/store.ts'
 
 // The fields for an HTTP proxy on the first step: its URL, the Secret with its login, and the exemptions,
@@ -32,20 +32,20 @@ export function HttpProxy(): React.JSX.Element {
   const hasPasswordInUrl = passwordInUrlPattern.test(url ?? '')
   return (
     <>
-      <TextRow
+      <ConfigBoundTextRow
         name="start-proxy-url"
         help={hasPasswordInUrl ? messages.passwordInUrlWarning() : messages.urlHelp()}
         placeholder={url === null ? messages.referencePlaceholder() : proxyUrlInput.example}
       />
       {shouldShowFurtherFields && loginSecretName !== null && (
-        <TextRow
+        <ConfigBoundTextRow
           name="start-proxy-login"
           help={messages.loginSecretHelp()}
           placeholder={proxyLoginInput.example}
         />
       )}
       {shouldShowFurtherFields && (
-        <TextRow
+        <ConfigBoundTextRow
           name="start-proxy-own"
           help={messages.exemptionsHelp()}
           placeholder={exemptions === null ? messages.referencePlaceholder() : proxyExemptionsInput.example}

@@ -1,9 +1,8 @@
-import { planMachines } from '../../core/index.ts'
+import { planMachines, type Config } from '../../core/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
-import type { Config } from '../../core/config.ts'
 
 const usualCounts = [1, 2, 3, 4, 5]
 

@@ -1,9 +1,8 @@
-import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
+import { isMinorAtLeast, resolveHostlessMode, type Config } from '../../core/index.ts'
 import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
-import type { Config } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The question "Where will it run?" on the first step, with one card for each answer. The platform decides
@@ -59,7 +58,7 @@ export function PlatformQuestion({ config }: { readonly config: Config }): React
 }
 
 function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform {
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   // Docker implies this computer, and Standalone implies bare metal.
   if (deploymentMode) return platformByDeploymentMode[deploymentMode]
   const platform = config.cluster.platform ?? undecidedPlatform
@@ -78,11 +77,11 @@ interface DeploymentModeQuestionProps {
  * bare metal.
  */
 function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProps): React.JSX.Element {
-  const currentMode = resolveDeploymentMode(config)
+  const currentMode = resolveHostlessMode(config)
   const hostlessMode = platform === thisComputer ? 'docker' : 'standalone'
   const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)
   const minChartMinor = hostlessPreset?.minChartMinor ?? ''
-  const isChartTooOld = !isAtLeast(config.chart, minChartMinor)
+  const isChartTooOld = !isMinorAtLeast(config.chart, minChartMinor)
   // The text for running in a host cluster depends on the platform.
   const hostClusterTexts = messages.deploymentAnswers[platform]()
   const hostlessTexts = messages.deploymentAnswers[hostlessMode]()

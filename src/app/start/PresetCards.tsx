@@ -1,6 +1,6 @@
-import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
+import { isMinorAtLeast, resolveHostlessMode, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { type Preset, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
 import { loadedActionsModule, dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
@@ -8,7 +8,6 @@ import { createDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 import { PresetDrawing } from './PresetDrawing.tsx'
-import type { Config } from '../../core/config.ts'
 
 // The cards on the first step with the most common presets. A preset, which the page calls a starting point,
 // is a ready-made configuration such as "Highly available". Choosing a card applies it immediately.
@@ -33,14 +32,14 @@ const selectPresetSelection = createDeepEqualSelector((state): PresetSelection =
   if (!state.areRulesLoaded || !loadedActionsModule) {
     return { chosenId: state.config.start.presetId, ownValuesAnswer: null, isEdited: false }
   }
-  const answers = loadedActionsModule.readStartAnswers(state)
+  const answers = loadedActionsModule.readPresetCardAnswers(state)
   const isEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
-  return { chosenId: answers.chosen, ownValuesAnswer: answers.own, isEdited }
+  return { chosenId: answers.selectedAnswer, ownValuesAnswer: answers.ownValuesAnswer, isEdited }
 })
 
 export function PresetCards({ config }: { readonly config: Config }): React.JSX.Element {
   const { chosenId } = usePresetSelection()
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   // Standalone and Docker, which run without a host cluster, have presets of their own.
   const presets = deploymentMode
     ? hostlessPresets.filter((preset) => preset.deploymentMode === deploymentMode)
@@ -74,7 +73,7 @@ function PresetCard({ preset, isChosen, chartMinor }: PresetOptionProps): React.
   const needsHostCluster = !preset.deploymentMode
   const resourcesLabel = needsHostCluster && <RequiredResourcesLabel resources={preset.requiredResources} />
   return (
-    <label className={classNames(styles['card'], styles['preset'])}>
+    <label className={joinClassNames(styles['card'], styles['preset'])}>
       <PresetRadio preset={preset} isChosen={isChosen} chartMinor={chartMinor} />
       <PresetDrawing preset={preset} />
       <span className={styles['tick']}>
@@ -101,7 +100,7 @@ export function PresetRadio({ preset, isChosen, chartMinor }: PresetOptionProps)
 }
 
 export function isChartTooOldForPreset({ minChartMinor }: Preset, chartMinor: string): boolean {
-  return minChartMinor !== undefined && !isAtLeast(chartMinor, minChartMinor)
+  return minChartMinor !== undefined && !isMinorAtLeast(chartMinor, minChartMinor)
 }
 
 /** Shows how many nodes and how much disk space a preset needs from the host cluster. */

@@ -3,7 +3,7 @@ import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
 import { availablePresetOptions } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
-import { TextRow } from '../base/form/TextRow.tsx'
+import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { HttpProxy } from './HttpProxy.tsx'
@@ -44,7 +44,7 @@ export default function Restrictions(): React.JSX.Element {
         ))}
       </div>
       {checkedOptionIds.includes('offline') && (
-        <TextRow
+        <ConfigBoundTextRow
           name="start-registry"
           help={messages.registryHelp()}
           placeholder="registry.example.com"

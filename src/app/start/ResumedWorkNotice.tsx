@@ -28,7 +28,7 @@ export function ResumedWorkNotice({ savedTimeMs }: ResumedWorkNoticeProps): Reac
       <span>
         <RichText
           text={messages.continuingDraft(releaseName, describeDay(savedTimeMs))}
-          marks={tagRenderers}
+          renderersByTag={tagRenderers}
         />
       </span>
       <Button size="small" onClick={() => runKeepingFocus(startOver)}>

@@ -1,7 +1,7 @@
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { type Preset, specialPresets } from '../../wizard/steps/start/presets.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { useWizard } from '../base/state/store.ts'
 import {
   EditedLabel,
@@ -40,7 +40,7 @@ export default function SpecialPresetList(): React.JSX.Element {
         )
       })}
       {fieldToFill && (
-        <Button variant="link" onClick={() => openField(fieldToFill.path.split('.'))}>
+        <Button variant="link" onClick={() => goToSettingField(fieldToFill.path.split('.'))}>
           {translate(fieldToFill.title)}
         </Button>
       )}

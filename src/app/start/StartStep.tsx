@@ -1,20 +1,24 @@
-import { resolveDeploymentMode, type Json } from '../../core/index.ts'
+import { resolveHostlessMode, type Json } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { availablePresetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
-import { holdPlaceHandlers } from '../base/components/hold-place.ts'
+import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { NameField } from '../base/components/NameField.tsx'
-import { Purpose } from '../base/components/Purpose.tsx'
+import { ReleaseTextField } from '../base/components/NameField.tsx'
+import { PurposeField } from '../base/components/Purpose.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { restrictionsFold, setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
-import { setMoreSectionOpen, useMoreSectionOpen } from '../base/routing/open-fact.ts'
+import {
+  restrictionsSectionId,
+  setFormSectionOpen,
+  useOpenTabAndSections,
+} from '../base/routing/open-field.ts'
+import { setStartStepSectionOpen, useStartStepSectionOpen } from '../base/routing/open-fact.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
-import { useResumedWork } from '../base/state/resumed.ts'
-import { useStepTitle } from '../base/text/step-title.ts'
+import { useRestoredConfigInfo } from '../base/state/resumed.ts'
+import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { findRequiredStorageClass, countRequiredNodes } from '../base/state/host-needs.ts'
@@ -50,15 +54,15 @@ const proxyVariablePattern = /"name":"https?_proxy"/i
 
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   const hasHostCluster = deploymentMode === null
-  const resumedWork = useResumedWork()
+  const resumedWork = useRestoredConfigInfo()
   const isOpenedFromLink = useReceivedLink() !== null
   const teamFile = useTeamFile()
-  const headingRef = useStepTitle('start')
+  const headingRef = useStepHeadingRef('start')
   return (
     // The handlers keep a control from moving on the screen while its answer changes the content above it.
-    <div {...holdPlaceHandlers} className={styles['start']}>
+    <div {...scrollAnchoringHandlers} className={styles['start']}>
       <h1 ref={headingRef} tabIndex={-1}>
         {messages.title()}
       </h1>
@@ -75,15 +79,15 @@ export function StartStep(): React.JSX.Element {
       {teamFile && <TeamStartingPoints teamFile={teamFile} />}
       <div className={styles['picture']}>
         <LazyPart shouldHideInlineError>
-          <LazyDiagram isForPhones />
+          <LazyDiagram isOnlyForNarrowScreens />
         </LazyPart>
       </div>
       <fieldset>
         <legend>{messages.nameQuestion()}</legend>
         <Panel>
-          <NameField of="name" />
-          {hasHostCluster && <NameField of="namespace" />}
-          <Purpose />
+          <ReleaseTextField field="name" />
+          {hasHostCluster && <ReleaseTextField field="namespace" />}
+          <PurposeField />
         </Panel>
       </fieldset>
       {hasHostCluster && <RestrictionsSection checkedOptionIds={config.start.presetOptions} />}
@@ -99,7 +103,7 @@ export function StartStep(): React.JSX.Element {
  */
 function FurtherPresetOptions({ hasHostCluster }: { readonly hasHostCluster: boolean }): React.JSX.Element {
   const { chosenId, ownValuesAnswer } = usePresetSelection()
-  const isOpen = useMoreSectionOpen()
+  const isOpen = useStartStepSectionOpen()
   const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
   const summary = chosenPreset
     ? translate(chosenPreset.title)
@@ -114,10 +118,10 @@ function FurtherPresetOptions({ hasHostCluster }: { readonly hasHostCluster: boo
       {hasHostCluster && (
         <Fold
           title={messages.moreStartingPoints()}
-          value={summary}
+          summary={summary}
           isSet={chosenPreset !== undefined}
           open={isOpen}
-          onToggle={() => setMoreSectionOpen(!isOpen)}
+          onToggle={() => setStartStepSectionOpen(!isOpen)}
         >
           <SpecialPresetList />
         </Fold>
@@ -129,7 +133,10 @@ function FurtherPresetOptions({ hasHostCluster }: { readonly hasHostCluster: boo
 /** States the nodes and the storage class that the host cluster must have. */
 function HostRequirements(): React.JSX.Element {
   const sentence = useWizard(({ view }) =>
-    messages.hostRequirements(countRequiredNodes(view.effective), findRequiredStorageClass(view.effective)),
+    messages.hostRequirements(
+      countRequiredNodes(view.effectiveValues),
+      findRequiredStorageClass(view.effectiveValues),
+    ),
   )
   return (
     <p className={styles['needs']}>
@@ -147,7 +154,7 @@ function RestrictionsSection({
 }: {
   readonly checkedOptionIds: readonly string[]
 }): React.JSX.Element {
-  const isOpen = useOpenFormSections(({ folds }) => folds.has(restrictionsFold))
+  const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(restrictionsSectionId))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
   const restrictionTitles = translateTitles(
     availablePresetOptions.filter(({ id }) => checkedOptionIds.includes(id)),
@@ -158,10 +165,10 @@ function RestrictionsSection({
     <Panel className={styles['folds']}>
       <Fold
         title={messages.restrictions()}
-        value={hasRestrictions ? restrictionTitles.join(', ') : messages.noRestrictions()}
+        summary={hasRestrictions ? restrictionTitles.join(', ') : messages.noRestrictions()}
         isSet={hasRestrictions}
         open={isOpen}
-        onToggle={() => setFoldOpen(restrictionsFold, !isOpen)}
+        onToggle={() => setFormSectionOpen(restrictionsSectionId, !isOpen)}
       >
         <Restrictions />
       </Fold>

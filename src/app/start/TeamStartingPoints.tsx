@@ -1,7 +1,7 @@
 import { Button } from '../../ui/Button.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { chooseTeamStart } from '../base/state/starting-point.ts'
-import { type SiteTeamFile, formatTeamTitle } from '../base/state/team.ts'
+import { applyTeamStartingPoint } from '../base/state/starting-point.ts'
+import { type LoadedTeamFile, formatTeamTitle } from '../base/state/team.ts'
 import { messages } from './messages.ts'
 import styles from './TeamStarts.module.css'
 
@@ -12,9 +12,9 @@ import styles from './TeamStarts.module.css'
 export default function TeamStartingPoints({
   teamFile,
 }: {
-  readonly teamFile: SiteTeamFile
+  readonly teamFile: LoadedTeamFile
 }): React.JSX.Element {
-  const parseResult = teamFile.read
+  const parseResult = teamFile.parseResult
   const startingPoints = parseResult.ok ? (parseResult.team.startingPoints ?? []) : []
   return (
     <div className={styles['starts']}>
@@ -24,7 +24,7 @@ export default function TeamStartingPoints({
       <ul aria-label={messages.teamStartingPoints()}>
         {startingPoints.map((startingPoint) => (
           <li key={startingPoint.title}>
-            <Button size="small" onClick={() => chooseTeamStart(startingPoint)}>
+            <Button size="small" onClick={() => applyTeamStartingPoint(startingPoint)}>
               {startingPoint.title}
             </Button>
             {startingPoint.summary}

@@ -7,7 +7,7 @@ import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { formatSummaryMarkdown } from '../../wizard/summary/markdown.ts'
 import type { SummaryRow } from '../../wizard/summary/row.ts'
 import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wizard/summary/summarise.ts'
-import { openField, openRow } from '../base/routing/open-field.ts'
+import { goToSettingField, goToStepRow } from '../base/routing/open-field.ts'
 import { loadedChartAccess } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useDeferredSelector, useWizard } from '../base/state/store.ts'
@@ -30,14 +30,14 @@ export function openSummaryRowControl({ id: rowId, stepId, path }: SummaryRow): 
   const sectionWithRow = allFieldSets.find(({ entries }) =>
     entries.some((entry) => getEntryElementId(entry) === rowId),
   )
-  if (sectionWithRow) openRow(stepId, rowId, sectionWithRow.id)
-  else if (path) openField(path)
+  if (sectionWithRow) goToStepRow(stepId, rowId, sectionWithRow.id)
+  else if (path) goToSettingField(path)
   else if (stepId === 'host') openDialog({ name: 'host' })
   else navigate(stepId)
 }
 
 /** A collapsible section that starts closed and keeps its own state. */
-export function ClosedFold(
+export function InitiallyCollapsedSection(
   props: Omit<React.ComponentProps<typeof Fold>, 'open' | 'onToggle'>,
 ): React.JSX.Element {
   const [isOpen, setOpen] = useState(false)
@@ -57,7 +57,7 @@ export function SummaryRowValue({
     <div className={styles['words']}>
       {lineCount > maxUncollapsedLines ? (
         <details>
-          <summary>{messages.lines(lineCount)}</summary>
+          <summary>{messages.lineCount(lineCount)}</summary>
           {text}
         </details>
       ) : (
@@ -78,10 +78,10 @@ export const SummaryRows = ({ rows }: { readonly rows: readonly SummaryRow[] }):
             <SummaryRowValue row={row} />
             <Button
               variant="link"
-              aria-label={messages.changeRow(row.title)}
+              aria-label={messages.changeButtonLabel(row.title)}
               onClick={() => openSummaryRowControl(row)}
             >
-              {messages.change()}
+              {messages.changeButton()}
             </Button>
           </dd>
         </div>
@@ -89,21 +89,24 @@ export const SummaryRows = ({ rows }: { readonly rows: readonly SummaryRow[] }):
     </dl>
   )
 
-export const CopySummary = (props: {
+export const CopySummaryButton = (props: {
   readonly summary: ConfigSummary
   readonly remarks?: readonly string[]
 }): React.JSX.Element => (
-  <CopyButton getText={() => formatSummaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
+  <CopyButton
+    getText={() => formatSummaryMarkdown(props.summary, props.remarks)}
+    label={messages.copyAsMarkdown()}
+  />
 )
 
 /** Shows the summary of the current configuration in groups, followed by remarks and a Copy button. */
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
   const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
-  const clusterCount = summary.count
+  const clusterCount = summary.clusterCount
   const footprintTexts = formatTotalFootprint(view, clusterCount)
   const remarks: string[] = []
-  if (footprintTexts.length > 0) remarks.push(messages.together(footprintTexts.join(' · ')))
+  if (footprintTexts.length > 0) remarks.push(messages.totalFootprint(footprintTexts.join(' · ')))
   if (view.licenceFindings.length > 0) remarks.push(messages.needsPlatform())
   return (
     <div className={styles['summary']}>
@@ -111,7 +114,7 @@ export function CurrentSummary(): React.JSX.Element {
         <SummaryGroup key={title} title={title} rows={rows} />
       ))}
       <p className={styles['remarks']}>
-        {remarks.join(' · ')} <CopySummary summary={summary} remarks={remarks} />
+        {remarks.join(' · ')} <CopySummaryButton summary={summary} remarks={remarks} />
       </p>
     </div>
   )
@@ -133,9 +136,12 @@ function SummaryGroup({
       <Panel>
         <SummaryRows rows={rowsInSteps} />
         {rowsOutsideSteps.length > 0 && (
-          <ClosedFold title={messages.outside(rowsOutsideSteps.length)} value={[...topLevelKeys].join(', ')}>
+          <InitiallyCollapsedSection
+            title={messages.settingsOutsideSteps(rowsOutsideSteps.length)}
+            summary={[...topLevelKeys].join(', ')}
+          >
             <SummaryRows rows={rowsOutsideSteps} />
-          </ClosedFold>
+          </InitiallyCollapsedSection>
         )}
       </Panel>
     </Group>
@@ -148,10 +154,10 @@ export function SummaryFold(): React.JSX.Element {
     ['start', 'backing-store'].map((step) => summariseStep(step, view, config)).join(' · '),
   )
   return (
-    <ClosedFold title={messages.summary()} value={collapsedSummary}>
+    <InitiallyCollapsedSection title={messages.summary()} summary={collapsedSummary}>
       <div className={styles['inset']}>
         <CurrentSummary />
       </div>
-    </ClosedFold>
+    </InitiallyCollapsedSection>
   )
 }

@@ -4,23 +4,23 @@ import { t } from '../../i18n/index.ts'
 
 export const messages = {
   summary: () => t`Summary`,
-  change: () => t`Change`,
-  changeRow: (title: string) => t`Change: ${title}`,
-  lines: (count: number) => t`${count} lines`,
-  outside: (count: number) =>
+  changeButton: () => t`Change`,
+  changeButtonLabel: (title: string) => t`Change: ${title}`,
+  lineCount: (count: number) => t`${count} lines`,
+  settingsOutsideSteps: (count: number) =>
     count === 1 ? t`1 setting outside the steps` : t`${count} settings outside the steps`,
-  copy: () => t`Copy as Markdown`,
-  together: (footprint: string) => t`Together: ${footprint}`,
+  copyAsMarkdown: () => t`Copy as Markdown`,
+  totalFootprint: (footprint: string) => t`Together: ${footprint}`,
   needsPlatform: () => t`Needs vCluster Platform`,
 
-  changes: () => t`Changes`,
-  setting: () => t`Setting`,
-  needs: (newFootprint: string, oldFootprint: string) =>
+  changesCaption: () => t`Changes`,
+  settingColumn: () => t`Setting`,
+  footprintChange: (newFootprint: string, oldFootprint: string) =>
     t`It needs ${newFootprint} instead of ${oldFootprint}.`,
-  nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
+  nodeCount: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   noNewWarnings: () => t`No new warnings.`,
   newFindings: (titles: string) => t`New findings: ${titles}.`,
   changedLines: () => t`The changed lines`,
   withDefaults: () => t`with chart defaults`,
-  same: () => t`What stays the same`,
+  unchangedHeading: () => t`What stays the same`,
 }

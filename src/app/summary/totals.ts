@@ -6,11 +6,11 @@ import { listFootprintFigures } from '../diagram/figures.ts'
  * Returns an empty list without manifests.
  */
 export function formatTotalFootprint(
-  { manifests, effective }: DerivedView,
+  { manifests, effectiveValues }: DerivedView,
   clusterCount: number,
 ): readonly string[] {
   if (clusterCount === 0 || manifests.length === 0) return []
-  const perCluster = computeFootprint(manifests, effective)
+  const perCluster = computeFootprint(manifests, effectiveValues)
   const { pods, cpu, memory, storage } = perCluster
   const total = {
     ...perCluster,
@@ -19,5 +19,5 @@ export function formatTotalFootprint(
     memory: memory * clusterCount,
     storage: storage * clusterCount,
   }
-  return listFootprintFigures(total).map(({ value, unit }) => `${value} ${unit}`.trim())
+  return listFootprintFigures(total).map(({ value, label }) => `${value} ${label}`.trim())
 }

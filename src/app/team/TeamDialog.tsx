@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { removeTeamFile, applyTeamFile } from '../base/state/take-team.ts'
-import { type SiteTeamFile, formatTeamTitle, useTeamFile } from '../base/state/team.ts'
+import { removeTeamFile, applyTeamFileIfReadable } from '../base/state/take-team.ts'
+import { type LoadedTeamFile, formatTeamTitle, useTeamFile } from '../base/state/team.ts'
 import { exampleTeamFile } from './example.ts'
 import { messages } from './messages.ts'
 import styles from './TeamDialog.module.css'
@@ -18,7 +18,7 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
   const openChosenFile = async ({ target }: React.ChangeEvent<HTMLInputElement>): Promise<void> => {
     const [chosenFile] = target.files ?? []
     if (!chosenFile) return
-    const isReadable = await applyTeamFile(chosenFile)
+    const isReadable = await applyTeamFileIfReadable(chosenFile)
     setUnreadable(!isReadable)
     // Clearing the input allows the same file to be selected again after it was edited.
     target.value = ''
@@ -27,11 +27,11 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
     <>
       {teamFile && (
         <Button icon="remove" onClick={removeTeamFile}>
-          {messages.remove()}
+          {messages.removeFile()}
         </Button>
       )}
       <Button variant="primary" icon="open" onClick={() => fileInputRef.current?.click()}>
-        {teamFile ? messages.other() : messages.open()}
+        {teamFile ? messages.openAnotherFile() : messages.openFile()}
       </Button>
     </>
   )
@@ -40,7 +40,7 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
       title={teamFile ? formatTeamTitle(teamFile) : messages.title()}
       onClose={onClose}
       actions={actions}
-      wide
+      isWide
     >
       <div className={styles['words']}>
         <input
@@ -48,15 +48,15 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
           type="file"
           hidden
           accept=".yaml,.yml"
-          aria-label={messages.open()}
+          aria-label={messages.openFile()}
           onChange={(event) => void openChosenFile(event)}
         />
-        {isUnreadable && <p role="alert">{messages.unreadable()}</p>}
+        {isUnreadable && <p role="alert">{messages.unreadableFile()}</p>}
         {teamFile ? (
           <TeamFileDetails teamFile={teamFile} />
         ) : (
           <>
-            <p>{messages.lead()}</p>
+            <p>{messages.introduction()}</p>
             <ScrollableText label={messages.example()} text={exampleTeamFile} />
           </>
         )}
@@ -66,30 +66,30 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
 }
 
 /** Shows how many rules the team file has, or why it is invalid, and then its text. */
-function TeamFileDetails({ teamFile }: { readonly teamFile: SiteTeamFile }): React.JSX.Element {
+function TeamFileDetails({ teamFile }: { readonly teamFile: LoadedTeamFile }): React.JSX.Element {
   const { name: fileName, text } = teamFile
-  const parseResult = teamFile.read
+  const parseResult = teamFile.parseResult
   const docsUrl = parseResult.ok ? parseResult.team.docs : undefined
   return (
     <>
       {parseResult.ok ? (
-        <p>{messages.used(fileName, parseResult.team.rules?.length ?? 0)}</p>
+        <p>{messages.checkedRuleCount(fileName, parseResult.team.rules?.length ?? 0)}</p>
       ) : (
         <>
-          <p>{messages.invalid(fileName)}</p>
+          <p>{messages.invalidFile(fileName)}</p>
           <ul>
             {parseResult.problems.map(({ line, message }) => (
-              <li key={`${line} ${message}`}>{messages.line(line, message)}</li>
+              <li key={`${line} ${message}`}>{messages.problemAtLine(line, message)}</li>
             ))}
           </ul>
         </>
       )}
       {docsUrl !== undefined && (
         <a href={docsUrl} target="_blank" rel="noreferrer">
-          {messages.docs()}
+          {messages.documentationLink()}
         </a>
       )}
-      <ScrollableText label={messages.content(fileName)} text={text} />
+      <ScrollableText label={messages.fileContentLabel(fileName)} text={text} />
     </>
   )
 }

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { removeTeamFile } from '../base/state/take-team.ts'
-import { startTeam } from '../base/loading/start-team.ts'
+import { loadTeamRules } from '../base/loading/start-team.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const standard = `title: Platform team
@@ -38,7 +38,7 @@ const reportedRules = (): readonly string[] => getWizardState().view.findings.ma
 test('a copy with its own rules shows whose they are, in the list and at the field', async () => {
   const fetched = serve(standard)
   const { user, config } = await openPage({ at: 'findings' })
-  await startTeam()
+  await loadTeamRules()
   expect(fetched).toHaveBeenCalledOnce()
   const title = await screen.findByText('Registry is not allowed')
   const row = within(title.closest<HTMLElement>('[data-finding]') as HTMLElement)
@@ -54,7 +54,7 @@ test('a copy with its own rules shows whose they are, in the list and at the fie
 test('the starting points of a team replace what nobody has edited', async () => {
   serve(standard)
   const { user } = await openPage()
-  await startTeam()
+  await loadTeamRules()
   await screen.findByRole('button', { name: 'Platform team rules' })
   await user.click(await screen.findByRole('button', { name: 'Small cluster' }))
   await waitFor(() =>
@@ -65,7 +65,7 @@ test('the starting points of a team replace what nobody has edited', async () =>
 test('a file whose lines are all indented is used', async () => {
   serve('  cluster: { nodes: 1 }\n')
   const { config } = await openPage()
-  await startTeam()
+  await loadTeamRules()
   expect(config().cluster.nodes).toBe(1)
 })
 
@@ -77,7 +77,7 @@ test.each([
   serve(text, status, type)
   await openPage()
   const { config, view } = getWizardState()
-  await startTeam()
+  await loadTeamRules()
   expect(getWizardState()).toMatchObject({ config, view })
   expect(document.querySelector('[role="alert"]')).toBeNull()
 })

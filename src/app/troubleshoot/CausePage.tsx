@@ -11,7 +11,7 @@ import { openRunbookChapter } from '../base/state/output-view.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatch, undo } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
-import { openFailedNode } from '../base/state/what-if.ts'
+import { openWhatIfForFailedNode } from '../base/state/what-if.ts'
 import styles from './Troubleshoot.module.css'
 import { type ExplainedMessage, addDiagnosisOutput, showCause, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
@@ -52,8 +52,8 @@ interface RepairProps {
 }
 
 export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
-  const { means: meaning, excerpt, otherClusterNote, also: otherSymptoms } = recognisedMessage
-  const isFileForOtherCluster = otherClusterNote !== null
+  const { means: meaning, excerpt, conflict, also: otherSymptoms } = recognisedMessage
+  const isFileForOtherCluster = conflict !== null
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
@@ -63,8 +63,8 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
         <ExcerptText {...excerpt} />
         <BackButton />
       </div>
-      <ClusterConflictNote text={otherClusterNote} />
-      {listNotes(cause, otherClusterNote).map((text) => (
+      <ClusterConflictNote text={conflict} />
+      {listNotes(cause, conflict).map((text) => (
         <CauseNote key={text} text={text} />
       ))}
       <NameFields commands={allCommands} />
@@ -75,7 +75,7 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
         <ConfirmationCheck check={cause.check} causeIndex={causeIndex} />
       </Panel>
       <RepairSection cause={cause} isFileForOtherCluster={isFileForOtherCluster} />
-      <CollapsedSymptomList title={messages.also()} symptoms={otherSymptoms} />
+      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={otherSymptoms} />
     </>
   )
 }
@@ -84,8 +84,8 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
  * Lists the notes on a cause, and the condition under which it applies. The note about another cluster is
  * shown separately.
  */
-function listNotes({ notes, condition }: CauseAnswer, otherClusterNote: string | null): readonly string[] {
-  const texts = notes.filter((note) => note !== otherClusterNote)
+function listNotes({ notes, condition }: CauseAnswer, conflict: string | null): readonly string[] {
+  const texts = notes.filter((note) => note !== conflict)
   if (condition) texts.push(condition.text)
   return texts
 }
@@ -117,7 +117,7 @@ function ConfirmationCheck({ check, causeIndex }: ConfirmationCheckProps): React
   return (
     <div className={styles['check']}>
       <p id={hintId}>
-        <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
+        <b>{messages.runToConfirm()}</b> {check.expected !== null && messages.expected(check.expected)}
       </p>
       <CommandBlock text={check.command} />
       <PasteField
@@ -130,11 +130,11 @@ function ConfirmationCheck({ check, causeIndex }: ConfirmationCheckProps): React
       />
       <div className={styles['others']}>
         <Button variant="link" onClick={() => showCause(causeIndex + 1)}>
-          {messages.somethingElse()}
+          {messages.nextCause()}
         </Button>
         {causeIndex > 0 && (
           <Button variant="link" onClick={() => showCause(causeIndex - 1)}>
-            {messages.previous()}
+            {messages.previousCause()}
           </Button>
         )}
       </div>
@@ -153,7 +153,7 @@ function RepairSection({ cause, isFileForOtherCluster }: RepairProps): React.JSX
   return (
     <section className={styles['toDo']}>
       <h2 ref={headingRef} tabIndex={-1}>
-        {messages.toDo()}
+        {messages.repairHeading()}
       </h2>
       <WhatNotToDo texts={thingsNotToDo} />
       {canOfferFix && <FixButton ruleId={fixingRuleId} onApplied={() => headingRef.current?.focus()} />}
@@ -196,16 +196,22 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
       {canSimulateFailure ? (
         <Button
           variant="primary"
-          onClick={() => openFailedNode({ realNodeName: failedNode.name, simulatedNodeName: failedNode.simulated, returnViewId: troubleshootViewId })}
+          onClick={() =>
+            openWhatIfForFailedNode({
+              realNodeName: failedNode.name,
+              simulatedNodeName: failedNode.simulated,
+              returnViewId: troubleshootViewId,
+            })
+          }
         >
-          {messages.whatIf()}
+          {messages.simulateFailure()}
         </Button>
       ) : (
         commands.map((command) => <CommandBlock key={command} text={command} />)
       )}
       {canOpenRunbook && (
         <Button variant="link" onClick={() => openRunbookChapter(runbookChapter)}>
-          {messages.inRunbook()}
+          {messages.showInRunbook()}
         </Button>
       )}
     </li>
@@ -229,7 +235,7 @@ function FixButton({ ruleId, onApplied }: FixButtonProps): React.JSX.Element | n
     setPreviewedFix(null)
     const undoAction = { title: messages.undo(), onClick: undo }
     const reportSuccess = (): void =>
-      notify({ tone: 'info', text: messages.applied(fix.title), action: undoAction })
+      notify({ tone: 'info', text: messages.fixApplied(fix.title), action: undoAction })
     dispatch({ type: 'fix', patch: fix.patch }, { onDone: reportSuccess })
     requestAnimationFrame(onApplied)
   }

@@ -3,14 +3,14 @@ import type { SettingAtFault } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PathCode } from '../../ui/Text.tsx'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
-import { revealLine } from '../base/routing/reveal-in-output.ts'
+import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
 interface FaultySettingProps {
   readonly setting: SettingAtFault
@@ -37,7 +37,7 @@ export function FaultySetting({ setting, isFileForOtherCluster }: FaultySettingP
           {`${title}: `}
           <button
             type="button"
-            aria-label={messages.openSetting(title, valueText)}
+            aria-label={messages.settingValueLabel(title, valueText)}
             onClick={() => showSetting(path)}
           >
             <mark>{valueText}</mark>
@@ -85,7 +85,7 @@ function hasFormField(path: Path): boolean {
  * values file.
  */
 function showSetting(path: Path): void {
-  if (hasFormField(path)) return openField(path)
-  revealLine(path)
+  if (hasFormField(path)) return goToSettingField(path)
+  revealInValuesFile(path)
   navigate('output')
 }

@@ -27,8 +27,8 @@ export function HealthyPage({ diagnosis }: { readonly diagnosis: HealthyDiagnosi
         </ul>
         <BackButton />
       </div>
-      <CollapsedSymptomList title={messages.harmless()} symptoms={harmlessSymptoms} />
-      <Symptoms title={messages.seeElse()} />
+      <CollapsedSymptomList title={messages.harmlessLinesHeading()} symptoms={harmlessSymptoms} />
+      <Symptoms title={messages.healthyPageSymptomsHeading()} />
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
 import { diagnoseFile, useDiagnosisState, setTypedDiagnosisText } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import styles from './PasteField.module.css'
@@ -90,11 +90,11 @@ function ButtonsAndStatus({
   const canDiagnose = value.trim() !== '' && !isDiagnosing && !inputError
   return (
     <div className={styles['below']}>
-      {canDiagnose && <Button onClick={() => onDiagnose(value)}>{messages.find()}</Button>}
+      {canDiagnose && <Button onClick={() => onDiagnose(value)}>{messages.findCause()}</Button>}
       <FileButton />
       <output>
         {isDiagnosing && <span className={styles['reading']}>{messages.reading()}</span>}
-        {inputError && <VerdictLine tone="error">{messages.problems[inputError]()}</VerdictLine>}
+        {inputError && <StatusText tone="error">{messages.inputErrors[inputError]()}</StatusText>}
       </output>
     </div>
   )

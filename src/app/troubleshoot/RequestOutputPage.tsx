@@ -2,7 +2,7 @@ import { useId } from 'react'
 import {
   type InconclusiveDiagnosis,
   listSymptomChoices,
-  detectDeploymentMode,
+  detectDeploymentModeFromValues,
 } from '../../diagnosis/index.ts'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { Group } from '../../ui/Group.tsx'
@@ -41,34 +41,31 @@ export function RequestOutputPage(): React.JSX.Element {
   const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
   const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
   const result = recognisedMessage ?? inconclusiveResult
-  const otherClusterNote = result?.otherClusterNote ?? null
+  const conflict = result?.conflict ?? null
   const otherSymptoms = result?.also ?? []
   const likelySymptoms = inconclusiveResult?.choices ?? []
   return (
     <>
-      <ResultTitle>{symptomTitle ?? messages.noneLeft()}</ResultTitle>
+      <ResultTitle>{symptomTitle ?? messages.causeUnknownTitle()}</ResultTitle>
       {explanation && <p className={styles['lead']}>{explanation}</p>}
       <div className={styles['quote']}>
         {recognisedMessage && <ExcerptText {...recognisedMessage.excerpt} />}
         {inconclusiveResult?.message && <UnknownMessageQuote message={inconclusiveResult.message} />}
         <BackButton />
       </div>
-      <ClusterConflictNote text={otherClusterNote} />
+      <ClusterConflictNote text={conflict} />
       <NameFields commands={command === null ? [] : [command]} />
       <OutputForm command={command} />
       {inconclusiveResult?.setting && (
         <Panel className={styles['after']}>
-          <FaultySetting
-            setting={inconclusiveResult.setting}
-            isFileForOtherCluster={otherClusterNote !== null}
-          />
+          <FaultySetting setting={inconclusiveResult.setting} isFileForOtherCluster={conflict !== null} />
         </Panel>
       )}
       <div className={styles['after']}>
         <WhatNotToDo texts={thingsNotToDo} />
       </div>
-      <CollapsedSymptomList title={messages.also()} symptoms={otherSymptoms} />
-      <Symptoms title={messages.chooseInstead()} likelySymptoms={likelySymptoms} />
+      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={otherSymptoms} />
+      <Symptoms title={messages.requestPageSymptomsHeading()} likelySymptoms={likelySymptoms} />
     </>
   )
 }
@@ -83,13 +80,16 @@ function useOutputRequest(): OutputRequest {
     causeIndex,
   } = useDiagnosisState()
   if (inconclusiveResult) {
-    return { explanation: inconclusiveResult.reason ?? messages.noKnown(), command: inconclusiveResult.next }
+    return {
+      explanation: inconclusiveResult.reason ?? messages.noKnownErrorMatches(),
+      command: inconclusiveResult.next,
+    }
   }
   if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
 
   // The user chose a symptom instead of pasting a text.
   const { release, values } = buildDiagnosisInput(text, { choice: chosenSymptomId, enteredNames })
-  const symptoms = listSymptomChoices(release, detectDeploymentMode(values ?? {}))
+  const symptoms = listSymptomChoices(release, detectDeploymentModeFromValues(values ?? {}))
   const symptom = symptoms.find(({ id }) => id === chosenSymptomId)
   return { symptomTitle: symptom?.title, command: symptom?.command ?? null }
 }
@@ -105,7 +105,7 @@ function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): 
     // All causes are ruled out, so the check of the last one is offered again.
     const lastCause = causes.at(-1) ?? causes[0]
     return {
-      explanation: messages.noneLeftHelp(),
+      explanation: messages.commandMayShowCause(),
       command: lastCause.check.command,
       thingsNotToDo: lastCause.never,
     }
@@ -114,7 +114,7 @@ function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): 
   // first.
   const shouldSeekRootCause = causeIndex === 0 && rootCauseCommand !== null
   return {
-    explanation: messages.onlyShows(meaning),
+    explanation: messages.messageOnlyShows(meaning),
     command: shouldSeekRootCause ? rootCauseCommand : currentCause.check.command,
     thingsNotToDo: currentCause.never,
   }
@@ -128,14 +128,14 @@ function OutputForm({ command }: Pick<OutputRequest, 'command'>): React.JSX.Elem
   const commandElementId = useId()
   const hasCommand = command !== null
   return (
-    <Group title={hasCommand ? messages.runThis() : messages.pasteError()}>
+    <Group title={hasCommand ? messages.runAndPasteOutput() : messages.pasteErrorMessage()}>
       {hasCommand && (
         <div id={commandElementId} className={styles['run']}>
           <CommandBlock text={command} />
         </div>
       )}
       <PasteField
-        label={hasCommand ? messages.output() : messages.pasteError()}
+        label={hasCommand ? messages.output() : messages.pasteErrorMessage()}
         placeholder={hasCommand ? messages.output() : ''}
         value={typedOutput}
         describedBy={commandElementId}
@@ -156,7 +156,9 @@ function UnknownMessageQuote({
     <div className={styles['message']}>
       {/* An empty range highlights nothing. */}
       <ExcerptText text={text} start={0} end={0} />
-      <small>{programName === null ? messages.line(line) : messages.from(programName, line)}</small>
+      <small>
+        {programName === null ? messages.lineNumber(line) : messages.programAndLine(programName, line)}
+      </small>
     </div>
   )
 }

@@ -1,5 +1,9 @@
 import { useMemo } from 'react'
-import { type SymptomChoice, listSymptomChoices, detectDeploymentMode } from '../../diagnosis/index.ts'
+import {
+  type SymptomChoice,
+  listSymptomChoices,
+  detectDeploymentModeFromValues,
+} from '../../diagnosis/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -25,10 +29,10 @@ const unnamedRelease = {}
  * On the Troubleshoot page, lists symptoms in groups, so that people without an error message can choose one.
  */
 export function Symptoms({ title, likelySymptoms = [] }: SymptomsProps): React.JSX.Element {
-  const deploymentMode = useWizard(({ config }) => detectDeploymentMode(config.overrides))
+  const deploymentMode = useWizard(({ config }) => detectDeploymentModeFromValues(config.overrides))
   const allSymptoms = useMemo(() => listSymptomChoices(unnamedRelease, deploymentMode), [deploymentMode])
   const likelyGroups =
-    likelySymptoms.length > 0 ? [{ heading: messages.likely(), symptoms: likelySymptoms }] : []
+    likelySymptoms.length > 0 ? [{ heading: messages.likelySymptomsHeading(), symptoms: likelySymptoms }] : []
   const groups = [...likelyGroups, ...groupSymptoms(allSymptoms)]
   return (
     <Group title={title}>

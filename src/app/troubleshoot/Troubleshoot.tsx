@@ -1,6 +1,6 @@
 import { useEffect, useId } from 'react'
-import { isNameAssumed } from '../../core/index.ts'
-import { registerDropReader, takeTextToDiagnose } from '../base/state/dropped.ts'
+import { isReleaseNameAssumed } from '../../core/index.ts'
+import { registerViewDropHandler, takeTextToDiagnose } from '../base/state/dropped.ts'
 import { useWizard } from '../base/state/store.ts'
 import { CausePage } from './CausePage.tsx'
 import styles from './Troubleshoot.module.css'
@@ -31,7 +31,7 @@ export default function Troubleshoot(): React.JSX.Element {
     document.title = messages.pageTitle()
   }, [])
   useEffect(diagnoseHandedOverText, [])
-  useEffect(() => registerDropReader(diagnoseDropped), [])
+  useEffect(() => registerViewDropHandler(diagnoseDropped), [])
   useEffect(refreshDiagnosis, [values])
   useUrlForStage(stage)
   return (
@@ -87,31 +87,31 @@ function CurrentPage(): React.JSX.Element {
 
 function InputPage(): React.JSX.Element {
   const text = useDiagnosisState((state) => state.text)
-  const knownReleaseName = useWizard(({ config }) => (isNameAssumed(config) ? null : config.release.name))
+  const knownReleaseName = useWizard(({ config }) =>
+    isReleaseNameAssumed(config) ? null : config.release.name,
+  )
   const hintId = useId()
   return (
     <>
       <h1 tabIndex={-1}>{messages.title()}</h1>
       {hasOpenValuesFile() && (
         <p className={styles['lead']}>
-          {knownReleaseName === null
-            ? messages.comparedWithValues()
-            : messages.comparedWith(knownReleaseName)}
+          {knownReleaseName === null ? messages.usesOpenValues() : messages.usesOpenRelease(knownReleaseName)}
         </p>
       )}
       <div className={styles['label']}>
-        <span aria-hidden="true">{messages.paste()}</span>
-        <small id={hintId}>{messages.stays()}</small>
+        <span aria-hidden="true">{messages.pasteLabel()}</span>
+        <small id={hintId}>{messages.staysInBrowser()}</small>
       </div>
       <PasteField
-        label={messages.paste()}
-        placeholder={messages.examples()}
+        label={messages.pasteLabel()}
+        placeholder={messages.pastePlaceholder()}
         value={text}
         describedBy={hintId}
         shouldTakeFocus
         onDiagnose={startDiagnosis}
       />
-      <Symptoms title={messages.orChoose()} />
+      <Symptoms title={messages.inputPageSymptomsHeading()} />
     </>
   )
 }

@@ -37,12 +37,12 @@ export function buildDiagnosisInput(
   return {
     text,
     values: hasValuesFile ? config.overrides : null,
-    files: ['values.yaml'],
+    valuesFileNames: ['values.yaml'],
     release: { ...pickStatedReleaseFields(config), ...nonEmptyNames },
     chartVersion: runningRelease?.version ?? runningRelease?.chart,
-    ...(canUseView && { derived: pickDerivedData(view) }),
+    ...(canUseView && { valuesAnalysis: pickDerivedData(view) }),
     installer: isInstallerAssumed(config) ? null : resolveInstaller(config),
-    ...(symptomId !== null && { choice: symptomId }),
+    ...(symptomId !== null && { symptomChoiceId: symptomId }),
   }
 }
 
@@ -59,10 +59,10 @@ export function hasOpenValuesFile(): boolean {
 }
 
 /** Accepted (muted) findings are included, because they can still be the cause. */
-function pickDerivedData(view: DerivedView): NonNullable<DiagnosisInput['derived']> {
+function pickDerivedData(view: DerivedView): NonNullable<DiagnosisInput['valuesAnalysis']> {
   const allFindings = [...view.findings, ...view.mutedFindings]
   return {
-    effective: view.effective,
+    effectiveValues: view.effectiveValues,
     manifests: view.manifests,
     findings: allFindings.map(({ rule, paths, title, message }) => ({ rule, paths, title, message })),
   }

@@ -21,7 +21,7 @@ export interface ExplainedMessage extends DiagnosedMessage {
   /** Further symptoms in the same text. */
   readonly also: readonly SeenSymptom[]
   /** A note that the open values file is about another cluster; null if it is not. */
-  readonly otherClusterNote: string | null
+  readonly conflict: string | null
   /** The command whose output shows the cause, if the message is only a consequence. */
   readonly next: string | null
 }
@@ -262,7 +262,7 @@ function toResult(diagnosis: Diagnosis | InputError): Result {
     ...message,
     kind: 'found',
     also: diagnosis.also,
-    otherClusterNote: diagnosis.otherClusterNote,
+    conflict: diagnosis.conflict,
     next: nextCommand,
   })
   if (diagnosis.kind === 'cause') return explain(diagnosis.recognizedMessage, null)

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react'
 import type { Excerpt, SeenSymptom } from '../../diagnosis/index.ts'
-import { Button, classNames } from '../../ui/Button.tsx'
+import { Button, joinClassNames } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -56,7 +56,7 @@ export function CollapsedSymptomList({
   if (symptoms.length === 0) return null
   return (
     <Panel className={styles['also']}>
-      <Fold title={title} value={symptoms.length} open={isOpen} onToggle={() => setOpen(!isOpen)}>
+      <Fold title={title} summary={symptoms.length} open={isOpen} onToggle={() => setOpen(!isOpen)}>
         <ul>
           {symptoms.map(({ symptom, means: meaning, excerpt }) => (
             <li key={symptom}>
@@ -114,7 +114,7 @@ export function WhatNotToDo({ texts }: { readonly texts: readonly string[] }): R
   if (texts.length === 0) return null
   const sentences = texts.flatMap((text) => text.split(sentenceBoundaryPattern))
   return (
-    <section aria-label={messages.never()} className={styles['never']}>
+    <section aria-label={messages.whatNotToDoLabel()} className={styles['never']}>
       <Icon name="error" size={15} />
       <div>
         {sentences.map((sentence) => (
@@ -154,7 +154,7 @@ export function ExcerptText({ text, start, end, isSmall }: ExcerptProps): React.
   const markedText = text.slice(textBeforeMark.length, text.length - textAfterMark.length)
   const hasMatch = end > start
   return (
-    <code className={classNames(styles['excerpt'], isSmall && styles['small'])}>
+    <code className={joinClassNames(styles['excerpt'], isSmall && styles['small'])}>
       {hasMatch ? (
         <>
           {textBeforeMark}

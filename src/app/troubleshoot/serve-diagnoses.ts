@@ -6,7 +6,7 @@ import {
   type DiagnosisInput,
 } from '../../diagnosis/index.ts'
 import type { LanguageId } from '../../i18n/index.ts'
-import { loadDiagnosisMessages, loadLocale } from '../../i18n/languages.ts'
+import { loadDiagnosisTranslations, loadLanguageInWorker } from '../../i18n/languages.ts'
 
 // The logic of the diagnosis worker, which finds the cause of an error in a pasted text, and the messages
 // that it exchanges with the page.
@@ -26,8 +26,8 @@ export function serveDiagnoses(
   return async (request) => {
     try {
       if (request.kind === 'begin') {
-        await loadLocale(request.language)
-        await loadDiagnosisMessages()
+        await loadLanguageInWorker(request.language)
+        await loadDiagnosisTranslations()
         referenceData = await loadDiagnosisReferenceData()
         sendReply({ kind: 'ready' })
         return
@@ -46,7 +46,7 @@ export function serveDiagnoses(
  */
 function diagnose(input: DiagnosisInput, referenceData: DiagnosisReferenceData): Diagnosis {
   const diagnosis = diagnoseInput(input, referenceData)
-  const isAboutOtherCluster = 'otherClusterNote' in diagnosis && diagnosis.otherClusterNote !== null
+  const isAboutOtherCluster = 'conflict' in diagnosis && diagnosis.conflict !== null
   if (isAboutOtherCluster && input.values) return diagnoseInput({ ...input, values: null }, referenceData)
   return diagnosis
 }

@@ -1,13 +1,12 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
-import { applyFirstStart } from '../base/loading/first-start.ts'
+import { applyPatch, defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
+import { initialiseVisitorDefaults } from '../base/loading/first-start.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { DiagnosisClient } from './diagnosis-client.ts'
 import { returnToQuestion, useDiagnosisState } from './diagnosis-state.ts'
 import { serveDiagnoses } from './serve-diagnoses.ts'
-import type { Config } from '../../core/config.ts'
 import { initialConfig, setInitialConfig } from '../base/state/initial-config.ts'
 
 // There are no workers here. The browser tests read a log in one.
@@ -26,7 +25,7 @@ Error: UPGRADE FAILED: cannot patch "blue" with kind StatefulSet: StatefulSet.ap
 const locked = '2026-03-02 10:00:04 error in txn: database is locked'
 
 const withValues = (overrides: JsonObject, name = 'blue'): Config =>
-  apply({ ...defaultConfig, overrides }, { release: { name, namespace: 'tenants' } })
+  applyPatch({ ...defaultConfig, overrides }, { release: { name, namespace: 'tenants' } })
 
 const title = (name: string | RegExp): Promise<HTMLElement> =>
   screen.findByRole('heading', { level: 1, name })
@@ -230,7 +229,7 @@ const pageText = (): string => screen.getByRole('main').textContent
 test('a first visit assumes neither the version nor the values of the cluster', async () => {
   const before = initialConfig
   onTestFinished(() => setInitialConfig(before))
-  await applyFirstStart()
+  await initialiseVisitorDefaults()
   const { user } = await openBroken(initialConfig)
   expect(screen.queryByText(/^Answers also use/)).toBeNull()
   await user.paste(needsLicense)
@@ -245,14 +244,14 @@ test.each([
   [{ chart: '0.28', version: '0.28.1', values: {} }, '0.28.1'],
 ])('a repair of the running release %j has the version %s', async (previous, version) => {
   const config = withValues({ sync: { toHost: { ingresses: { enabled: true } } } })
-  const { user } = await openBroken(apply(config, { chart: '0.28', cluster: { previous } }))
+  const { user } = await openBroken(applyPatch(config, { chart: '0.28', cluster: { previous } }))
   await user.paste(needsLicense)
   await waitFor(() => expect(pageText()).toContain(`helm upgrade blue vcluster --version=${version} `))
 })
 
 test('the namespace is not derived from the name', async () => {
   const { user } = await openBroken(
-    apply(defaultConfig, { release: { name: 'blue', namespace: 'vcluster-blue' } }),
+    applyPatch(defaultConfig, { release: { name: 'blue', namespace: 'vcluster-blue' } }),
   )
   await user.paste(needsLicense)
   await screen.findByRole('textbox', { name: 'Namespace' })

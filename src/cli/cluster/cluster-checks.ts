@@ -5,9 +5,9 @@ import { UsageError } from '../usage-error.ts'
 import { checkValues } from '../lint/check-values.ts'
 import { formatColumns } from '../safe-text.ts'
 import { loadRelease } from '../load-release.ts'
-import type { ConfigurationOptions } from '../options/common.ts'
+import type { ConfigurationOptionValues } from '../options/common.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
-import { readReleaseContext } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/release-context.ts'
 
 // The part of `cluster -f VALUES` that checks whether the host cluster has what the values need, such as a
 // storage class.
@@ -16,25 +16,25 @@ import { readReleaseContext } from '../lint/release-context.ts'
  * Checks each requirement of a configuration against the facts about the host cluster. If its files cannot be
  * imported, it prints why and returns null.
  */
-export async function checkHost(
+export async function checkHostRequirements(
   io: Io,
   facts: HostFacts,
-  options: ConfigurationOptions,
+  options: ConfigurationOptionValues,
 ): Promise<readonly AnsweredCheck[] | null> {
   const loadedRelease = await loadRelease(io, options, defaultConfig.release)
   const { inputFiles, importResult, chart } = loadedRelease
   const importedRelease = reportAndUnwrapImport(io, inputFiles, importResult)
   if (!importedRelease) return null
-  const verdict = checkValues(importResult, readReleaseContext(options, loadedRelease, facts), chart)
+  const verdict = checkValues(importResult, buildConfigWithoutValues(options, loadedRelease, facts), chart)
   if (!verdict.config) throw new UsageError('these values cannot be read')
-  return verdict.answers
+  return verdict.hostCheckResults
 }
 
 /**
  * Formats the results as a table. A result that is not known gets the command with which the user can find
  * out.
  */
-export function describeAnswers(results: readonly AnsweredCheck[]): string {
+export function formatHostCheckResults(results: readonly AnsweredCheck[]): string {
   if (results.length === 0) return 'Checks: none\n'
   const indentCell = ''
   const rows = results.map(({ isMet, title, command }) => [

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import { hostCommands } from '../../core/cluster/host/index.ts'
+import { hostFactCommands } from '../../core/cluster/host/index.ts'
 import { readCurrentContext } from '../system/current-context.ts'
 import { runProgram } from '../system/run-program.ts'
 import { tryRun } from '../try-run.fixture.ts'
@@ -19,7 +19,7 @@ test('without a file, the two commands are printed', async () => {
   const { code, out } = await tryRun(['cluster'])
   expect(code).toBe(0)
   expect(out.split('\n').filter((line) => line.startsWith('kubectl'))).toEqual(
-    Object.values(hostCommands).map(({ text }) => text),
+    Object.values(hostFactCommands).map(({ text }) => text),
   )
 })
 
@@ -56,7 +56,7 @@ test('--run runs exactly the two commands, and says which context it reads', asy
     runProgram: (program: string, args: readonly string[]) => {
       calls.push([program, ...args])
       shown.push('run')
-      const isHost = args.includes(hostCommands.host.args[1] ?? '')
+      const isHost = args.includes(hostFactCommands.describeHost.args[1] ?? '')
       return Promise.resolve({ stdout: isHost ? nodes : '', stderr: isHost ? '' : 'No resources found\n' })
     },
     currentContext: () => Promise.resolve('prod'),
@@ -64,7 +64,7 @@ test('--run runs exactly the two commands, and says which context it reads', asy
   }
   const { code, out } = await tryRun(['cluster', '--run'], {}, runs)
   expect([code, out]).toEqual([0, expect.stringContaining('EKS')])
-  expect(calls).toEqual(Object.values(hostCommands).map(({ args }) => ['kubectl', ...args]))
+  expect(calls).toEqual(Object.values(hostFactCommands).map(({ args }) => ['kubectl', ...args]))
   expect(shown[0]).toContain('the context prod')
   expect(shown.indexOf('run')).toBeGreaterThan(1)
   calls.length = 0

@@ -1,14 +1,14 @@
 import { type AnsweredCheck, defaultConfig } from '../../core/index.ts'
-import { hostCommands, type HostFacts, selectContext } from '../../core/cluster/host/index.ts'
+import { hostFactCommands, type HostFacts, addContextOption } from '../../core/cluster/host/index.ts'
 import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { describeFacts } from './describe-facts.ts'
-import { checkHost, describeAnswers } from './cluster-checks.ts'
+import { checkHostRequirements, formatHostCheckResults } from './cluster-checks.ts'
 import { hasFacts, readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../host-files.ts'
 import { toLogSafeJson, toLogSafeText } from '../safe-text.ts'
 import { defineConfigurationOptions, defineOutputOption } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import { readChoice } from '../options/parse.ts'
+import { parseChoiceOrThrow } from '../options/parse.ts'
 import { defineCommand } from '../options/define-command.ts'
 
 // The command `cluster`, which shows what the output of two kubectl commands tells about the host cluster.
@@ -49,10 +49,10 @@ const clusterOptions = {
 type ClusterOptions = OptionValues<typeof clusterOptions>
 
 const commandsToRunByHand = `# The host cluster
-${hostCommands.host.text}
+${hostFactCommands.describeHost.text}
 
 # Running virtual clusters
-${hostCommands.running.text}
+${hostFactCommands.listVirtualClusters.text}
 `
 
 const notKubectlMessage =
@@ -85,7 +85,7 @@ function assertOptionsFit(options: ClusterOptions, kubectlOutputFiles: readonly 
     return
   }
   // Without `--run`, the format `kubectl` is rejected with the usual message for an invalid choice.
-  readChoice('--output', options.output, ['text', 'json'])
+  parseChoiceOrThrow('--output', options.output, ['text', 'json'])
   if (options.context !== undefined) throw new UsageError('--context needs --run')
   if (valuesFiles && !hasKubectlOutput) throw new UsageError('-f needs a file with the output of kubectl')
 }
@@ -115,8 +115,8 @@ async function runKubectlCommands(
   contextName: string | undefined,
 ): Promise<string> {
   const outputs: string[] = []
-  for (const hostCommand of Object.values(hostCommands)) {
-    const command = contextName === undefined ? hostCommand : selectContext(hostCommand, contextName)
+  for (const hostCommand of Object.values(hostFactCommands)) {
+    const command = contextName === undefined ? hostCommand : addContextOption(hostCommand, contextName)
     io.err(`  ${command.text}\n`)
     const { stdout, stderr } = await runOrExplainFailure(runProgram, command.program, command.args)
     io.err(stderr)
@@ -155,7 +155,7 @@ async function checkAndReport(
   noFactsMessage: string,
 ): Promise<ExitCode> {
   const valuesFiles = options.file
-  const checkResults = valuesFiles ? await checkHost(io, facts, options) : null
+  const checkResults = valuesFiles ? await checkHostRequirements(io, facts, options) : null
   // If the values cannot be imported, the reason is already printed.
   if (valuesFiles && !checkResults) return 1
 
@@ -181,6 +181,6 @@ function formatJsonReport(facts: HostFacts, checkResults: readonly AnsweredCheck
 }
 
 function formatTextReport(facts: HostFacts, checkResults: readonly AnsweredCheck[] | null): string {
-  const resultsTable = checkResults ? `\n${describeAnswers(checkResults)}` : ''
+  const resultsTable = checkResults ? `\n${formatHostCheckResults(checkResults)}` : ''
   return toLogSafeText(describeFacts(facts) + resultsTable)
 }

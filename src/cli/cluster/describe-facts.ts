@@ -1,5 +1,9 @@
-import type { HostFacts, HostNode, RunningVirtualCluster } from '../../core/cluster/host/index.ts'
-import { listUsableHostNodes } from '../../core/cluster/host/index.ts'
+import {
+  type HostFacts,
+  type HostNode,
+  type RunningVirtualCluster,
+  listUsableHostNodes,
+} from '../../core/cluster/host/index.ts'
 import { formatColumns, toPrintableLine } from '../safe-text.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
 

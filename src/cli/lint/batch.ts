@@ -1,11 +1,13 @@
-import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
+import { type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
 import {
-  areValuesWithinLimits,
+  isWithinLinkSizeLimits,
   defaultConfig,
   type Json,
   type LoadedChart,
-  renameToMatchSelectors,
+  inferReleaseNameFromSelectors,
   parseKubeVersion,
+  type Release,
+  type RunningReleaseState,
 } from '../../core/index.ts'
 import {
   chartVersionSchema,
@@ -21,14 +23,13 @@ import {
   valuesInputSchema,
   createEnumSchema,
 } from '../../core/text/requests/fields.ts'
-import { findNearestMinor } from '../charts.ts'
-import { answerEach, type LineProblem } from '../lines.ts'
+import { findBuiltInMinorOrNewest } from '../charts.ts'
+import { answerJsonLines, type BatchLineError } from '../lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
-import { toPurposeFields } from './release-context.ts'
-import { optionValues } from '../options/common.ts'
-import type { Release, RunningReleaseState } from '../../core/config.ts'
+import { toStoredPurpose } from './release-context.ts'
+import { allowedChoices } from '../options/common.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
@@ -69,11 +70,11 @@ const lintRequestSchema = createObjectSchema({
   cluster: withDefaultValue(
     createObjectSchema({
       /** The purpose of the virtual cluster, such as production. */
-      intent: withDefaultNull(createEnumSchema(optionValues.purpose)),
-      platform: withDefaultNull(createEnumSchema(optionValues.platform)),
+      intent: withDefaultNull(createEnumSchema(allowedChoices.purpose)),
+      platform: withDefaultNull(createEnumSchema(allowedChoices.platform)),
       nodes: withDefaultNull(createCountSchema(maxNodesOrZones)),
       zones: withDefaultNull(createCountSchema(maxNodesOrZones)),
-      licence: withDefaultNull(createEnumSchema(optionValues.licence)),
+      licence: withDefaultNull(createEnumSchema(allowedChoices.licence)),
       /** The release that runs now, if the request describes an upgrade. */
       previous: withDefaultNull(
         createObjectSchema({ chart: runningVersionSchema, values: withDefaultValue(valuesInputSchema, {}) }),
@@ -84,7 +85,7 @@ const lintRequestSchema = createObjectSchema({
 })
 type Request = SchemaOutput<typeof lintRequestSchema>
 
-type RequestError = Pick<LineProblem, 'kind' | 'message'>
+type RequestError = Pick<BatchLineError, 'kind' | 'message'>
 
 type LintAnswer = { readonly findings: Json } | { readonly error: RequestError }
 
@@ -94,7 +95,7 @@ type RunningReleaseResult =
 
 /** Checks each line of a batch, and returns one line of JSON for each. */
 export function lintLines(lines: readonly string[]): Promise<string> {
-  return answerEach(lines, { type: lintRequestSchema, answer: answerLintRequest })
+  return answerJsonLines(lines, { requestSchema: lintRequestSchema, answerRequest: answerLintRequest })
 }
 
 /** This does not use `runLint`, because a batch has no folders, no output of kubectl and no team's file. */
@@ -121,7 +122,7 @@ async function listRedactedFindings(
   const { previous: _, intent: purpose, ...hostCluster } = request.cluster
   const cluster = {
     ...hostCluster,
-    ...toPurposeFields(purpose),
+    ...toStoredPurpose(purpose),
     kubeVersion: request.kubeVersion,
     previous: runningRelease,
   }
@@ -136,13 +137,13 @@ async function listRedactedFindings(
   )
 
   const secrets = new KnownSecrets()
-    .add(valuesText)
-    .add(importResult.ok ? importResult.values : {})
-    .add(runningRelease?.values ?? {})
+    .addInput(valuesText)
+    .addInput(importResult.ok ? importResult.values : {})
+    .addInput(runningRelease?.values ?? {})
   // The cast is needed because TypeScript does not accept an interface as `Json`.
-  const findingsJson = toFindingsJson(findings, { config, version: chart, secrets }) as unknown as Json
-  const hasNothingToHide = findings.length === 0 || secrets.isEmpty()
-  return hasNothingToHide ? findingsJson : secrets.hideInJson(findingsJson)
+  const findingsJson = toFindingsJson(findings, { config, chart, secrets }) as unknown as Json
+  const hasNothingToHide = findings.length === 0 || secrets.hasNoSecrets()
+  return hasNothingToHide ? findingsJson : secrets.redactJson(findingsJson)
 }
 
 /**
@@ -155,13 +156,13 @@ async function importValues(
 ): Promise<{ readonly importResult: ImportResult; readonly release: Release }> {
   const requestedName = request.release.name
   const release = { ...request.release, name: requestedName ?? defaultRelease.name }
-  const importResult = await readInput(request.values, {
+  const importResult = await importFileText(request.values, {
     release: release.name,
-    chart: findNearestMinor(chart),
+    chart: findBuiltInMinorOrNewest(chart),
     shouldReadLikeHelm: true,
   })
   if (requestedName !== null || !importResult.ok) return { importResult, release }
-  return { importResult, release: renameToMatchSelectors(importResult.values, release) }
+  return { importResult, release: inferReleaseNameFromSelectors(importResult.values, release) }
 }
 
 function parseRunningRelease(previous: Request['cluster']['previous']): RunningReleaseResult {
@@ -171,7 +172,7 @@ function parseRunningRelease(previous: Request['cluster']['previous']): RunningR
     return { ok: false, error: { kind: 'yaml', message: `cluster.previous.values: ${parseResult.message}` } }
   }
   const { values } = parseResult
-  if (!areValuesWithinLimits(values)) {
+  if (!isWithinLinkSizeLimits(values)) {
     const message = 'cluster.previous.values is too large or too deeply nested.'
     return { ok: false, error: { kind: 'schema', message } }
   }

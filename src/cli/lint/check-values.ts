@@ -1,6 +1,6 @@
 import {
   type DeriveOptions,
-  allUnsureAnswerIds,
+  notSureAnswersToAllQuestions,
   type AnsweredCheck,
   getCatalogOfExactVersion,
   getLatestPatchCatalog,
@@ -13,17 +13,17 @@ import {
   type LoadedChart,
   type Path,
   severities,
+  type Config,
 } from '../../core/index.ts'
 import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
-import { type Team, buildTeamCheck } from '../../core/checks/team/index.ts'
+import { type TeamConfig, buildTeamPolicy } from '../../core/checks/team/index.ts'
 import { createCliEnvironment } from '../command.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamRules } from '../team-file.ts'
-import { type SurroundingFiles, describeSurroundings } from './surroundings.ts'
-import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
-import type { ReleaseContext } from './release-context.ts'
-import type { Config } from '../../core/config.ts'
+import { type ValuesAndFolderFiles, collectFixSafetyContext } from './surroundings.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './unknown-namespace.ts'
+import type { ConfigWithoutValues } from './release-context.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
@@ -33,19 +33,19 @@ export interface LintVerdict {
   readonly config: Config | null
   readonly findings: readonly Finding[]
   /** Requirements on the host cluster that neither the file nor the host facts (`--cluster`) confirm. */
-  readonly checks: readonly HostCheck[]
+  readonly manualHostChecks: readonly HostCheck[]
   /** All requirements on the host cluster, each with its result according to the host facts. */
-  readonly answers: readonly AnsweredCheck[]
+  readonly hostCheckResults: readonly AnsweredCheck[]
 }
 
 /** Both can accept findings: the team in its own file, and the values files in comments. */
-export interface AcceptanceSources extends SurroundingFiles {
-  readonly team: Team | null
+export interface TeamAndValuesFiles extends ValuesAndFolderFiles {
+  readonly team: TeamConfig | null
 }
 
-interface CheckOptions extends AcceptanceSources {
+interface CheckOptions extends TeamAndValuesFiles {
   /** Which of the release's name and namespace are only examples, and must not appear in findings. */
-  readonly assumedNames?: UnknownRelease
+  readonly assumedNames?: AssumedReleaseNames
 }
 
 /**
@@ -70,41 +70,51 @@ const patchNumberPattern = /\.\d+$/
  */
 export function checkValues(
   importResult: ImportResult,
-  configWithoutValues: ReleaseContext,
+  configWithoutValues: ConfigWithoutValues,
   chart: LoadedChart,
   options: CheckOptions = { files: [], team: null },
 ): LintVerdict {
   if (!importResult.ok) {
     const fileFinding = toFileFinding({ kind: 'unreadable', ...importResult })
-    return { config: null, findings: applyTeamRules([fileFinding], options.team), checks: [], answers: [] }
+    return {
+      config: null,
+      findings: applyTeamRules([fileFinding], options.team),
+      manualHostChecks: [],
+      hostCheckResults: [],
+    }
   }
   const config = buildConfig(importResult, configWithoutValues)
   const exactChart = selectExactChartVersion(chart, importResult.exactChartVersion)
   const environment = buildRuleEnvironment(importResult, options)
-  const ruleResults = deriveWithoutAssumedNames(config, exactChart, environment, options.assumedNames ?? null)
+  const ruleResults = runRulesHidingAssumedNamespace(
+    config,
+    exactChart,
+    environment,
+    options.assumedNames ?? null,
+  )
   const valueFindings = ruleResults.findings.map((finding) =>
     downgradeIfPossiblySet(finding, importResult, environment.unreadablePaths ?? []),
   )
   return {
     config,
     findings: addFileFindings(importResult, valueFindings, options.team),
-    checks: ruleResults.manualHostChecks,
-    answers: ruleResults.hostCheckResults,
+    manualHostChecks: ruleResults.manualHostChecks,
+    hostCheckResults: ruleResults.hostCheckResults,
   }
 }
 
 /** Completes a configuration with the imported values, and with what the file tells about its installer. */
-function buildConfig(importedRelease: ImportedRelease, configWithoutValues: ReleaseContext): Config {
+function buildConfig(importedRelease: ImportedRelease, configWithoutValues: ConfigWithoutValues): Config {
   const { release, cluster } = configWithoutValues
   return {
     ...defaultConfig,
     ...configWithoutValues,
-    release: { ...release, isUpgrade: release.isUpgrade || isInstalled(importedRelease) },
+    release: { ...release, isUpgrade: release.isUpgrade || isProbablyInstalled(importedRelease) },
     cluster: addInstaller(cluster, importedRelease),
     overrides: importedRelease.values,
     // The page asks about unknown facts of the host cluster. Here nobody can be asked, so all answers are
     // "not sure".
-    confirmedChecks: allUnsureAnswerIds,
+    confirmedChecks: notSureAnswersToAllQuestions,
   }
 }
 
@@ -119,7 +129,7 @@ function addInstaller(cluster: Config['cluster'], { installer }: ImportedRelease
  * Whether the release is probably running already: a tool installs it from this text, the text comes from a
  * cluster, or the values belong to a wrapper chart. Any other values file may be for a new release.
  */
-export function isInstalled({ kind, installer, valuesOrigin }: ImportedRelease): boolean {
+export function isProbablyInstalled({ kind, installer, valuesOrigin }: ImportedRelease): boolean {
   const isValuesFile = ['values', 'legacy-values'].includes(kind)
   // A wrapper chart has the values below a key, instead of at the top level.
   const isInWrapperChart = (valuesOrigin?.valuesPath.length ?? 0) > 0
@@ -143,11 +153,11 @@ function selectExactChartVersion(chart: LoadedChart, statedVersion: string | nul
 /** Collects what the rules need to know about the files, beyond the values in them. */
 function buildRuleEnvironment(
   importedRelease: ImportedRelease,
-  teamAndFiles: AcceptanceSources,
+  teamAndFiles: TeamAndValuesFiles,
 ): DeriveOptions {
   return {
     ...createCliEnvironment(),
-    ...describeSurroundings(importedRelease, teamAndFiles),
+    ...collectFixSafetyContext(importedRelease, teamAndFiles),
     // This tells how each value is spelled in the file, such as `1.30` or `"1.30"`.
     findScalarSpelling: importedRelease.findSpelling,
     valuesFileText: importedRelease.valuesFileText,
@@ -160,9 +170,9 @@ function buildRuleEnvironment(
 /** Combines the team's rules with the comments in `files` that accept findings. */
 export function createTeamCheck(
   { locateValue }: ImportedRelease,
-  { files, team }: AcceptanceSources,
-): ReturnType<typeof buildTeamCheck> {
-  return buildTeamCheck(team, { files, find: locateValue })
+  { files, team }: TeamAndValuesFiles,
+): ReturnType<typeof buildTeamPolicy> {
+  return buildTeamPolicy(team, { files, locateSetting: locateValue })
 }
 
 /**
@@ -196,7 +206,7 @@ function downgradeIfPossiblySet(
 export function addFileFindings(
   importedRelease: ImportedRelease,
   valueFindings: readonly Finding[],
-  team: Team | null,
+  team: TeamConfig | null,
 ): readonly Finding[] {
   const fileFindings = applyTeamRules(listFileFindings(importedRelease), team)
   const isConverted = importedRelease.convertedFromDistro !== null
@@ -222,7 +232,7 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
 /** Converts a remark about an unreadable file or an ignored key to a finding. */
 function toFileFinding(remark: FileRemark & { readonly column?: number }): Finding {
   const { kind, message, line = 1, column = 1, file, path } = remark
-  const rule = kind === 'unreadable' ? fileRules.unreadable : fileRules.ignored
+  const rule = kind === 'unreadable' ? fileRules.unreadableFile : fileRules.duplicateKey
   return {
     ...getRuleFields(rule),
     severity: rule.severity,

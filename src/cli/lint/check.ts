@@ -6,10 +6,10 @@ import { addTeamDefaults } from '../team-options.ts'
 import { loadTeamFile, type TeamFile } from '../team-file.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { HostFactsLoader } from '../host-files.ts'
-import { type AcceptanceSources, checkValues } from './check-values.ts'
-import { type ReleaseContext, readReleaseContext } from './release-context.ts'
+import { type TeamAndValuesFiles, checkValues } from './check-values.ts'
+import { type ConfigWithoutValues, buildConfigWithoutValues } from './release-context.ts'
 import type { LintTarget } from './folder-targets.ts'
-import type { UnknownRelease } from './unknown-namespace.ts'
+import type { AssumedReleaseNames } from './unknown-namespace.ts'
 import {
   isFromFolderScan,
   loadRelease,
@@ -19,7 +19,7 @@ import {
 } from '../load-release.ts'
 import type { LintInput } from './options.ts'
 import { printRemarks } from '../print-remarks.ts'
-import type { Fixable } from './compute-safe-fixes.ts'
+import type { FixInputs } from './compute-safe-fixes.ts'
 import type { CheckedConfiguration } from './report-findings.ts'
 
 // Loads and checks one configuration for `lint`, whether the user named its file or we found it in a folder.
@@ -33,20 +33,20 @@ export interface LintRequest
       'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromFolder' | 'alreadyReadFile'
     > {
   /** The files of a repository that contain its values. */
-  readonly sources?: readonly NamedFile[] | undefined
+  readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
   /** All files of the folder in which it was found. */
-  readonly folder?: readonly NamedFile[] | undefined
+  readonly folderFiles?: readonly NamedFile[] | undefined
   /** Whether files that are not evaluated may add values. */
-  readonly isPartial?: boolean
+  readonly mayHaveUnreadValues?: boolean
   /** Reads the files of `--cluster`, once for all configurations. */
-  readonly openFacts: HostFactsLoader
+  readonly loadHostFacts: HostFactsLoader
 }
 
 /** A configuration with its findings, and what is needed to change its file. */
-export interface CheckedFile extends CheckedConfiguration {
-  readonly opened: LoadedRelease
+export interface LintedRelease extends CheckedConfiguration {
+  readonly loadedRelease: LoadedRelease
   /** Null if the configuration cannot be read. */
-  readonly fixable: Fixable | null
+  readonly fixInputs: FixInputs | null
 }
 
 /** Checks one of the virtual clusters that were found in the files and folders on the command line. */
@@ -54,17 +54,17 @@ export async function checkTarget(
   target: LintTarget,
   request: LintRequest,
   io: ReadingIo,
-): Promise<CheckedFile> {
+): Promise<LintedRelease> {
   const targetRequest: LintRequest = {
     ...request,
-    file: [target.file],
-    release: target.release,
-    releaseFromRepository: target.evaluated,
-    releaseFromFolder: target.inFolder,
-    alreadyReadFile: target.source,
-    sources: target.sources,
-    folder: target.folder,
-    isPartial: mayBeMergedWithOtherFiles(target),
+    file: [target.filePath],
+    release: target.releaseIdInFile,
+    releaseFromRepository: target.releaseFromRepository,
+    releaseFromFolder: target.releaseFromFolder,
+    alreadyReadFile: target.alreadyReadFile,
+    repositoryValuesFiles: target.repositoryValuesFiles,
+    folderFiles: target.folderFiles,
+    mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
   const result = await checkConfiguration(targetRequest, io)
   return { ...result, cluster: target.cluster }
@@ -73,21 +73,21 @@ export async function checkTarget(
 /** A part of the repository that was not evaluated may install a plain values file together with others. */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
   const isInstallerSearchIncomplete = target.cluster?.isInstallerFound === null
-  const isPlainValuesFile = target.inFolder?.installer === null
+  const isPlainValuesFile = target.releaseFromFolder?.installer === null
   return isInstallerSearchIncomplete && isPlainValuesFile
 }
 
 /** Reads one configuration, and finds its problems with the rules and defaults of its team. */
-export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<CheckedFile> {
+export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<LintedRelease> {
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
   const options = addTeamDefaults(request, 'lint', teamFile)
   const loadedRelease = await loadRelease(io, options, defaultConfig.release)
   printInformationalRemarks(io, loadedRelease, options)
 
   const { cluster: hostFactFiles, file: valuesFiles, failOn } = options
-  const hostFacts = await options.openFacts(hostFactFiles, valuesFiles)
+  const hostFacts = await options.loadHostFacts(hostFactFiles, valuesFiles)
   const configWithoutValues = confirmGivenName(
-    readReleaseContext(options, loadedRelease, hostFacts),
+    buildConfigWithoutValues(options, loadedRelease, hostFacts),
     loadedRelease,
   )
   // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of
@@ -97,25 +97,25 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
   const { importResult, chart } = loadedRelease
   const verdict = checkValues(importResult, configWithoutValues, chart, { ...teamAndFiles, assumedNames })
 
-  const unfixableResult: CheckedFile = {
-    opened: loadedRelease,
-    fixable: null,
-    name: getMainFileName(loadedRelease),
+  const unfixableResult: LintedRelease = {
+    loadedRelease,
+    fixInputs: null,
+    mainFileName: getMainFileName(loadedRelease),
     verdict,
     chart,
     headerVersion: loadedRelease.versionFromComment,
     failOn,
-    find: importResult.ok ? importResult.locateValue : undefined,
+    locateValue: importResult.ok ? importResult.locateValue : undefined,
   }
   const { config } = verdict
   if (!importResult.ok || !config) return unfixableResult
   return {
     ...unfixableResult,
-    fixable: {
+    fixInputs: {
       ...teamAndFiles,
       importResult,
       chart,
-      unknown: assumedNames,
+      assumedNames,
       failOn,
       verdict: { ...verdict, config },
     },
@@ -126,14 +126,16 @@ function collectTeamAndFiles(
   request: LintRequest,
   loadedRelease: LoadedRelease,
   teamFile: TeamFile | null,
-): AcceptanceSources {
+): TeamAndValuesFiles {
   const mainFileName = getMainFileName(loadedRelease)
-  const otherRepositoryFiles = (request.sources ?? []).filter((file) => file.name !== mainFileName)
+  const otherRepositoryFiles = (request.repositoryValuesFiles ?? []).filter(
+    (file) => file.name !== mainFileName,
+  )
   return {
     files: [...loadedRelease.inputFiles, ...loadedRelease.referencedFiles, ...otherRepositoryFiles],
     team: teamFile?.team ?? null,
-    isPartial: request.isPartial,
-    folder: request.folder,
+    mayHaveUnreadValues: request.mayHaveUnreadValues,
+    folderFiles: request.folderFiles,
   }
 }
 
@@ -171,7 +173,10 @@ function dropConversionDetails(importedRelease: ImportedRelease): ImportedReleas
  * The rules take the default release name for an example, unless it is confirmed. So confirm it if an option
  * or a file really gives that name.
  */
-function confirmGivenName(config: ReleaseContext, { defaultedFields }: LoadedRelease): ReleaseContext {
+function confirmGivenName(
+  config: ConfigWithoutValues,
+  { defaultedFields }: LoadedRelease,
+): ConfigWithoutValues {
   const isNameGiven = !defaultedFields.includes('name')
   const isSameAsDefault = config.release.name === defaultConfig.release.name
   if (!isNameGiven || !isSameAsDefault) return config
@@ -183,7 +188,7 @@ function confirmGivenName(config: ReleaseContext, { defaultedFields }: LoadedRel
  * Tells which of the release's names neither an option nor a file gives. Returns null if the namespace is
  * given.
  */
-function getAssumedNames({ defaultedFields }: LoadedRelease): UnknownRelease {
+function getAssumedNames({ defaultedFields }: LoadedRelease): AssumedReleaseNames {
   if (!defaultedFields.includes('namespace')) return null
   return defaultedFields.includes('name') ? 'name-and-namespace' : 'namespace'
 }

@@ -1,31 +1,31 @@
 import { type DeriveOptions, deriveManifests } from '../../core/derive.ts'
 import {
-  apply,
+  applyPatch,
   type Fix,
   type Finding,
   applyAllSafeFixes,
   emptyStartingPoint,
   type LoadedChart,
+  type Config,
 } from '../../core/index.ts'
-import type { Config } from '../../core/config.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { perform } from '../../wizard/actions/perform.ts'
+import { performAction } from '../../wizard/actions/perform.ts'
 import { createCliEnvironment } from '../command.ts'
-import { type AcceptanceSources, createTeamCheck, type LintVerdict } from './check-values.ts'
+import { type TeamAndValuesFiles, createTeamCheck, type LintVerdict } from './check-values.ts'
 import type { FailOn } from './options.ts'
-import { createFindingFilter, type ListOptions } from './report-findings.ts'
-import { describeSurroundings } from './surroundings.ts'
-import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
+import { createFindingFilter, type FindingFilterOptions } from './report-findings.ts'
+import { collectFixSafetyContext } from './surroundings.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './unknown-namespace.ts'
 
 // Applies the safe fixes of `lint --fix` to a configuration in memory. Nothing is printed or saved here.
 
 /** A configuration with its findings, and the inputs that are needed to check it again after a fix. */
-export interface Fixable extends AcceptanceSources {
+export interface FixInputs extends TeamAndValuesFiles {
   readonly chart: LoadedChart
   readonly importResult: ImportedRelease
   readonly verdict: LintVerdict & { readonly config: Config }
   /** Which of the release's name and namespace the user did not give. */
-  readonly unknown: UnknownRelease
+  readonly assumedNames: AssumedReleaseNames
   readonly failOn: FailOn | undefined
 }
 
@@ -36,12 +36,13 @@ export type SafeFixesResult = ReturnType<typeof applyAllSafeFixes>
 const listIndexPattern = /^\d+$/
 
 /** Applies the safe fixes of the findings that `lint` prints with these options. */
-export function applySafeFixes(inputs: Fixable, options: ListOptions): SafeFixesResult {
+export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOptions): SafeFixesResult {
   const { verdict, chart, importResult, failOn } = inputs
   const deriveOptions = buildFixDeriveOptions(inputs)
-  const isPrinted = createFindingFilter({ verdict, failOn, find: importResult.locateValue }, options)
+  const isPrinted = createFindingFilter({ verdict, failOn, locateValue: importResult.locateValue }, options)
   const printedFindingKeys = new Set(verdict.findings.filter(isPrinted).map(getKeyWithoutListIndices))
-  const runRules = (config: Config) => deriveWithoutAssumedNames(config, chart, deriveOptions, inputs.unknown)
+  const runRules = (config: Config) =>
+    runRulesHidingAssumedNamespace(config, chart, deriveOptions, inputs.assumedNames)
 
   const result = applyAllSafeFixes(verdict.config, runRules, {
     shouldFix: (finding) => printedFindingKeys.has(getKeyWithoutListIndices(finding)),
@@ -55,11 +56,11 @@ export function applySafeFixes(inputs: Fixable, options: ListOptions): SafeFixes
 }
 
 /** Collects what the rules need to know besides the values, such as the team's rules and the other files. */
-export function buildFixDeriveOptions(inputs: Fixable): DeriveOptions {
+export function buildFixDeriveOptions(inputs: FixInputs): DeriveOptions {
   const { importResult } = inputs
   return {
     ...createCliEnvironment(),
-    ...describeSurroundings(importResult, inputs),
+    ...collectFixSafetyContext(importResult, inputs),
     findScalarSpelling: importResult.findSpelling,
     hasVclusterPlatform: importResult.kind === 'platform',
     convertedFromDistro: importResult.convertedFromDistro,
@@ -75,10 +76,10 @@ function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedC
   }
   // Values from a file are not based on one of the form's ready-made configurations.
   const configFromFile = { ...config, start: emptyStartingPoint }
-  const configWithSideEffects = perform(configFromFile, { type: 'fix', patch }, charts)
+  const configWithSideEffects = performAction(configFromFile, { type: 'fix', patch }, charts)
   // The form also stores the purpose (such as production) that it inferred before the fix, in `cluster`. The
   // next run of `lint` will infer it from the fixed file instead, so that side effect is left out.
-  const { cluster } = apply(config, patch)
+  const { cluster } = applyPatch(config, patch)
   return { ...configWithSideEffects, cluster }
 }
 

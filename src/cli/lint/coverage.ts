@@ -1,4 +1,4 @@
-import type { Team } from '../../core/checks/team/index.ts'
+import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { Finding } from '../../core/index.ts'
 import { countFileOutcomes, type ImportProblem, type FileOutcome } from '../../repositories/index.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
@@ -9,7 +9,7 @@ import { locateFindings, type LocatedFinding } from './locate.ts'
 // cannot be read or evaluated, such as a remote Kustomize base.
 
 /** A gap, with the team's rules that apply to its file. */
-type Gap = ImportProblem & { readonly team?: Team | null }
+type Gap = ImportProblem & { readonly team?: TeamConfig | null }
 
 /** How much of the folders was checked. */
 export interface Coverage {
@@ -18,13 +18,13 @@ export interface Coverage {
   /** The gaps that could hide or change a virtual cluster. */
   readonly gaps: readonly Gap[]
   /** The number of gaps that have nothing to do with vCluster. */
-  readonly otherGaps: number
+  readonly unrelatedGapCount: number
   /** Whether the whole run found no virtual cluster to check. */
-  readonly isEmpty?: boolean
+  readonly hasCheckedNoCluster?: boolean
 }
 
 /** Returns a finding for each gap, so that every output format names it. */
-export function reportGaps(coverage: Coverage | null): readonly LocatedFinding[] {
+export function listGapFindings(coverage: Coverage | null): readonly LocatedFinding[] {
   if (!coverage) return []
   return coverage.gaps.flatMap((gap) => {
     const findings = applyTeamRules([createGapFinding(gap, coverage)], gap.team ?? null)
@@ -38,8 +38,8 @@ export function reportGaps(coverage: Coverage | null): readonly LocatedFinding[]
  * evaluate it, it is a warning.
  */
 function createGapFinding({ line, column, message, isPossiblyValid }: Gap, coverage: Coverage): Finding {
-  const rule = fileRules.unchecked
-  const isTolerable = isPossiblyValid && !coverage.isEmpty
+  const rule = fileRules.uncheckedPart
+  const isTolerable = isPossiblyValid && !coverage.hasCheckedNoCluster
   return {
     ...getRuleFields(rule),
     severity: isTolerable ? 'warning' : rule.severity,
@@ -53,10 +53,12 @@ function createGapFinding({ line, column, message, isPossiblyValid }: Gap, cover
 export function describeCoverage(coverage: Coverage): string {
   const fileCounts = countFileOutcomes(coverage.fileOutcomes)
   const withoutInstallerSuffix =
-    fileCounts.uninstalled > 0
-      ? `; checked, but we did not find what installs them: ${fileCounts.uninstalled}`
+    fileCounts.withoutInstaller > 0
+      ? `; checked, but we did not find what installs them: ${fileCounts.withoutInstaller}`
       : ''
   const unrelatedGapsLine =
-    coverage.otherGaps > 0 ? `parts without vCluster that are not evaluated: ${coverage.otherGaps}\n` : ''
+    coverage.unrelatedGapCount > 0
+      ? `parts without vCluster that are not evaluated: ${coverage.unrelatedGapCount}\n`
+      : ''
   return `${unrelatedGapsLine}files about vCluster: ${fileCounts.cluster} checked as part of a virtual cluster, ${fileCounts.alone} checked alone, ${fileCounts.unchecked} not checked${withoutInstallerSuffix}\n`
 }

@@ -1,11 +1,10 @@
-import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
+import { type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
 import { importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
 import { type ReadingIo } from '../command.ts'
 import { readFolder, readSiblingFile } from '../read-files.ts'
 import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
-import type { PathOrText, NamedText } from '../read-input.ts'
-import { readPathOrText } from '../read-input.ts'
+import { type PathOrText, type NamedText, readPathOrText } from '../read-input.ts'
 
 // Finds the virtual clusters that `lint` has to check, its targets, in the files and folders on the command
 // line.
@@ -41,7 +40,7 @@ export async function findTargets(
       results.push(await evaluateAsFolder(folderFiles))
     } else {
       const targets = await findFileTargets(io, fileOrFolder, shouldSkipOtherFiles)
-      results.push({ targets, holders: [], coverage: null })
+      results.push({ targets, valuesSources: [], coverage: null })
     }
   }
   return mergeResults(results)
@@ -49,16 +48,19 @@ export async function findTargets(
 
 function mergeResults(results: readonly LintTargets[]): LintTargets {
   const targets = results.flatMap((result) => result.targets)
-  const valuesSources = results.flatMap((result) => result.holders)
+  const valuesSources = results.flatMap((result) => result.valuesSources)
   const folderCoverages = results.map((result) => result.coverage).filter((coverage) => coverage !== null)
-  if (folderCoverages.length === 0) return { targets, holders: valuesSources, coverage: null }
+  if (folderCoverages.length === 0) return { targets, valuesSources, coverage: null }
   const coverage: Coverage = {
     fileOutcomes: folderCoverages.flatMap(({ fileOutcomes }) => fileOutcomes),
     gaps: folderCoverages.flatMap(({ gaps }) => gaps),
-    otherGaps: folderCoverages.reduce((sum, folderCoverage) => sum + folderCoverage.otherGaps, 0),
-    isEmpty: targets.length === 0,
+    unrelatedGapCount: folderCoverages.reduce(
+      (sum, folderCoverage) => sum + folderCoverage.unrelatedGapCount,
+      0,
+    ),
+    hasCheckedNoCluster: targets.length === 0,
   }
-  return { targets, holders: valuesSources, coverage }
+  return { targets, valuesSources, coverage }
 }
 
 /**
@@ -76,7 +78,7 @@ async function findFileTargets(
   shouldSkipOtherFiles: boolean,
 ): Promise<readonly LintTarget[]> {
   // Standard input can be read only once, so that is left to the check itself.
-  if (pathOrText === '-') return [{ file: pathOrText }]
+  if (pathOrText === '-') return [{ filePath: pathOrText }]
   const file = await readPathOrText(io, pathOrText)
   // Normally, the user's choice of a file counts as a sign that it is about vCluster. With
   // `--skip-other-files` it does not, but a chart beside the file can be such a sign.
@@ -86,7 +88,7 @@ async function findFileTargets(
   if (importResult) return listInstalledReleases(file, importResult)
 
   const shouldCheckAnyway = !shouldSkipOtherFiles || (await isBrokenValuesFile(io, file))
-  return shouldCheckAnyway ? [{ file: file.name, source: file }] : []
+  return shouldCheckAnyway ? [{ filePath: file.name, alreadyReadFile: file }] : []
 }
 
 /** Returns one target for each virtual cluster that a file installs. */
@@ -104,7 +106,7 @@ async function listInstalledReleases(
     const targets = await evaluateCompletely(file)
     if (targets && targets.length > releaseCount) return targets
   }
-  if (!hasSeveralReleases) return [{ file: file.name, source: file }]
+  if (!hasSeveralReleases) return [{ filePath: file.name, alreadyReadFile: file }]
 
   // Here the full evaluation only saves time, so it is used if it finds the same number of releases.
   if (releaseCount > maxSeparateReleases) {
@@ -112,9 +114,9 @@ async function listInstalledReleases(
     if (targets?.length === releaseCount) return targets
   }
   return importResult.options.map((releaseName): LintTarget => ({
-    file: file.name,
-    source: file,
-    release: releaseName,
+    filePath: file.name,
+    alreadyReadFile: file,
+    releaseIdInFile: releaseName,
     // A single file does not tell whether anything installs it.
     cluster: { uniqueLabel: releaseName, isInstallerFound: null },
   }))
@@ -134,7 +136,7 @@ function hasSeveralVclusterSources(text: string): boolean {
 
 async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boolean> {
   if (!(await isMeantAsValues(io, file))) return false
-  const importResult = await readInput(file.text, { encoding: file.encoding, path: file.name })
+  const importResult = await importFileText(file.text, { encoding: file.encoding, path: file.name })
   return !importResult.ok && importResult.reason === 'unreadable'
 }
 

@@ -1,5 +1,5 @@
 import {
-  apply,
+  applyPatch,
   isSameJson,
   type Fix,
   isObject,
@@ -8,10 +8,11 @@ import {
   type LoadedChart,
   type Path,
   dumpValuesYaml,
+  type Release,
+  type Config,
 } from '../../core/index.ts'
 import { redact } from '../../core/cluster/secrets/index.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
-import type { Release, Config } from '../../core/config.ts'
 
 // The `fix` of a finding in the JSON output. It contains the whole fixed values file, unless that would
 // reveal a secret.
@@ -39,7 +40,7 @@ export interface FixJson {
 /** What the fixes of a configuration are applied to. */
 export interface FixContext {
   readonly config: Config | null
-  readonly version: LoadedChart
+  readonly chart: LoadedChart
   readonly secrets: KnownSecrets | undefined
 }
 
@@ -67,11 +68,11 @@ export function toFixJson(
   const summary = { kind: fix.kind, title: fix.title, ...(release && { release }), ...(chart && { chart }) }
   if (!shouldIncludeValues) return summary
 
-  const fixedValues = apply(config, fix.patch).overrides
+  const fixedValues = applyPatch(config, fix.patch).overrides
   const redactedValues = redactValues(fixedValues, secrets)
-  const valuesYaml = dumpValuesYaml(context.version.catalog, redactedValues)
+  const valuesYaml = dumpValuesYaml(context.chart.catalog, redactedValues)
   // The text is searched as well, because the search in the values skips numbers and plain keys.
-  const redactedYaml = secrets?.hide(valuesYaml) ?? valuesYaml
+  const redactedYaml = secrets?.redactText(valuesYaml) ?? valuesYaml
   const hasNoSecrets = redactedYaml === valuesYaml && isSameJson(redactedValues, fixedValues)
   if (hasNoSecrets) return { ...summary, values: redactedYaml }
 
@@ -94,8 +95,8 @@ export function toFixJson(
  * files.
  */
 function redactValues(values: JsonObject, inputSecrets: KnownSecrets | undefined): JsonObject {
-  if (!inputSecrets || inputSecrets.isEmpty()) return values
-  return inputSecrets.hideInJson(redact(values).values) as JsonObject
+  if (!inputSecrets || inputSecrets.hasNoSecrets()) return values
+  return inputSecrets.redactJson(redact(values).values) as JsonObject
 }
 
 /** Lists the edits that turn `before` into `after`. An edit that would contain a secret is listed as null. */

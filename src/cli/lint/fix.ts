@@ -1,22 +1,22 @@
 import type { NamedFile } from '../../repositories/index.ts'
 import { type ExitCode, type Io } from '../command.ts'
 import { emptyValuesFile } from '../load-release.ts'
-import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
+import { resolveLintPaths, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
-import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from './check.ts'
+import { type LintedRelease, checkConfiguration, checkTarget, type LintRequest } from './check.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from './options.ts'
-import { repairFile } from './repair.ts'
+import { fixValuesFile } from './repair.ts'
 import type { ClusterFixes } from './repair-repository.ts'
 import { formatLintReport } from './report.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
 import { getInputName } from '../read-input.ts'
-import { applySafeFixes } from './compute-safe-fixes.ts'
-import type { ListOptions } from './report-findings.ts'
+import { computeSafeFixes } from './compute-safe-fixes.ts'
+import type { FindingFilterOptions } from './report-findings.ts'
 
 // `lint --fix`. A virtual cluster in a repository may take its values from several files, so its fixes are
 // written back by `repair-repository.ts`. A single file is fixed by `repair.ts`.
 
-interface FixOptions extends ReportOptions, ListOptions {
+interface FixOptions extends ReportOptions, FindingFilterOptions {
   /** Whether files are saved, instead of printing the values. */
   readonly write: boolean
 }
@@ -29,7 +29,7 @@ const cannotWriteExitCode = 2
  */
 export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io): Promise<ExitCode> {
   const request = await prepareLint(input, io)
-  const lintTargets = await findLintTargets(input, io)
+  const lintTargets = await resolveLintPaths(input, io)
   // Without a FILE or FOLDER argument, there is only the configuration of `-f`.
   if (!lintTargets) return fixSingleFile(request, fixOptions, io)
 
@@ -50,7 +50,8 @@ function mayNeedSeveralFiles({ targets, coverage }: LintTargets): boolean {
   if (targets.length > 1) return true
   const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
   const [target] = targets
-  const hasValuesInOtherFiles = target?.sources?.some(({ name }) => name !== target.file) ?? false
+  const hasValuesInOtherFiles =
+    target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath) ?? false
   return hasUncheckedParts || hasValuesInOtherFiles
 }
 
@@ -63,7 +64,7 @@ async function fixAllAndLintAgain(
   const exitCodes = await saveAllFixes(lintTargets, request, options, io)
   // The remarks about the files are already printed, so discard standard error.
   const lintResult = await runLint(request, { ...io, err: () => {} })
-  await io.out(formatLintReport(lintResult.configurations, options, lintResult.coverage))
+  await io.out(formatLintReport(lintResult.releases, options, lintResult.coverage))
   return exitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
 }
 
@@ -108,15 +109,19 @@ async function collectRepositoryFixes(
   for (const target of lintTargets.targets) {
     const { repository, cluster } = target
     if (!repository || !cluster) continue
-    const lintedRelease = await checkTarget(target, { ...request, valuesSources: lintTargets.holders }, io)
-    const fixInputs = lintedRelease.fixable
+    const lintedRelease = await checkTarget(
+      target,
+      { ...request, valuesSources: lintTargets.valuesSources },
+      io,
+    )
+    const fixInputs = lintedRelease.fixInputs
     if (!fixInputs) continue
-    const fixableFindings = applySafeFixes(fixInputs, options).applied
+    const fixableFindings = computeSafeFixes(fixInputs, options).applied
     const clusterFixes = fixesByRepository.get(repository.files) ?? []
     clusterFixes.push({
       label: cluster.uniqueLabel,
       config: fixInputs.verdict.config,
-      applied: fixableFindings,
+      fixableFindings,
     })
     fixesByRepository.set(repository.files, clusterFixes)
   }
@@ -130,39 +135,40 @@ function buildSingleFileRequest(
 ): LintRequest {
   return {
     ...request,
-    file: [target.file],
-    release: target.release,
-    releaseFromFolder: target.inFolder,
-    folder: target.folder,
-    valuesSources: lintTargets.holders,
+    file: [target.filePath],
+    release: target.releaseIdInFile,
+    releaseFromFolder: target.releaseFromFolder,
+    folderFiles: target.folderFiles,
+    valuesSources: lintTargets.valuesSources,
   }
 }
 
 async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
   const lintedRelease = await checkConfiguration(request, io)
-  const fixInputs = lintedRelease.fixable
+  const fixInputs = lintedRelease.fixInputs
   if (!fixInputs) return reportUnreadableFile(lintedRelease, options, io)
 
-  const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } = lintedRelease.opened
+  const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } =
+    lintedRelease.loadedRelease
   const [source = emptyValuesFile] = inputFiles
   const valuesFile = request.file?.[0]
   const filePathToWrite = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
-  return repairFile(
+  return fixValuesFile(
     {
       ...fixInputs,
       restoreWholeFile,
       rewriteValuesInFile,
       versionFromComment,
-      source,
+      originalFile: source,
       options,
-      file: filePathToWrite,
+      outputFilePath: filePathToWrite,
     },
     io,
   )
 }
 
 async function reportUnreadableFile(
-  lintedRelease: CheckedFile,
+  lintedRelease: LintedRelease,
   options: FixOptions,
   io: Io,
 ): Promise<ExitCode> {

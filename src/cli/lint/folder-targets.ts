@@ -6,12 +6,12 @@ import {
   type NamedFile,
   importClustersInBatches,
   type ImportedCluster,
-  listValueBlocks,
+  listPlacesWithValues,
   type ValuesSource,
   listValuesSources,
 } from '../../repositories/index.ts'
 import type { Coverage } from './coverage.ts'
-import { type EvaluatedCluster, restoreSourceDetails } from './value-sources.ts'
+import { type EvaluatedCluster, addDuplicateKeysAndSpellings } from './value-sources.ts'
 import type { NamedText } from '../read-input.ts'
 
 // Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
@@ -22,19 +22,19 @@ import type { NamedText } from '../read-input.ts'
  * imported from a single file.
  */
 export interface LintTarget {
-  readonly file: string
+  readonly filePath: string
   /** The content of that file, so that a file with many virtual clusters is read only once. */
-  readonly source?: NamedText | undefined
+  readonly alreadyReadFile?: NamedText | undefined
   /** All files of the folder in which it was found. */
-  readonly folder?: readonly NamedFile[] | undefined
+  readonly folderFiles?: readonly NamedFile[] | undefined
   /** Selects the virtual cluster, if the file installs several. */
-  readonly release?: string
+  readonly releaseIdInFile?: string
   readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
 
   // A virtual cluster that was evaluated with its whole repository has the next three fields.
 
-  readonly evaluated?: ImportedRelease
-  readonly sources?: readonly NamedFile[]
+  readonly releaseFromRepository?: ImportedRelease
+  readonly repositoryValuesFiles?: readonly NamedFile[]
   /** All files of the repository, and the virtual cluster with the file and line of each of its values. */
   readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
 
@@ -42,13 +42,13 @@ export interface LintTarget {
    * Any other virtual cluster in a folder has this instead: the import of its file, to which a script in the
    * folder may have added a name and a version.
    */
-  readonly inFolder?: ImportedRelease
+  readonly releaseFromFolder?: ImportedRelease
 }
 
 export interface LintTargets {
   readonly targets: readonly LintTarget[]
   /** The objects, such as ConfigMaps, from which the virtual clusters may take values. */
-  readonly holders: readonly ValuesSource[]
+  readonly valuesSources: readonly ValuesSource[]
   /** Null if no folder was given. */
   readonly coverage: Coverage | null
 }
@@ -71,7 +71,7 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
     for (const outcome of batch.fileOutcomes) fileOutcomes.push(outcome)
     for (const problem of batch.importProblems) {
       // Linting a broken file reports its problem, so that is not a gap.
-      if (await isBrokenByItself(problem)) targets.push({ file: problem.file.name })
+      if (await isBrokenByItself(problem)) targets.push({ filePath: problem.file.name })
       else gaps.push(problem)
     }
     unrelatedGapCount += batch.unrelatedGapCount
@@ -80,22 +80,22 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
   const allGaps = [...gaps, ...listUnreportedGaps(fileOutcomes, targets, gaps)]
   return {
     targets: sortInFileOrder(targets, files),
-    holders: listValuesSources(files),
-    coverage: { fileOutcomes, gaps: allGaps, otherGaps: unrelatedGapCount },
+    valuesSources: listValuesSources(files),
+    coverage: { fileOutcomes, gaps: allGaps, unrelatedGapCount },
   }
 }
 
 function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
   const { tracedCluster, importedRelease } = importedCluster
   const target = buildCommonFields(importedCluster, folderFiles)
-  if (!tracedCluster) return { ...target, inFolder: importedRelease }
+  if (!tracedCluster) return { ...target, releaseFromFolder: importedRelease }
 
-  const valueBlocks = listValueBlocks(tracedCluster)
+  const valueBlocks = listPlacesWithValues(tracedCluster)
   return {
     ...target,
     // Merging the values has lost duplicate keys and the spelling of scalars, which some rules need.
-    evaluated: restoreSourceDetails(importedRelease, tracedCluster, valueBlocks),
-    sources: [...new Set(valueBlocks.map((block) => block.file))],
+    releaseFromRepository: addDuplicateKeysAndSpellings(importedRelease, tracedCluster, valueBlocks),
+    repositoryValuesFiles: [...new Set(valueBlocks.map((block) => block.file))],
     repository: { traced: tracedCluster, files: folderFiles },
   }
 }
@@ -104,13 +104,13 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
   const { file, releaseIdInFile, uniqueLabel, isInstallerFound } = importedCluster
   const { name, text, encoding } = file
   const target: LintTarget = {
-    file: name,
+    filePath: name,
     // A file without a known encoding has not been decoded as text, so the check has to read it itself.
-    source: encoding ? { name, text, encoding } : undefined,
+    alreadyReadFile: encoding ? { name, text, encoding } : undefined,
     cluster: { uniqueLabel, isInstallerFound },
-    folder: folderFiles,
+    folderFiles,
   }
-  return releaseIdInFile === null ? target : { ...target, release: releaseIdInFile }
+  return releaseIdInFile === null ? target : { ...target, releaseIdInFile }
 }
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
@@ -130,7 +130,7 @@ function listUnreportedGaps(
   knownGaps: readonly ImportProblem[],
 ): readonly ImportProblem[] {
   const reportedFilePaths = new Set([
-    ...targets.map((target) => target.file),
+    ...targets.map((target) => target.filePath),
     ...knownGaps.map((gap) => gap.file.name),
   ])
   const gaps: ImportProblem[] = []
@@ -143,6 +143,6 @@ function listUnreportedGaps(
 
 function sortInFileOrder(targets: readonly LintTarget[], files: readonly NamedFile[]): readonly LintTarget[] {
   const indexByFilePath = new Map(files.map(({ name }, index) => [name, index]))
-  const getFileIndex = (target: LintTarget): number => indexByFilePath.get(target.file) ?? 0
+  const getFileIndex = (target: LintTarget): number => indexByFilePath.get(target.filePath) ?? 0
   return targets.toSorted((a, b) => getFileIndex(a) - getFileIndex(b))
 }

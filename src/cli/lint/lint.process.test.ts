@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, describe, expect, it } from 'vitest'
-import type { CorpusCase } from '../../core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../core/chart/corpus/compare-case.ts'
 import { runProgram } from '../built-program.fixture.ts'
 import { oneIn } from '../../testing/test-depth.setup.ts'
 
@@ -16,7 +16,7 @@ const records = readdirSync(cases).flatMap((file) =>
     .toString('utf8')
     .split('\n')
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as CorpusCase),
+    .map((line) => JSON.parse(line) as RecordedHelmCase),
 )
 interface Answer {
   readonly id: string

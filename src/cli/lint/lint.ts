@@ -2,9 +2,9 @@ import { runBatch } from '../batch.ts'
 import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { runLint } from '../operations/lint.ts'
 import { defineCommand } from '../options/define-command.ts'
-import { setOptionNames } from '../set-values.ts'
+import { helmSetOptionKeys } from '../set-values.ts'
 import { loadTeamFile } from '../team-file.ts'
-import { printConfig } from '../team-options.ts'
+import { printEffectiveTeamSettings } from '../team-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { type LintInput, lintOptions, type LintOptions, type ReportOptions } from './options.ts'
 import { formatLintReport } from './report.ts'
@@ -37,7 +37,7 @@ export const lintCommand = defineCommand({
   run: async (options, io, filesAndFolders) => {
     if (options.printConfig) {
       const teamFile = await loadTeamFile(io, options, filesAndFolders[0] ?? options.file?.[0])
-      await printConfig(io, 'lint', options, teamFile)
+      await printEffectiveTeamSettings(io, 'lint', options, teamFile)
       return 0
     }
     if (options.batch) {
@@ -55,8 +55,8 @@ export const lintCommand = defineCommand({
 })
 
 async function printFindings(input: LintInput, reportOptions: ReportOptions, io: Io): Promise<ExitCode> {
-  const { configurations, coverage, exitCode } = await runLint(input, io)
-  const report = formatLintReport(configurations, reportOptions, coverage)
+  const { releases, coverage, exitCode } = await runLint(input, io)
+  const report = formatLintReport(releases, reportOptions, coverage)
   // `io.out` searches the input files for secrets, in order to hide them. That time is saved if the report
   // has only its last line, which counts the findings and quotes nothing.
   const isOnlySummary = reportOptions.output === 'text' && !report.trimEnd().includes('\n')
@@ -73,7 +73,7 @@ function assertFixOptionsFit(options: LintOptions, filesAndFolders: readonly str
     return
   }
   if (filesToMerge.length > 1) throw new UsageError('--fix takes one file')
-  const hasHelmSetOption = setOptionNames.some((key) => options[key])
+  const hasHelmSetOption = helmSetOptionKeys.some((key) => options[key])
   if (hasHelmSetOption) throw new UsageError('--fix changes the file, so it takes no --set')
 
   const inputPaths = [...filesToMerge, ...filesAndFolders]

@@ -18,7 +18,7 @@ export interface LocatedFinding {
   readonly span: TextSpan
   readonly file: string
   /** The virtual clusters that have this finding, if the file alone does not identify them. */
-  readonly clusters?: readonly string[]
+  readonly clusterNames?: readonly string[]
 }
 
 interface SpanInFile {
@@ -63,8 +63,8 @@ function findSpan({ filePosition, paths }: Finding, locateValue: ValueLocator): 
     const location = locateValue(path)
     if (!location) continue
     // The locator falls back to the nearest parent, and `depth` says how many keys of the path it found.
-    const { depth, file, ...span } = location
-    if (depth === path.length) return { span, file }
+    const { foundKeyCount, file, ...span } = location
+    if (foundKeyCount === path.length) return { span, file }
     parentLocation ??= location
   }
   if (!parentLocation) return { span: toPointSpan(1, 1) }
@@ -79,7 +79,7 @@ function toPointSpan(line: number, column: number): TextSpan {
 }
 
 /** Every error and warning is printed by default, and so is a note about something that the user wrote. */
-export function isProminent(
+export function isPrintedByDefault(
   finding: Finding,
   hostChecks: readonly HostCheck[],
   locateValue: ValueLocator,
@@ -93,7 +93,7 @@ export function isProminent(
 
 /** Whether a file has the setting itself, and not just one of its parents. */
 function isWrittenInFile(path: Path, locateValue: ValueLocator): boolean {
-  return path.length > 0 && locateValue(path)?.depth === path.length
+  return path.length > 0 && locateValue(path)?.foundKeyCount === path.length
 }
 
 /** Merges findings with the same position and text into one, whose message names their virtual clusters. */
@@ -104,7 +104,7 @@ export function mergeEqualFindings(findings: readonly LocatedFinding[]): readonl
   const mergedFindings: LocatedFinding[] = []
   for (const group of groups.values()) {
     const [firstInGroup] = group
-    const clusterNames = new Set(group.flatMap((locatedFinding) => locatedFinding.clusters ?? []))
+    const clusterNames = new Set(group.flatMap((locatedFinding) => locatedFinding.clusterNames ?? []))
     if (firstInGroup) mergedFindings.push(appendClusterNames(firstInGroup, [...clusterNames]))
   }
   return mergedFindings

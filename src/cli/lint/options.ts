@@ -4,9 +4,9 @@ import type { HostFactsLoader } from '../host-files.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
 import {
   batchOption,
-  clusterOption,
+  hostFactFilesOption,
   defineConfigurationOptions,
-  optionValues,
+  allowedChoices,
   defineOutputOption,
   teamOptions,
 } from '../options/common.ts'
@@ -17,15 +17,15 @@ import type { PathOrText } from '../read-input.ts'
 
 export const lintOptions = {
   ...defineConfigurationOptions(defaultConfig.release),
-  cluster: clusterOption,
-  output: defineOutputOption(optionValues.output),
+  cluster: hostFactFilesOption,
+  output: defineOutputOption(allowedChoices.output),
   verbose: { type: 'flag', help: 'also print fixes and reasons (text only)' },
   all: { type: 'flag', help: 'also print notes about defaults, and for a FOLDER all notes (text only)' },
   failOn: {
     type: 'choice',
     argument: 'WORD',
-    choices: optionValues.failOn,
-    formerName: { key: 'maxSeverity', choices: optionValues.severity },
+    choices: allowedChoices.failOn,
+    formerName: { key: 'maxSeverity', choices: allowedChoices.severity },
     help: 'least severe finding that makes the command fail',
     defaultDescription: 'error',
   },
@@ -63,13 +63,13 @@ export interface LintInput extends OptionsWithInlineFiles<CheckingOptions, FileO
    */
   readonly paths?: readonly PathOrText[] | undefined
   /** Reuses the host facts of an earlier run, because standard input can be read only once. */
-  readonly openFacts?: HostFactsLoader
+  readonly loadHostFacts?: HostFactsLoader
 }
 
 /** How findings are reported. */
 export interface ReportOptions {
   /** The format of the report. */
-  readonly output: (typeof optionValues)['output'][number]
+  readonly output: (typeof allowedChoices)['output'][number]
   readonly verbose?: boolean | undefined
   /** `--all`: the text format also has the notes that it normally leaves out. */
   readonly all?: boolean | undefined
@@ -81,7 +81,7 @@ export interface ReportOptions {
 /** Returns 1 if a finding has at least the severity of `--fail-on`, and otherwise 0. */
 export function getLintExitCode(findings: readonly Finding[], failOn: FailOn = 'error'): 0 | 1 {
   if (failOn === 'never') return 0
-  const mostSevereFirst = optionValues.failOn
+  const mostSevereFirst = allowedChoices.failOn
   const failingSeverities = mostSevereFirst.slice(0, mostSevereFirst.indexOf(failOn) + 1)
   const hasFailingFinding = findings.some(({ severity }) => failingSeverities.includes(severity))
   return hasFailingFinding ? 1 : 0

@@ -1,9 +1,14 @@
-import { defaultConfig, parseKubeVersion } from '../../core/index.ts'
+import {
+  defaultConfig,
+  parseKubeVersion,
+  type ClusterPurpose,
+  type Config,
+  type StatedClusterFacts,
+} from '../../core/index.ts'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { UsageError } from '../usage-error.ts'
 import type { LoadedRelease } from '../load-release.ts'
-import type { HostOptions } from '../options/common.ts'
-import type { ClusterPurpose, Config, StatedClusterFacts } from '../../core/config.ts'
+import type { HostOptionValues } from '../options/common.ts'
 
 // Turns options such as `--upgrade`, `--nodes` and `--purpose` into the parts of a configuration that a
 // values file does not have.
@@ -12,19 +17,20 @@ import type { ClusterPurpose, Config, StatedClusterFacts } from '../../core/conf
  * The chart's minor version, the release, what the user states about the host cluster (`cluster`), and the
  * facts from kubectl (`host`).
  */
-export type ReleaseContext = Pick<Config, 'chart' | 'release' | 'cluster'> & Partial<Pick<Config, 'host'>>
+export type ConfigWithoutValues = Pick<Config, 'chart' | 'release' | 'cluster'> &
+  Partial<Pick<Config, 'host'>>
 
-type HostAndUpgradeOptions = HostOptions & { readonly upgrade?: boolean | undefined }
+type HostAndUpgradeOptions = HostOptionValues & { readonly upgrade?: boolean | undefined }
 
 /**
  * What the options do not say about the host cluster is taken from the host facts.
  * @throws UsageError if the Kubernetes version is not valid
  */
-export function readReleaseContext(
+export function buildConfigWithoutValues(
   options: HostAndUpgradeOptions,
   { chart, release }: Pick<LoadedRelease, 'chart' | 'release'>,
   hostFacts: HostFacts | null = null,
-): ReleaseContext {
+): ConfigWithoutValues {
   const hostCluster = hostFacts ? summariseHostCluster(hostFacts) : null
   const { upgrade: isUpgrade = false, purpose = null, licence = null } = options
   const kubeVersion = options.kubeVersion ?? hostCluster?.kubeVersion ?? null
@@ -36,7 +42,7 @@ export function readReleaseContext(
     release: { ...release, isUpgrade },
     host: hostFacts,
     cluster: {
-      ...toPurposeFields(purpose),
+      ...toStoredPurpose(purpose),
       platform: options.platform ?? hostCluster?.platform ?? null,
       kubeVersion,
       nodes: options.nodes ?? hostCluster?.nodes ?? null,
@@ -51,7 +57,7 @@ export function readReleaseContext(
  * A configuration stores the purpose under the name `intent`. If the user gives none, it stays unconfirmed,
  * and is later inferred from the values.
  */
-export function toPurposeFields(
+export function toStoredPurpose(
   purpose: ClusterPurpose | null,
 ): Pick<StatedClusterFacts, 'intent' | 'confirmed'> {
   if (purpose === null) return { intent: defaultConfig.cluster.intent }

@@ -1,10 +1,11 @@
 import {
-  apply,
+  applyPatch,
   diffValues,
   type Finding,
   isPathPrefix,
   type JsonObject,
   type Path,
+  type Config,
 } from '../../core/index.ts'
 import {
   listClustersInFiles,
@@ -14,8 +15,7 @@ import {
   type EditedFilesResult,
 } from '../../repositories/index.ts'
 import type { ExitCode, Io } from '../command.ts'
-import { formatChangedPaths, saveFixed } from './repair.ts'
-import type { Config } from '../../core/config.ts'
+import { formatChangedPaths, saveFixedFile } from './repair.ts'
 
 // `lint --fix --write` for a repository. Each fix is written to the file that sets the value. If some fixes
 // cannot be written, for example because other virtual clusters share the value, a second attempt writes the
@@ -28,7 +28,7 @@ export interface ClusterFixes {
   /** The configuration before any fix, with the merged values of all its files. */
   readonly config: Config
   /** Their fixes are applied in this order. */
-  readonly applied: readonly Finding[]
+  readonly fixableFindings: readonly Finding[]
 }
 
 /** The new texts of the files, before they are saved. */
@@ -57,7 +57,7 @@ export async function repairRepository(
 ): Promise<ExitCode> {
   const plan = await planFixes(files, requestedFixes)
   for (const { name, before: oldText, after: newText } of plan.finalAttempt.changedFiles) {
-    await saveFixed(io, { filePath: name, oldText, newText })
+    await saveFixedFile(io, { filePath: name, oldText, newText })
   }
 
   const fixedMessages = await describeWrittenFixes(files, plan)
@@ -86,14 +86,14 @@ function attemptFixes(
 ): Promise<EditedFilesResult> {
   const desiredStates = fixes.map((clusterFixes) => ({
     label: clusterFixes.label,
-    values: computeFixedValues(clusterFixes.config, clusterFixes.applied),
+    values: computeFixedValues(clusterFixes.config, clusterFixes.fixableFindings),
   }))
   return computeEditedFiles(files, desiredStates)
 }
 
 function computeFixedValues(config: Config, findings: readonly Finding[]): JsonObject {
   let fixedConfig = config
-  for (const { fix } of findings) fixedConfig = apply(fixedConfig, fix?.patch ?? {})
+  for (const { fix } of findings) fixedConfig = applyPatch(fixedConfig, fix?.patch ?? {})
   return fixedConfig.overrides
 }
 
@@ -107,7 +107,10 @@ function dropBlockedFixes(clusterFixes: ClusterFixes, attempt: EditedFilesResult
   const blockedPaths = blockedEdit.obstacles.map(({ path }) => path ?? allSettingsPath)
   if (blockedPaths.length === 0) blockedPaths.push(allSettingsPath)
   const isBlocked = (finding: Finding): boolean => blockedPaths.some((path) => isTouchedByFix(path, finding))
-  return { ...clusterFixes, applied: clusterFixes.applied.filter((finding) => !isBlocked(finding)) }
+  return {
+    ...clusterFixes,
+    fixableFindings: clusterFixes.fixableFindings.filter((finding) => !isBlocked(finding)),
+  }
 }
 
 function findBlockedEdit({ blockedClusterEdits }: EditedFilesResult, clusterLabel: string) {
@@ -130,7 +133,7 @@ async function describeWrittenFixes(files: readonly NamedFile[], plan: FixPlan):
     const { label, config } = clusterFixes
     const clusterFileNames = filesByLabel.get(label)?.map(({ name }) => name)
     const fileList = clusterFileNames?.filter((name) => changedFileNames.has(name)).join(', ')
-    for (const finding of clusterFixes.applied) {
+    for (const finding of clusterFixes.fixableFindings) {
       const changes = diffValues(config.overrides, computeFixedValues(config, [finding]))
       if (changes.length === 0) continue
       messages.push(`fixed ${formatFixTitle(finding)} (${fileList})\n${formatChangedPaths(changes)}`)
@@ -140,10 +143,10 @@ async function describeWrittenFixes(files: readonly NamedFile[], plan: FixPlan):
 }
 
 function describeSkippedFixes(requestedFixes: readonly ClusterFixes[], plan: FixPlan): readonly string[] {
-  const fixedFindings = new Set(plan.writtenFixes.flatMap((clusterFixes) => clusterFixes.applied))
+  const fixedFindings = new Set(plan.writtenFixes.flatMap((clusterFixes) => clusterFixes.fixableFindings))
   const messages: string[] = []
   for (const clusterFixes of requestedFixes) {
-    for (const finding of clusterFixes.applied) {
+    for (const finding of clusterFixes.fixableFindings) {
       if (fixedFindings.has(finding)) continue
       const reason = explainSkippedFix(finding, clusterFixes.label, plan.firstAttempt)
       messages.push(`${clusterFixes.label}: not fixed, because ${reason}: ${formatFixTitle(finding)}\n`)
@@ -155,7 +158,7 @@ function describeSkippedFixes(requestedFixes: readonly ClusterFixes[], plan: Fix
 function explainSkippedFix(finding: Finding, clusterLabel: string, attempt: EditedFilesResult): string {
   const obstacles = findBlockedEdit(attempt, clusterLabel)?.obstacles ?? []
   const wouldCopySecret = obstacles.some(
-    ({ path, obstacle: reason }) => reason === 'secret' && isTouchedByFix(path ?? allSettingsPath, finding),
+    ({ path, reason }) => reason === 'secret' && isTouchedByFix(path ?? allSettingsPath, finding),
   )
   return wouldCopySecret
     ? 'that would copy a secret into another file'

@@ -1,39 +1,38 @@
 import type { DeriveOptions } from '../../core/derive.ts'
-import { diffValues, isSameJson, formatPath, type PathChange } from '../../core/index.ts'
+import { diffValues, isSameJson, formatPath, type PathChange, type Release } from '../../core/index.ts'
 import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import {
   type ImportResult,
-  readInput,
-  type ReplacedValues,
+  importFileText,
+  type TextWithNewValues,
   type ValueLocator,
 } from '../../core/exchange/import/index.ts'
 import { createTeamCheck, type LintVerdict, addFileFindings } from './check-values.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import {
-  applySafeFixes,
+  computeSafeFixes,
   buildFixDeriveOptions,
-  type Fixable,
+  type FixInputs,
   type SafeFixesResult,
 } from './compute-safe-fixes.ts'
 import { formatLintReport } from './report.ts'
-import type { CheckedConfiguration, ListOptions } from './report-findings.ts'
-import { deriveWithoutAssumedNames } from './unknown-namespace.ts'
+import type { CheckedConfiguration, FindingFilterOptions } from './report-findings.ts'
+import { runRulesHidingAssumedNamespace } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../load-release.ts'
-import { findNearestMinor } from '../charts.ts'
+import { findBuiltInMinorOrNewest } from '../charts.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'
-import type { Release } from '../../core/config.ts'
 import type { NamedText } from '../read-input.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
 // reports the findings that remain.
 
 /** The file to fix, with its findings and the options of the command. */
-interface Repair extends Fixable {
-  readonly source: NamedText
+interface Repair extends FixInputs {
+  readonly originalFile: NamedText
   /** The file to overwrite with `--write`; null to print the result instead. */
-  readonly file: string | null
-  readonly options: ReportOptions & ListOptions
+  readonly outputFilePath: string | null
+  readonly options: ReportOptions & FindingFilterOptions
   readonly versionFromComment: string | undefined
   /** Returns the text with new values in it; null if that would add a secret to it. */
   readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
@@ -55,17 +54,17 @@ interface FixedFile {
 const notFixedExitCode = 2
 
 /** Fixes one file and keeps its comments. The applied fixes are listed on standard error. */
-export async function repairFile(request: Repair, io: Io): Promise<ExitCode> {
+export async function fixValuesFile(request: Repair, io: Io): Promise<ExitCode> {
   const fixedFile = await fixInMemory(request)
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
   if (isLegacyFormat) {
     io.err(
-      `${request.source.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
+      `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
     )
   }
-  const outputFilePath = request.file
+  const outputFilePath = request.outputFilePath
   if (outputFilePath === null) return printFixedFile(request, fixedFile, io)
   if (isLegacyFormat) return reportWithoutFixing(request, io)
   return overwriteFile(request, fixedFile, outputFilePath, io)
@@ -75,21 +74,21 @@ export async function repairFile(request: Repair, io: Io): Promise<ExitCode> {
 async function fixInMemory(request: Repair): Promise<FixedFile | null> {
   const { importResult, chart } = request
   const originalConfig = request.verdict.config
-  const fixResult = applySafeFixes(request, request.options)
+  const fixResult = computeSafeFixes(request, request.options)
   const fixedValues = fixResult.config.overrides
   // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
   const hasChanges = importResult.syntaxDefects.length > 0 || fixedValues !== originalConfig.overrides
-  const newFile: ReplacedValues | null = hasChanges
+  const newFile: TextWithNewValues | null = hasChanges
     ? await request.rewriteValuesInFile(importResult, fixedValues)
-    : { text: request.source.text, isExact: true }
+    : { text: request.originalFile.text, isWholeFile: true }
   if (!newFile) return null
 
-  const reimportResult = await readInput(newFile.text, {
+  const reimportResult = await importFileText(newFile.text, {
     release: originalConfig.release.name,
-    chart: findNearestMinor(chart),
+    chart: findBuiltInMinorOrNewest(chart),
     shouldReadLikeHelm: true,
   })
-  return { fixResult, hasChanges, text: newFile.text, isRestOfFileKept: newFile.isExact, reimportResult }
+  return { fixResult, hasChanges, text: newFile.text, isRestOfFileKept: newFile.isWholeFile, reimportResult }
 }
 
 /** Prints the fixed file on standard output, and everything else on standard error. */
@@ -97,7 +96,7 @@ async function printFixedFile(request: Repair, fixedFile: FixedFile, io: Io): Pr
   printAppliedFixes(request, fixedFile.fixResult, io)
   const { report, exitCode } = lintFixedFile(request, fixedFile)
   if (!fixedFile.isRestOfFileKept) {
-    io.err(`${request.source.name}: only the values are printed, not the file around them.\n`)
+    io.err(`${request.originalFile.name}: only the values are printed, not the file around them.\n`)
   }
   io.err(report)
   await printUnredacted(io, request.restoreWholeFile(fixedFile.text))
@@ -121,8 +120,8 @@ async function overwriteFile(
   }
   if (fixedFile.hasChanges) {
     const newText = request.restoreWholeFile(fixedFile.text)
-    const oldText = request.restoreWholeFile(request.source.text)
-    await saveFixed(io, { filePath, oldText, newText })
+    const oldText = request.restoreWholeFile(request.originalFile.text)
+    await saveFixedFile(io, { filePath, oldText, newText })
   }
   printAppliedFixes(request, fixResult, io)
   const { report, exitCode } = lintFixedFile(request, fixedFile)
@@ -132,10 +131,10 @@ async function overwriteFile(
 
 /** Leaves the file as it is, and reports its findings. */
 async function reportWithoutFixing(request: Repair, io: Io, reason?: string): Promise<ExitCode> {
-  if (reason) io.err(`${request.source.name} was not changed: ${reason}.\n`)
+  if (reason) io.err(`${request.originalFile.name} was not changed: ${reason}.\n`)
   const report = formatFileReport(request, request.verdict, request.importResult.locateValue)
   // Without `--write`, standard output is reserved for the values.
-  if (request.file === null) io.err(report)
+  if (request.outputFilePath === null) io.err(report)
   else await io.out(report)
   return notFixedExitCode
 }
@@ -157,11 +156,11 @@ function lintFixedFile(
 ): { readonly report: string; readonly exitCode: ExitCode } {
   const { fixResult, reimportResult } = fixedFile
   const deriveOptions = buildOptionsForFixedFile(request, fixedFile)
-  const ruleResults = deriveWithoutAssumedNames(
+  const ruleResults = runRulesHidingAssumedNamespace(
     fixResult.config,
     request.chart,
     deriveOptions,
-    request.unknown,
+    request.assumedNames,
   )
   const findings = reimportResult.ok
     ? addFileFindings(reimportResult, ruleResults.findings, request.team)
@@ -169,8 +168,8 @@ function lintFixedFile(
   const verdict: LintVerdict = {
     ...fixResult,
     findings,
-    checks: ruleResults.manualHostChecks,
-    answers: ruleResults.hostCheckResults,
+    manualHostChecks: ruleResults.manualHostChecks,
+    hostCheckResults: ruleResults.hostCheckResults,
   }
   const locateValue = reimportResult.ok ? reimportResult.locateValue : undefined
   return {
@@ -183,7 +182,7 @@ function lintFixedFile(
 function buildOptionsForFixedFile(request: Repair, { text, reimportResult }: FixedFile): DeriveOptions {
   const originalOptions = buildFixDeriveOptions(request)
   if (!reimportResult.ok) return { ...originalOptions, convertedFromDistro: null }
-  const files = [{ ...request.source, text }]
+  const files = [{ ...request.originalFile, text }]
   return {
     ...originalOptions,
     convertedFromDistro: reimportResult.convertedFromDistro,
@@ -197,12 +196,12 @@ function formatFileReport(
   locateValue: ValueLocator | undefined,
 ): string {
   const configuration: CheckedConfiguration = {
-    name: request.source.name,
+    mainFileName: request.originalFile.name,
     verdict,
     chart: request.chart,
     headerVersion: request.versionFromComment,
     failOn: request.failOn,
-    find: locateValue,
+    locateValue,
   }
   return formatLintReport([configuration], request.options)
 }
@@ -211,7 +210,7 @@ function formatFileReport(
  * Writes the new text, provided that the file still has the old one, so that nobody's edit is lost.
  * @throws UsageError if the file cannot be written
  */
-export async function saveFixed(
+export async function saveFixedFile(
   io: Io,
   edit: { readonly filePath: string; readonly oldText: string; readonly newText: string },
 ): Promise<void> {

@@ -1,9 +1,9 @@
 import type { Finding, LoadedChart } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
 import type { LintVerdict } from './check-values.ts'
-import { type Coverage, reportGaps } from './coverage.ts'
+import { type Coverage, listGapFindings } from './coverage.ts'
 import type { LintTarget } from './folder-targets.ts'
-import { isProminent, locateFindings, mergeEqualFindings, type LocatedFinding } from './locate.ts'
+import { isPrintedByDefault, locateFindings, mergeEqualFindings, type LocatedFinding } from './locate.ts'
 import type { FailOn, ReportOptions } from './options.ts'
 
 // Collects the findings for the report of `lint`, in any format. It gives them their positions, decides which
@@ -12,7 +12,7 @@ import type { FailOn, ReportOptions } from './options.ts'
 /** The values of one virtual cluster, with their findings. */
 export interface CheckedConfiguration {
   /** A finding that has no position in any file is reported in this one. */
-  readonly name: string
+  readonly mainFileName: string
   readonly verdict: LintVerdict
   readonly chart: LoadedChart
   /** The chart version, if a comment at the top of the file has decided it. */
@@ -20,7 +20,7 @@ export interface CheckedConfiguration {
   /** The severity from which `lint` fails, according to the options or the team's file. */
   readonly failOn: FailOn | undefined
   /** Finds the position of a setting in the files. */
-  readonly find?: ValueLocator | undefined
+  readonly locateValue?: ValueLocator | undefined
   /**
    * The label of the virtual cluster, and whether anything installs it. It is set if we found it in a folder.
    */
@@ -31,14 +31,18 @@ export interface LocatedConfiguration extends CheckedConfiguration {
   readonly locatedFindings: readonly LocatedFinding[]
 }
 
-export interface ListOptions extends Pick<ReportOptions, 'output' | 'verbose' | 'all'> {
+export interface FindingFilterOptions extends Pick<ReportOptions, 'output' | 'verbose' | 'all'> {
   readonly isInFolder?: boolean
 }
 
 /** Adds the file, line and column to each finding of a configuration. */
 export function locateConfigurationFindings(configuration: CheckedConfiguration): LocatedConfiguration {
-  const locateValue = configuration.find ?? (() => null)
-  const locatedFindings = locateFindings(configuration.name, configuration.verdict.findings, locateValue)
+  const locateValue = configuration.locateValue ?? (() => null)
+  const locatedFindings = locateFindings(
+    configuration.mainFileName,
+    configuration.verdict.findings,
+    locateValue,
+  )
   return { ...configuration, locatedFindings }
 }
 
@@ -47,15 +51,15 @@ export function locateConfigurationFindings(configuration: CheckedConfiguration)
  * findings about chart defaults, and for a folder all `info` findings, because they would hide the errors.
  */
 export function createFindingFilter(
-  configuration: Pick<CheckedConfiguration, 'verdict' | 'failOn' | 'find'>,
-  { output, verbose, all, isInFolder }: ListOptions,
+  configuration: Pick<CheckedConfiguration, 'verdict' | 'failOn' | 'locateValue'>,
+  { output, verbose, all, isInFolder }: FindingFilterOptions,
 ): (finding: Finding) => boolean {
   const isMachineReadable = output === 'json' || output === 'sarif'
   const shouldPrintAll = isMachineReadable || all || verbose || configuration.failOn === 'info'
   if (shouldPrintAll) return () => true
   if (isInFolder) return (finding) => finding.severity !== 'info'
-  const locateValue = configuration.find ?? (() => null)
-  return (finding) => isProminent(finding, configuration.verdict.checks, locateValue)
+  const locateValue = configuration.locateValue ?? (() => null)
+  return (finding) => isPrintedByDefault(finding, configuration.verdict.manualHostChecks, locateValue)
 }
 
 /**
@@ -69,7 +73,7 @@ export function combineReportFindings(
   const labelledFindings = configurations.flatMap((configuration) =>
     addClusterLabel(configuration, configurations.length),
   )
-  return mergeEqualFindings([...reportGaps(coverage), ...labelledFindings])
+  return mergeEqualFindings([...listGapFindings(coverage), ...labelledFindings])
 }
 
 function addClusterLabel(
@@ -84,5 +88,8 @@ function addClusterLabel(
   const label = isInstallerMissing
     ? `${cluster.uniqueLabel} (we did not find what installs it)`
     : cluster.uniqueLabel
-  return locatedFindings.map((locatedFinding): LocatedFinding => ({ ...locatedFinding, clusters: [label] }))
+  return locatedFindings.map((locatedFinding): LocatedFinding => ({
+    ...locatedFinding,
+    clusterNames: [label],
+  }))
 }

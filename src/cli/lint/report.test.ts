@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { mainPresets } from '../../wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../wizard/steps/start/write.ts'
 import { tryRun } from '../try-run.fixture.ts'
 
 const lint = async (text: string, ...options: string[]): Promise<string> =>
@@ -10,7 +10,7 @@ const lint = async (text: string, ...options: string[]): Promise<string> =>
 test.each(mainPresets.map(({ id }) => id))(
   'prints only the summary for the starting point %s',
   async (presetId) => {
-    const { text } = writeStartingPoint({ presetId, presetOptions: [] }, defaultConfig)
+    const { text } = generateStartingPointFile({ presetId, presetOptions: [] }, defaultConfig)
     expect(await lint(text)).toMatch(
       /^(?:no findings|0 errors, 0 warnings, \d+ info \(--all prints them\).*)\n$/,
     )

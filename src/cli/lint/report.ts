@@ -1,6 +1,6 @@
 import type * as Api from '../api.d.ts'
 import { toLogSafeJson } from '../safe-text.ts'
-import { type Coverage, reportGaps } from './coverage.ts'
+import { type Coverage, listGapFindings } from './coverage.ts'
 import { toFindingsJson } from './findings-json.ts'
 import type { LocatedFinding } from './locate.ts'
 import type { ReportOptions } from './options.ts'
@@ -45,7 +45,7 @@ export function buildJsonReport(
   coverage: Coverage | null,
 ): readonly Api.Finding[] {
   const findingsJson = configurations.flatMap((configuration) => toConfigurationJson(configuration, secrets))
-  const gapsJson = reportGaps(coverage).map((gapFinding) => ({
+  const gapsJson = listGapFindings(coverage).map((gapFinding) => ({
     ...toPositionAndTextJson(gapFinding),
     path: [],
     fix: null,
@@ -63,7 +63,7 @@ function toConfigurationJson(
   // order.
   const pathsAndFixes = toFindingsJson(
     locatedFindings.map(({ finding }) => finding),
-    { config: verdict.config, version: chart, secrets },
+    { config: verdict.config, chart, secrets },
   )
   const clusterFields = cluster ? { cluster: cluster.uniqueLabel, installed: cluster.isInstallerFound } : {}
   const versionField = headerVersion ? { headerVersion } : {}

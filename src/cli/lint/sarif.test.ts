@@ -1,8 +1,8 @@
 import { expect, it, test } from 'vitest'
 import { z } from 'zod'
 import { defaultConfig, createYamlLocator } from '../../core/index.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
-import { readInput } from '../../core/exchange/import/index.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
+import { importFileText } from '../../core/exchange/import/index.ts'
 import { checkValues } from './check-values.ts'
 import { locateFindings } from './locate.ts'
 import { formatSarif } from './sarif.ts'
@@ -59,14 +59,14 @@ const shape = z.strictObject({
 })
 type Run = z.infer<typeof shape>['runs'][0]
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 
 async function sarif(values: string, file = 'v.yaml'): Promise<Run> {
   if (!version) throw new Error('no such version')
   const setting = { ...defaultConfig, release: { ...defaultConfig.release, name: 'true' } }
   const found = locateFindings(
     file,
-    checkValues(await readInput(values, { shouldReadLikeHelm: true }), setting, version).findings,
+    checkValues(await importFileText(values, { shouldReadLikeHelm: true }), setting, version).findings,
     createYamlLocator(values),
   )
   return shape.parse(JSON.parse(formatSarif(found))).runs[0]

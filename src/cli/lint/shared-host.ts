@@ -7,11 +7,11 @@ import {
   isInstallerId,
   installerTraitsById,
 } from '../../core/index.ts'
-import { isPlaceholder } from '../../repositories/index.ts'
+import { hasExternalPlaceholder } from '../../repositories/index.ts'
 import { documentedRules, fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamRules } from '../team-file.ts'
 import { sortErrorsFirst } from './check-values.ts'
-import type { CheckedFile } from './check.ts'
+import type { LintedRelease } from './check.ts'
 import type { LintTarget } from './folder-targets.ts'
 
 // Finds conflicts between the virtual clusters of one repository: two in the same namespace, or two with the
@@ -51,9 +51,9 @@ const reuseNamespaceMinor = 24
  */
 export function addSharedHostFindings(
   targets: readonly LintTarget[],
-  releases: readonly CheckedFile[],
-): readonly CheckedFile[] {
-  const placementsByRelease = new Map<CheckedFile, Placement>()
+  releases: readonly LintedRelease[],
+): readonly LintedRelease[] {
+  const placementsByRelease = new Map<LintedRelease, Placement>()
   for (const [index, release] of releases.entries()) {
     const target = targets[index]
     const placement = target && findPlacement(target, release)
@@ -70,11 +70,13 @@ export function addSharedHostFindings(
 }
 
 /** Returns null if the files do not tell for certain where the target is installed. */
-function findPlacement({ repository, cluster }: LintTarget, release: CheckedFile): Placement | null {
+function findPlacement({ repository, cluster }: LintTarget, release: LintedRelease): Placement | null {
   if (!repository || cluster?.isInstallerFound !== true) return null
   const { tool, name, namespace, comparisonKey, hostCluster, file, getFile } = repository.traced
   if (comparisonKey === undefined || !isDeclarativeInstaller(tool, file)) return null
-  const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) => isPlaceholder(text))
+  const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) =>
+    hasExternalPlaceholder(text),
+  )
   if (hasPlaceholder) return null
   const { location } = namespace ?? name
   return {
@@ -110,7 +112,7 @@ function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): strin
 }
 
 /** Finds the fixed node ports of the control plane's Service. */
-function findNodePorts({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
+function findNodePorts({ verdict }: LintedRelease): ReadonlyMap<number, Path> {
   const values = verdict.config?.overrides ?? {}
   const pathsByNodePort = new Map<number, Path>()
   const serviceType = getAtPath(values, toServicePath('spec.type'))
@@ -139,7 +141,7 @@ function toServicePath(key: string): Path {
  * `hostPlacements` are all virtual clusters that are probably on the same host cluster, including this one.
  */
 function listConflicts(
-  release: CheckedFile,
+  release: LintedRelease,
   placement: Placement,
   hostPlacements: readonly Placement[],
 ): readonly Finding[] {
@@ -155,9 +157,9 @@ function listConflicts(
   return findings
 }
 
-function needsOwnNamespace(release: CheckedFile): boolean {
+function needsOwnNamespace(release: LintedRelease): boolean {
   const { config } = release.verdict
-  const importResult = release.fixable?.importResult
+  const importResult = release.fixInputs?.importResult
   if (!config || !importResult) return false
   // Values in the format before 0.20 are checked with a newer chart than the one that runs.
   if (importResult.convertedFromDistro !== null) return false
@@ -176,7 +178,7 @@ function findNamespaceConflict(placement: Placement, hostPlacements: readonly Pl
   if (!rival) return null
   const conflict = `${name} and ${rival.name} are both installed in "${namespace}"`
   return {
-    ...getRuleFields(fileRules.neighbour),
+    ...getRuleFields(fileRules.sharedNamespace),
     severity: certainRival ? 'error' : 'warning',
     paths: [],
     configField: 'release.namespace',
@@ -221,10 +223,10 @@ function isSameRelease(a: Placement, b: Placement): boolean {
 }
 
 /** The rules of the user's team apply to the new findings too, and may change their severity. */
-function addFindings(release: CheckedFile, findings: readonly Finding[]): CheckedFile {
+function addFindings(release: LintedRelease, findings: readonly Finding[]): LintedRelease {
   if (findings.length === 0) return release
   const { verdict } = release
-  const adjustedFindings = applyTeamRules(findings, release.fixable?.team ?? null)
+  const adjustedFindings = applyTeamRules(findings, release.fixInputs?.team ?? null)
   return {
     ...release,
     verdict: { ...verdict, findings: sortErrorsFirst([...adjustedFindings, ...verdict.findings]) },

@@ -14,13 +14,13 @@ import type { NamedText } from '../read-input.ts'
 
 type NamedTexts = readonly Pick<NamedText, 'name' | 'text'>[]
 
-export interface SurroundingFiles {
+export interface ValuesAndFolderFiles {
   /** The files with the values. */
   readonly files: NamedTexts
   /** All files of the folder in which they were found. */
-  readonly folder?: NamedTexts | undefined
+  readonly folderFiles?: NamedTexts | undefined
   /** It is true if the installer may merge in values from files that we do not evaluate. */
-  readonly isPartial?: boolean | undefined
+  readonly mayHaveUnreadValues?: boolean | undefined
 }
 
 /** Matches a line that starts with an action of a Go template, such as `{{- if .Values.enabled }}`. */
@@ -32,14 +32,16 @@ const inlineActionPattern = /\{\{[^{}]*\}\}/g
  * Returns the paths that unreadable values may set, and a lookup of the Kubernetes objects in the same
  * folder.
  */
-export function describeSurroundings(
+export function collectFixSafetyContext(
   release: ImportedRelease,
-  inputs: SurroundingFiles,
+  inputs: ValuesAndFolderFiles,
 ): Required<Pick<DeriveOptions, 'unreadablePaths' | 'findObjectsInFolder'>> {
   const pathOfAllSettings: Path = []
   return {
-    unreadablePaths: inputs.isPartial ? [pathOfAllSettings] : listUnreadableSettings(release, inputs.files),
-    findObjectsInFolder: createObjectLookup(inputs.folder ?? inputs.files),
+    unreadablePaths: inputs.mayHaveUnreadValues
+      ? [pathOfAllSettings]
+      : listUnreadableSettings(release, inputs.files),
+    findObjectsInFolder: createObjectLookup(inputs.folderFiles ?? inputs.files),
   }
 }
 

@@ -1,5 +1,10 @@
-import { type HostCheck, formatPath, severities, type Severity } from '../../core/index.ts'
-import type { OptionalFactId } from '../../core/config.ts'
+import {
+  type HostCheck,
+  formatPath,
+  severities,
+  type Severity,
+  type OptionalFactId,
+} from '../../core/index.ts'
 import { fileRules } from '../documented-rules.ts'
 import { toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { type Coverage, describeCoverage } from './coverage.ts'
@@ -8,7 +13,7 @@ import type { ReportOptions } from './options.ts'
 import {
   combineReportFindings,
   createFindingFilter,
-  type ListOptions,
+  type FindingFilterOptions,
   type LocatedConfiguration,
 } from './report-findings.ts'
 
@@ -47,7 +52,7 @@ export function formatLintTextReport(
   const printedFindings = combineReportFindings(filteredConfigurations, coverage)
 
   const sections = formatSeveritySections(printedFindings, options)
-  const hostChecks = configurations.flatMap(({ verdict }) => verdict.checks)
+  const hostChecks = configurations.flatMap(({ verdict }) => verdict.manualHostChecks)
   if (options.verbose && hostChecks.length > 0) sections.push(formatHostChecks(hostChecks))
 
   const summaryParts = [formatFindingCounts(allFindings, printedFindings)]
@@ -68,7 +73,7 @@ export function formatLintTextReport(
 
 function keepPrintedFindings(
   configuration: LocatedConfiguration,
-  options: ListOptions,
+  options: FindingFilterOptions,
 ): LocatedConfiguration {
   const isPrinted = createFindingFilter(configuration, options)
   const printedFindings = configuration.locatedFindings.filter(({ finding }) => isPrinted(finding))
@@ -144,9 +149,9 @@ function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[])
 
 function describeMissingInstallers(configurations: readonly LocatedConfiguration[]): string {
   let text = ''
-  for (const { name, cluster } of configurations) {
+  for (const { mainFileName, cluster } of configurations) {
     if (cluster?.isInstallerFound !== false) continue
-    text += `${toPrintableLine(name)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
+    text += `${toPrintableLine(mainFileName)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
   }
   return text
 }
@@ -175,7 +180,7 @@ function formatFindingCounts(
 
 /** The summary mentions unchecked parts, so that a run that passes does not look complete if it is not. */
 function formatUncheckedPartCount(allFindings: readonly LocatedFinding[]): string | null {
-  const partCount = allFindings.filter(({ finding }) => finding.rule === fileRules.unchecked.id).length
+  const partCount = allFindings.filter(({ finding }) => finding.rule === fileRules.uncheckedPart.id).length
   return partCount === 0 ? null : `${formatCountWithNoun(partCount, 'part', 'parts')} not checked`
 }
 

@@ -6,8 +6,8 @@ import {
   type HostCheck,
   type LoadedChart,
   type DerivedView,
+  type Config,
 } from '../../core/index.ts'
-import type { Config } from '../../core/config.ts'
 
 // A values file does not say in which namespace it is installed, so `lint` assumes one. This module keeps the
 // assumed namespace out of the results: a printed command with a made-up namespace could reach another
@@ -16,7 +16,7 @@ import type { Config } from '../../core/config.ts'
 /**
  * Which names of the release are assumed, because the user did not give them; null if the namespace is known.
  */
-export type UnknownRelease = 'namespace' | 'name-and-namespace' | null
+export type AssumedReleaseNames = 'namespace' | 'name-and-namespace' | null
 
 type RuleResults = Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostCheckResults'>
 
@@ -37,11 +37,11 @@ const hostnamePartEndPattern = /[.:/]/
  * Renders the chart and runs the rules. If the namespace is only assumed, messages and commands say NAMESPACE
  * instead, and fixes that would write it are left out.
  */
-export function deriveWithoutAssumedNames(
+export function runRulesHidingAssumedNamespace(
   config: Config,
   chart: LoadedChart,
   options: DeriveOptions,
-  assumedNames: UnknownRelease,
+  assumedNames: AssumedReleaseNames,
 ): RuleResults {
   const results = derive(config, chart, options)
   if (assumedNames === null) return results

@@ -2,8 +2,8 @@ import type { ImportedRelease, ImportNote } from '../../core/exchange/import/ind
 import {
   type ImportedCluster,
   listRepeatedBlockKeys,
-  findValueBlock,
-  type ValueBlock,
+  findPlaceOfSetting,
+  type PlaceWithValues,
 } from '../../repositories/index.ts'
 import { doPathsOverlap } from '../../core/index.ts'
 
@@ -15,19 +15,19 @@ import { doPathsOverlap } from '../../core/index.ts'
 export type EvaluatedCluster = NonNullable<ImportedCluster['tracedCluster']>
 
 /** `places` are the YAML texts from which the values of the release were merged. */
-export function restoreSourceDetails(
+export function addDuplicateKeysAndSpellings(
   release: ImportedRelease,
   cluster: EvaluatedCluster,
-  places: readonly ValueBlock[],
+  places: readonly PlaceWithValues[],
 ): ImportedRelease {
   return {
     ...release,
     notes: [...release.notes, ...places.flatMap(listDuplicateKeyNotes)],
     findSpelling: (path, value) => {
-      const place = findValueBlock(cluster, path)
+      const place = findPlaceOfSetting(cluster, path)
       if (!place) return null
-      const pathInYaml = [...place.valuesPath, ...path]
-      return place.block.written(pathInYaml, value)
+      const pathInYaml = [...place.keysAboveValues, ...path]
+      return place.block.findSourceSpelling(pathInYaml, value)
     },
   }
 }
@@ -36,12 +36,14 @@ export function restoreSourceDetails(
  * `valuesPath` lists the keys under which the YAML has vCluster's values. Only duplicate keys at, above or
  * below that path get a note, because others may belong to another chart.
  */
-function listDuplicateKeyNotes({ file, block, valuesPath }: ValueBlock): readonly ImportNote[] {
-  const duplicateKeys = listRepeatedBlockKeys(block).filter(({ path }) => doPathsOverlap(path, valuesPath))
+function listDuplicateKeyNotes({ file, block, keysAboveValues }: PlaceWithValues): readonly ImportNote[] {
+  const duplicateKeys = listRepeatedBlockKeys(block).filter(({ path }) =>
+    doPathsOverlap(path, keysAboveValues),
+  )
   return duplicateKeys.map(({ path, line }) => ({
     // Notes of this kind warn that the text may be read differently than the user expects.
     kind: 'changed',
-    path: path.slice(valuesPath.length),
+    path: path.slice(keysAboveValues.length),
     message: `This key appears twice; Helm uses the one in line ${line}.`,
     line,
     file: file.name,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import type { CorpusCase } from '../../core/chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../core/chart/corpus/compare-case.ts'
 import { run } from '../main.ts'
 import { isExhaustive, oneIn, sampleOf } from '../../testing/test-depth.setup.ts'
 
@@ -121,7 +121,7 @@ function wrap(values: string, wrapping: string): string {
 
 const cases = join(import.meta.dirname, '../../core/chart/corpus/cases/0.36.jsonl.gz')
 const recorded = gunzipSync(readFileSync(cases)).toString('utf8').trim().split('\n')
-const samples = [...new Set(recorded.map((line) => (JSON.parse(line) as CorpusCase).values))]
+const samples = [...new Set(recorded.map((line) => (JSON.parse(line) as RecordedHelmCase).values))]
   .filter((_, index) => index % 30 === 0)
   .map((values) => `telemetri:\n  enabled: true\n${values}`)
 

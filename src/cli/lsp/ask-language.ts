@@ -4,7 +4,7 @@ import {
   listCompletions,
   type Hover,
   findHover,
-  type LanguageData,
+  type EditorChartData,
 } from '../../core/checks/language/index.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findValuesBlock } from './values-block.ts'
@@ -25,10 +25,10 @@ interface ValuesAtCursor {
   readonly cursorOffset: number
   /** The number of columns that were removed from each line. */
   readonly indent: number
-  readonly settingsReference: LanguageData
+  readonly settingsReference: EditorChartData
 }
 
-export async function completeText(
+export async function listCompletionsInDocument(
   text: string,
   position: Position,
   chartMinor: string,
@@ -78,11 +78,11 @@ async function loadValuesAtCursor(
  * Loads the settings of a chart version, their help texts, and the chart versions in which each setting
  * exists.
  */
-async function loadSettingsReference(chartMinor: string): Promise<LanguageData | null> {
+async function loadSettingsReference(chartMinor: string): Promise<EditorChartData | null> {
   const chart = await loadBuiltInChart(chartMinor)
   if (!chart) return null
   const [lifetimes, settings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
-  return { catalog: chart.catalog, lifetimes, settings, help: findHelpText }
+  return { catalog: chart.catalog, findLifetime: lifetimes, knownSettings: settings, findHelpText }
 }
 
 function indentRange<Range extends Completion['range']>(range: Range, indent: number): Range {

@@ -1,41 +1,41 @@
-import { apply, type Fix } from '../../core/index.ts'
+import { applyPatch, type Fix } from '../../core/index.ts'
 import type { Io } from '../command.ts'
-import type { CheckedFile } from '../lint/check.ts'
-import { isProminent, locateFindings, type LocatedFinding } from '../lint/locate.ts'
+import type { LintedRelease } from '../lint/check.ts'
+import { isPrintedByDefault, locateFindings, type LocatedFinding } from '../lint/locate.ts'
 import { runLint } from '../operations/lint.ts'
 
 // For the language server: runs `lint` on a document that is open in an editor, and applies fixes to its
 // text.
 
 /** A finding with its position in the document, and the release that it belongs to. */
-export interface TextFinding extends LocatedFinding {
-  readonly from: CheckedFile
+export interface DocumentFinding extends LocatedFinding {
+  readonly release: LintedRelease
 }
 
 /** What completion and hover need to know about a document. */
-export interface TextLanguage {
-  readonly chart: string
+export interface DocumentValuesInfo {
+  readonly chartMinor: string
   /** It is false if the values are inside something else, such as a HelmRelease. */
-  readonly isValues: boolean
+  readonly isPlainValuesFile: boolean
 }
 
 export interface DocumentLintResult {
-  readonly findings: readonly TextFinding[]
+  readonly findings: readonly DocumentFinding[]
   /** Null unless the document is readable and about vCluster. */
-  readonly valuesInfo: TextLanguage | null
+  readonly valuesInfo: DocumentValuesInfo | null
 }
 
 /**
  * Lints the text that the editor has for a file, which may not be saved yet.
  * @throws UsageError if the rules of the team cannot be read
  */
-export async function checkText(io: Io, filePath: string, text: string): Promise<DocumentLintResult> {
+export async function lintDocument(io: Io, filePath: string, text: string): Promise<DocumentLintResult> {
   const document = { name: filePath, text }
   const fileAccess = { readFile: (path: string) => io.readFile(path) }
   const lintIo = io.folder === undefined ? fileAccess : { ...fileAccess, folder: io.folder }
   // With `skipOtherFiles`, a document that is not about vCluster gives an empty result instead of an error.
   const lintResult = await runLint({ paths: [document], skipOtherFiles: true }, lintIo)
-  const releases = lintResult.configurations
+  const releases = lintResult.releases
   return {
     findings: releases.flatMap((release) => listFindingsInFile(release, filePath)),
     valuesInfo: findValuesInfo(releases),
@@ -43,22 +43,23 @@ export async function checkText(io: Io, filePath: string, text: string): Promise
 }
 
 /** Lists the findings that `lint` would print by default, without those about values in other files. */
-function listFindingsInFile(release: CheckedFile, filePath: string): readonly TextFinding[] {
+function listFindingsInFile(release: LintedRelease, filePath: string): readonly DocumentFinding[] {
   const { verdict } = release
-  const locateValue = release.find ?? (() => null)
+  const locateValue = release.locateValue ?? (() => null)
   const printedFindings = verdict.findings.filter((finding) =>
-    isProminent(finding, verdict.checks, locateValue),
+    isPrintedByDefault(finding, verdict.manualHostChecks, locateValue),
   )
-  return locateFindings(release.name, printedFindings, locateValue)
+  return locateFindings(release.mainFileName, printedFindings, locateValue)
     .filter((locatedFinding) => locatedFinding.file === filePath)
-    .map((locatedFinding): TextFinding => ({ ...locatedFinding, from: release }))
+    .map((locatedFinding): DocumentFinding => ({ ...locatedFinding, release }))
 }
 
 /** A document may have several releases. The first one that can be read decides. */
-function findValuesInfo(releases: readonly CheckedFile[]): TextLanguage | null {
+function findValuesInfo(releases: readonly LintedRelease[]): DocumentValuesInfo | null {
   for (const release of releases) {
-    const { importResult } = release.opened
-    if (importResult.ok) return { chart: release.chart.catalog.minor, isValues: importResult.isValuesFile }
+    const { importResult } = release.loadedRelease
+    if (importResult.ok)
+      return { chartMinor: release.chart.catalog.minor, isPlainValuesFile: importResult.isValuesFile }
   }
   return null
 }
@@ -67,18 +68,18 @@ function findValuesInfo(releases: readonly CheckedFile[]): TextLanguage | null {
  * Returns the whole text of the document after a fix. Returns null if the fix changes nothing, or if the
  * values cannot be replaced where they are.
  */
-export async function applyFixToText(documentFinding: TextFinding, fix: Fix): Promise<string | null> {
-  const { config } = documentFinding.from.verdict
-  const loadedRelease = documentFinding.from.opened
+export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix): Promise<string | null> {
+  const { config } = documentFinding.release.verdict
+  const loadedRelease = documentFinding.release.loadedRelease
   const { importResult } = loadedRelease
   if (!config || !importResult.ok) return null
 
-  const fixedValues = apply(config, fix.patch).overrides
+  const fixedValues = applyPatch(config, fix.patch).overrides
   // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
   const hasChanges = fixedValues !== config.overrides || importResult.syntaxDefects.length > 0
   if (!hasChanges) return null
 
   const rewrittenFile = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
-  const isRestOfFileKept = rewrittenFile !== null && rewrittenFile.isExact
+  const isRestOfFileKept = rewrittenFile !== null && rewrittenFile.isWholeFile
   return isRestOfFileKept ? loadedRelease.restoreWholeFile(rewrittenFile.text) : null
 }

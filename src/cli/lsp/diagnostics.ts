@@ -3,8 +3,8 @@ import type { Severity, TextSpan } from '../../core/index.ts'
 import { readTeamFile } from '../../core/checks/team/index.ts'
 import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
 import { getErrorMessage } from '../usage-error.ts'
-import type { TextFinding } from './check-text.ts'
-import { toSourceUrl } from './source-address.ts'
+import type { DocumentFinding } from './check-text.ts'
+import { toRuleReferenceUrl } from './source-address.ts'
 
 // Converts our findings to the diagnostics of the Language Server Protocol.
 
@@ -31,12 +31,12 @@ const limitToFirstLine = ({ start, end }: Range): Range =>
     ? { start, end }
     : { start, end: { line: start.line, character: uinteger.MAX_VALUE } }
 
-export function toDiagnostic(documentFinding: TextFinding): Diagnostic {
+export function toDiagnostic(documentFinding: DocumentFinding): Diagnostic {
   const { finding, span } = documentFinding
   // If a comment at the top of the file has decided the chart version, the message says so.
-  const { headerVersion } = documentFinding.from
+  const { headerVersion } = documentFinding.release
   const versionSentence = headerVersion ? describeHeaderVersion(headerVersion) : ''
-  const documentationUrl = finding.docs.map(toSourceUrl).find((url) => url !== null)
+  const documentationUrl = finding.docs.map(toRuleReferenceUrl).find((url) => url !== null)
   return {
     range: limitToFirstLine(toEditorRange(span)),
     severity: editorSeverities[finding.severity],
@@ -59,7 +59,8 @@ const createLineError = (line: number, column: number, message: string): Diagnos
 })
 
 /** Says in the first line why a text was not checked, so that it does not look correct. */
-export const reportUnchecked = (error: unknown): Diagnostic => createLineError(1, 1, getErrorMessage(error))
+export const toLintFailureDiagnostic = (error: unknown): Diagnostic =>
+  createLineError(1, 1, getErrorMessage(error))
 
 /** Returns a diagnostic for each mistake in a team's file. */
 export function checkTeamText(text: string): Diagnostic[] {

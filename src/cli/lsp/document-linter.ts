@@ -6,8 +6,8 @@ import { defaultConfig } from '../../core/index.ts'
 import type { Io } from '../command.ts'
 import { isMeantAsValues } from '../lint/find-targets.ts'
 import { isTeamFile } from '../team-file.ts'
-import { checkText, type DocumentLintResult, type TextFinding } from './check-text.ts'
-import { toDiagnostic, reportUnchecked, checkTeamText } from './diagnostics.ts'
+import { lintDocument, type DocumentLintResult, type DocumentFinding } from './check-text.ts'
+import { toDiagnostic, toLintFailureDiagnostic, checkTeamText } from './diagnostics.ts'
 import { isKubernetesObject } from './values-block.ts'
 
 // For the language server: lints the open documents, sends the diagnostics to the editor, and remembers the
@@ -66,7 +66,7 @@ export class DocumentLinter {
   }
 
   /** Returns no findings if the document has been edited since it was linted. */
-  listCurrentFindings(document: TextDocument): readonly TextFinding[] {
+  listCurrentFindings(document: TextDocument): readonly DocumentFinding[] {
     const result = this.#resultsByUri.get(document.uri)
     return result?.documentVersion === document.version ? result.findings : []
   }
@@ -81,8 +81,8 @@ export class DocumentLinter {
     if (filePath === null) return null
     const valuesInfo = this.#resultsByUri.get(document.uri)?.valuesInfo
     if (valuesInfo) {
-      const canLocateValues = valuesInfo.isValues || isKubernetesObject(text)
-      return canLocateValues ? { text, chartMinor: valuesInfo.chart } : null
+      const canLocateValues = valuesInfo.isPlainValuesFile || isKubernetesObject(text)
+      return canLocateValues ? { text, chartMinor: valuesInfo.chartMinor } : null
     }
     const isValuesFile = await isMeantAsValues(this.#io, { name: filePath, text })
     return isValuesFile ? { text, chartMinor: defaultConfig.chart } : null
@@ -107,9 +107,9 @@ async function computeDiagnostics(
   if (filePath === null) return { ...emptyResult, diagnostics: [] }
   try {
     if (isTeamFile(filePath)) return { ...emptyResult, diagnostics: checkTeamText(text) }
-    const result = await checkText(io, filePath, text)
+    const result = await lintDocument(io, filePath, text)
     return { ...result, diagnostics: result.findings.map(toDiagnostic) }
   } catch (error) {
-    return { ...emptyResult, diagnostics: [reportUnchecked(error)] }
+    return { ...emptyResult, diagnostics: [toLintFailureDiagnostic(error)] }
   }
 }

@@ -9,7 +9,7 @@ import {
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import type { Fix } from '../../core/index.ts'
 import { findChangedRange } from './changed-range.ts'
-import { applyFixToText, type TextFinding } from './check-text.ts'
+import { applyFixToText, type DocumentFinding } from './check-text.ts'
 import { toDiagnostic, toEditorRange } from './diagnostics.ts'
 
 // For the language server: offers the fixes of our findings as quick fixes in the editor.
@@ -22,7 +22,7 @@ const byteOrderMark = '\uFEFF'
  */
 export async function listEditorQuickFixes(
   document: TextDocument,
-  findings: readonly TextFinding[],
+  findings: readonly DocumentFinding[],
   selection: Range,
   editorCapabilities: ClientCapabilities,
 ): Promise<CodeAction[]> {
@@ -48,7 +48,7 @@ function doLinesOverlap(a: Range, b: Range): boolean {
 /** Returns null if the fix cannot be applied to the text. */
 async function createCodeAction(
   document: TextDocument,
-  documentFinding: TextFinding,
+  documentFinding: DocumentFinding,
   fix: Fix,
 ): Promise<CodeAction | null> {
   const fixedText = await applyFixToText(documentFinding, fix)

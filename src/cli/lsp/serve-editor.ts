@@ -19,7 +19,7 @@ import { version } from '../../../package.json'
 import type { Io } from '../command.ts'
 import { teamFileName } from '../options/common.ts'
 import { isTeamFile } from '../team-file.ts'
-import { completeText, describeHoveredSetting } from './ask-language.ts'
+import { listCompletionsInDocument, describeHoveredSetting } from './ask-language.ts'
 import { toEditorRange } from './diagnostics.ts'
 import { DocumentLinter, toRelativeFilePath, type EditorValuesDocument } from './document-linter.ts'
 import { listEditorQuickFixes } from './quick-fixes.ts'
@@ -137,7 +137,7 @@ async function listCompletionItems(
   position: Position,
   editorCapabilities: ClientCapabilities,
 ): Promise<CompletionItem[]> {
-  const completions = await completeText(text, position, chartMinor)
+  const completions = await listCompletionsInDocument(text, position, chartMinor)
   // Our completions are fully indented. What the editor will add by itself must be removed from them first.
   const indentationToRemove = isIndentationForced(editorCapabilities)
     ? getIndentation(text, position.line)

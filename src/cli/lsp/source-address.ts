@@ -6,7 +6,7 @@ const gitHubReferencePattern =
  * Converts a reference that a rule cites, such as `loft-sh/vcluster issue 123`, to a URL. Returns null if it
  * names no exact place, because the editor Helix drops all findings of a file if one link is not a URL.
  */
-export function toSourceUrl(reference: string): string | null {
+export function toRuleReferenceUrl(reference: string): string | null {
   if (reference.startsWith('https://')) return URL.canParse(reference) ? new URL(reference).href : null
   const { repository, issue, filePath, tag } = gitHubReferencePattern.exec(reference)?.groups ?? {}
   if (repository === undefined) return null

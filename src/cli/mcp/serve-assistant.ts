@@ -2,7 +2,7 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
 import * as z from 'zod'
 import { version } from '../../../package.json'
 import type { Io } from '../command.ts'
-import { optionValues } from '../options/common.ts'
+import { allowedChoices } from '../options/common.ts'
 import { LineTransport } from './line-transport.ts'
 import { diagnoseTool, explainTool, lintTool, planTool, renderTool, whatifTool } from './tools.ts'
 
@@ -26,8 +26,8 @@ const releaseFields = {
   kubeVersion: z.string().optional().describe('Kubernetes version of the host cluster, such as 1.35'),
 }
 const hostFields = {
-  purpose: z.enum(optionValues.purpose).optional().describe('Decides how strict the warnings are'),
-  platform: z.enum(optionValues.platform).optional().describe('Where the host cluster runs'),
+  purpose: z.enum(allowedChoices.purpose).optional().describe('Decides how strict the warnings are'),
+  platform: z.enum(allowedChoices.platform).optional().describe('Where the host cluster runs'),
   nodes: z.int().min(0).optional().describe('Nodes of the host cluster that can run the control plane'),
   zones: z.int().min(0).optional().describe('Availability zones of these nodes'),
 }

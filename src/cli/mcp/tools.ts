@@ -1,5 +1,5 @@
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js'
-import { rejectChartPath } from '../charts.ts'
+import { assertNotChartPath } from '../charts.ts'
 import { formatDiagnosis } from '../diagnosis-text.ts'
 import { lintOptions } from '../lint/options.ts'
 import { runDiagnosis } from '../operations/diagnose.ts'
@@ -9,7 +9,7 @@ import { planChange } from '../operations/plan.ts'
 import { renderObjects, renderOptions } from '../operations/render.ts'
 import { createTextInput } from '../operations/text-input.ts'
 import { simulateFailure } from '../operations/whatif.ts'
-import { checkOptions } from '../options/parse.ts'
+import { parseOptionsObject } from '../options/parse.ts'
 import { planOptions } from '../plan/options.ts'
 import { formatPlan } from '../plan/report.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
@@ -58,17 +58,17 @@ interface ExplainRequest {
 
 export const lintTool = ({ values, ...options }: ValuesRequest) =>
   runTool(async (secrets) => {
-    const input = { ...checkOptions(lintOptions, options), file: toValuesFiles(values) }
+    const input = { ...parseOptionsObject(lintOptions, options), file: toValuesFiles(values) }
     const result = await runLint(input, { secrets })
-    return { text: formatLintText(result, { verbose: true }), stderrLines: result.notes }
+    return { text: formatLintText(result, { verbose: true }), stderrLines: result.stderrLines }
   })
 
 /** Lists the objects or shows one of them, because all together are too long for an answer. */
 export const renderTool = ({ values, object: objectId, ...options }: RenderRequest) =>
   runTool(async (secrets) => {
-    const input = { ...checkOptions(renderOptions, options), file: toValuesFiles(values) }
+    const input = { ...parseOptionsObject(renderOptions, options), file: toValuesFiles(values) }
     const result = await renderObjects(input, { secrets })
-    const stderrLines = result.notes
+    const stderrLines = result.stderrLines
     if (!result.ok) return { text: '', stderrLines }
 
     const objects = result.output.docs.flatMap((manifest) => (manifest.object ? [manifest.object] : []))
@@ -83,24 +83,24 @@ export const renderTool = ({ values, object: objectId, ...options }: RenderReque
 export const planTool = ({ from, to, ...options }: PlanRequest) =>
   runTool(async (secrets) => {
     const sides = { from: [createTextInput('from', from)], to: [createTextInput('to', to)] }
-    const input = { ...checkOptions(planOptions, options), ...sides }
-    rejectChartPath(input.chart)
+    const input = { ...parseOptionsObject(planOptions, options), ...sides }
+    assertNotChartPath(input.chart)
     const result = await planChange(input, { secrets })
-    return { text: result.ok ? formatPlan(result) : '', stderrLines: result.notes }
+    return { text: result.ok ? formatPlan(result) : '', stderrLines: result.stderrLines }
   })
 
 export const whatifTool = ({ values, ...options }: ValuesRequest) =>
   runTool(async (secrets) => {
-    const input = { ...checkOptions(whatifOptions, options), file: toValuesFiles(values) }
+    const input = { ...parseOptionsObject(whatifOptions, options), file: toValuesFiles(values) }
     const result = await simulateFailure(input, { secrets })
-    return { text: result.ok ? formatWhatif(result) : '', stderrLines: result.notes }
+    return { text: result.ok ? formatWhatif(result) : '', stderrLines: result.stderrLines }
   })
 
 export const diagnoseTool = ({ text, values }: DiagnoseRequest) =>
   runTool(async (secrets) => {
     const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
     const result = await runDiagnosis({ text: createTextInput('text', text), file: valuesFiles }, { secrets })
-    return { text: formatDiagnosis(result), stderrLines: result.notes }
+    return { text: formatDiagnosis(result), stderrLines: result.stderrLines }
   })
 
 export const explainTool = ({ rule, query, chart }: ExplainRequest) =>
@@ -117,12 +117,12 @@ async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Pr
   const secrets = new KnownSecrets()
   try {
     const answer = await tool(secrets)
-    const mainText = answer.shouldKeepSecrets ? answer.text : secrets.hide(answer.text)
-    const stderrText = secrets.hide(answer.stderrLines.join(''))
+    const mainText = answer.shouldKeepSecrets ? answer.text : secrets.redactText(answer.text)
+    const stderrText = secrets.redactText(answer.stderrLines.join(''))
     const text = (mainText + stderrText).trim()
     return { content: [{ type: 'text', text }], isError: answer.isError ?? false }
   } catch (error) {
-    const text = secrets.hide(getErrorMessage(error))
+    const text = secrets.redactText(getErrorMessage(error))
     return { content: [{ type: 'text', text }], isError: true }
   }
 }

@@ -17,19 +17,18 @@ import {
 } from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
 import { type ReadingIo, createCliEnvironment, type OptionsWithInlineFiles } from '../command.ts'
-import { openHostFacts } from '../host-files.ts'
+import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../load-release.ts'
 import { checkValues } from '../lint/check-values.ts'
-import { clusterOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
+import { hostFactFilesOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
-import type { DiagnosisReport, SettingFacts } from '../diagnosis-report.ts'
-import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
-import type { PathOrText } from '../read-input.ts'
-import { readPathOrText, getInputName } from '../read-input.ts'
+import type { DiagnosisReport, SettingInValuesFile } from '../diagnosis-report.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { type PathOrText, readPathOrText, getInputName } from '../read-input.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
-import { readReleaseContext } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/release-context.ts'
 import { addTeamDefaults } from '../team-options.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted
@@ -54,7 +53,7 @@ export const diagnoseOptions = {
   },
   installer: defineInstallerOption('from the file, else from the text'),
   cluster: {
-    ...clusterOption,
+    ...hostFactFilesOption,
     help: 'facts about the host cluster, from the output of kubectl (see "cluster --help"): which pods of the virtual cluster are not ready, and on which nodes',
   },
 } as const satisfies OptionTable
@@ -78,8 +77,8 @@ interface DiagnoseRequest extends OptionsWithInlineFiles<
 export function runDiagnosis(
   request: DiagnoseRequest,
   io: OperationIo = {},
-): Promise<DiagnosisReport & WithNotes> {
-  return collectNotes(io, (collectingIo) => findCause(request, collectingIo))
+): Promise<DiagnosisReport & WithStderrLines> {
+  return collectStderrLines(io, (collectingIo) => findCause(request, collectingIo))
 }
 
 async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
@@ -93,8 +92,8 @@ async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<Diagn
   return {
     diagnosis,
     input,
-    name: pastedFile.name,
-    describeSetting: createSettingLookup(loadedRelease, teamFile),
+    inputFileName: pastedFile.name,
+    lookUpSetting: createSettingLookup(loadedRelease, teamFile),
   }
 }
 
@@ -119,7 +118,7 @@ async function diagnoseWithHostFacts(
 ): Promise<DiagnosisReport['diagnosis']> {
   const hostFactFiles = request.cluster
   const otherInputs = [request.text, ...(request.file ?? [])]
-  const hostFacts = await openHostFacts(io, hostFactFiles, otherInputs)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs)
   const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
   if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
 
@@ -150,7 +149,7 @@ function buildDiagnosisInput(
   const input: DiagnosisInput = {
     text,
     values: importedRelease?.values ?? null,
-    files: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
+    valuesFileNames: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
     release: { ...(name && { name }), ...(namespace && { namespace }) },
     ...(chartVersion && { chartVersion }),
     installer: resolveInstallerDetails(request, importedRelease),
@@ -158,8 +157,8 @@ function buildDiagnosisInput(
   if (!loadedRelease || !importedRelease) return input
   return {
     ...input,
-    derived: renderAsNewInstallation(loadedRelease.chart, importedRelease.values),
-    runbookFor: createRunbookBuilder(loadedRelease.chart, importedRelease.values),
+    valuesAnalysis: renderAsNewInstallation(loadedRelease.chart, importedRelease.values),
+    buildRunbook: createRunbookBuilder(loadedRelease.chart, importedRelease.values),
   }
 }
 
@@ -183,7 +182,7 @@ function resolveInstallerDetails(
 function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
-): NonNullable<DiagnosisInput['derived']> {
+): NonNullable<DiagnosisInput['valuesAnalysis']> {
   return derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliEnvironment())
 }
 
@@ -194,7 +193,7 @@ function renderAsNewInstallation(
 function createRunbookBuilder(
   chart: LoadedChart,
   values: JsonObject,
-): NonNullable<DiagnosisInput['runbookFor']> {
+): NonNullable<DiagnosisInput['buildRunbook']> {
   const { catalog } = chart
   return (release, installer, context) => {
     const config = {
@@ -205,7 +204,7 @@ function createRunbookBuilder(
       overrides: values,
     }
     const view = derive(config, chart, createCliEnvironment())
-    const topology = deriveTopology(view.effective, catalog.minor)
+    const topology = deriveTopology(view.effectiveValues, catalog.minor)
     return buildRunbook({ config, view, catalog, context, topology })
   }
 }
@@ -217,22 +216,23 @@ function createRunbookBuilder(
 function createSettingLookup(
   loadedRelease: LoadedRelease | null,
   teamFile: TeamFile | null,
-): DiagnosisReport['describeSetting'] {
-  if (!loadedRelease?.importResult.ok) return (): SettingFacts => ({ place: null, findings: [], fix: null })
+): DiagnosisReport['lookUpSetting'] {
+  if (!loadedRelease?.importResult.ok)
+    return (): SettingInValuesFile => ({ fileAndLine: null, findingTitles: [], fixTitle: null })
   const { importResult, inputFiles } = loadedRelease
   let allFindings: readonly Finding[] | null = null
-  return ({ path }: SettingAtFault, ruleId: string | null): SettingFacts => {
+  return ({ path }: SettingAtFault, ruleId: string | null): SettingInValuesFile => {
     const location = importResult.locateValue(path)
     // The locator falls back to the nearest parent of a setting, which has a smaller `depth`.
-    const isSetInFile = location?.depth === path.length
+    const isSetInFile = location?.foundKeyCount === path.length
     allFindings ??= lintAsUpgrade(loadedRelease, teamFile)
     const settingFindings = allFindings.filter(({ paths }) =>
       paths.some((findingPath) => isPathPrefix(path, findingPath)),
     )
     return {
-      place: isSetInFile ? `${location.file ?? inputFiles[0]?.name}:${location.startLine}` : null,
-      fix: allFindings.find((finding) => finding.rule === ruleId)?.fix?.title ?? null,
-      findings: settingFindings.map(({ title }) => title),
+      fileAndLine: isSetInFile ? `${location.file ?? inputFiles[0]?.name}:${location.startLine}` : null,
+      fixTitle: allFindings.find((finding) => finding.rule === ruleId)?.fix?.title ?? null,
+      findingTitles: settingFindings.map(({ title }) => title),
     }
   }
 }
@@ -241,7 +241,7 @@ function createSettingLookup(
 function lintAsUpgrade(loadedRelease: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
   const { importResult, inputFiles, chart } = loadedRelease
   const options = addTeamDefaults({ upgrade: true }, 'diagnose', teamFile)
-  const configWithoutValues = readReleaseContext(options, loadedRelease)
+  const configWithoutValues = buildConfigWithoutValues(options, loadedRelease)
   const team = teamFile?.team ?? null
   return checkValues(importResult, configWithoutValues, chart, { files: inputFiles, team }).findings
 }

@@ -27,8 +27,8 @@ export async function explainTopic(words: readonly string[], chart = defaultConf
     throw new UsageError(`unknown rule ${JSON.stringify(text)}${formatSuggestionSuffix(text)}`)
 
   // Some questions are answered by a rule instead of by settings.
-  const { findAnsweringRuleId } = await import('../../wizard/search/match-needs.ts')
-  const ruleForQuestion = findRule(findAnsweringRuleId(text) ?? '')
+  const { findRuleIdForSearchQuery } = await import('../../wizard/search/match-needs.ts')
+  const ruleForQuestion = findRule(findRuleIdForSearchQuery(text) ?? '')
   if (ruleForQuestion) return explainRule(ruleForQuestion)
 
   // Load the search only now: it brings all steps and help texts with it, which rules do not need.
@@ -41,7 +41,7 @@ function findRule(id: string): DocumentedRule | undefined {
 }
 
 async function explainRule(rule: DocumentedRule): Promise<string> {
-  const { severities, versions, fixes, examples } = await summariseRule(rule)
+  const { severities, versions, fixKinds, examplesText } = await summariseRule(rule)
   const sources = rule.docs.map((source) => `  ${source}\n`).join('')
   return `${rule.title} (${rule.id})
 
@@ -49,10 +49,10 @@ ${rule.why}
 
 Severity: ${severities.join(' or ')}
 Versions: ${versions}
-Fix:      ${fixes.join(' or ') || 'manual'}
+Fix:      ${fixKinds.join(' or ') || 'manual'}
 Docs:     ${formatManualReference(rule.id)}
 Sources:
-${sources}${examples}`
+${sources}${examplesText}`
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
-import { formatLintJson, formatLintText, runLint } from './lint.ts'
+import { listRedactedFindings, formatLintText, runLint } from './lint.ts'
 
 const text = 'controlPlane:\n  statefulSet:\n    highAvailabilty: {replicas: 3}\n'
 const file = [{ name: 'values', text }]
@@ -13,10 +13,13 @@ test('gives the results of the command for a text, with its notes', async () => 
   expect(await command()).toEqual({
     code: result.exitCode,
     out: formatLintText(result),
-    err: result.notes.join(''),
+    err: result.stderrLines.join(''),
   })
-  expect(result).toMatchObject({ exitCode: 1, notes: [expect.stringContaining('not seen chart 0.30.9')] })
-  expect(formatLintJson(result)).toEqual(JSON.parse((await command('--output=json')).out))
+  expect(result).toMatchObject({
+    exitCode: 1,
+    stderrLines: [expect.stringContaining('not seen chart 0.30.9')],
+  })
+  expect(listRedactedFindings(result)).toEqual(JSON.parse((await command('--output=json')).out))
 })
 
 test('reads no file unless it gets the means', async () => {
@@ -37,7 +40,7 @@ test('prints the notes on which the team fails', async () => {
 test('has no secret in either format', async () => {
   const secret = 'Zx81kQ0pLm3vB7'
   const result = await runLint({ file: [{ name: 'values', text: `${text}platform: {apiKey: ${secret}}\n` }] })
-  for (const report of [formatLintText(result), JSON.stringify(formatLintJson(result))]) {
+  for (const report of [formatLintText(result), JSON.stringify(listRedactedFindings(result))]) {
     expect(report).toContain('platform.apiKey')
     expect(report).not.toContain(secret)
   }

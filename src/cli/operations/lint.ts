@@ -2,8 +2,8 @@ import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { type ReadingIo } from '../command.ts'
 import { createHostFactsLoader } from '../host-files.ts'
-import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
-import { type Coverage, reportGaps } from '../lint/coverage.ts'
+import { type LintedRelease, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
+import { type Coverage, listGapFindings } from '../lint/coverage.ts'
 import { findTargets } from '../lint/find-targets.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from '../lint/options.ts'
 import { formatLintReport, buildJsonReport } from '../lint/report.ts'
@@ -12,14 +12,14 @@ import type { LintTargets } from '../lint/folder-targets.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
 import { getInputName, type PathOrText } from '../read-input.ts'
 
 // The work behind `lint`, shared by the command, the library, the language server and the MCP server. It
 // finds the releases in the given files and folders, and checks the values of each.
 
 export interface LintResult {
-  readonly configurations: readonly CheckedFile[]
+  readonly releases: readonly LintedRelease[]
   /** How much of the folders was checked; null if no folder was given. */
   readonly coverage: Coverage | null
   /** 1 if a finding has at least the severity of `failOn`. */
@@ -32,27 +32,27 @@ export interface LintResult {
  * Checks all releases in the input. A caller that passes no `io` can only lint files in memory.
  * @throws UsageError
  */
-export function runLint(input: LintInput, io: OperationIo = {}): Promise<LintResult & WithNotes> {
-  return collectNotes(io, (collectingIo) => lintReleases(input, collectingIo))
+export function runLint(input: LintInput, io: OperationIo = {}): Promise<LintResult & WithStderrLines> {
+  return collectStderrLines(io, (collectingIo) => lintReleases(input, collectingIo))
 }
 
 async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<LintResult> {
   const { secrets = new KnownSecrets() } = callerIo
   const io = { ...callerIo, secrets }
   const request = await prepareLint(input, io)
-  const lintTargets = await findLintTargets(input, io)
+  const lintTargets = await resolveLintPaths(input, io)
   // Without positional arguments, the files of `-f` are merged into a single release.
   const releases = lintTargets
     ? await checkAllTargets(lintTargets, request, io)
     : [await checkConfiguration(request, io)]
   const coverage = lintTargets?.coverage ? await attachTeamRulesToGaps(lintTargets.coverage, input, io) : null
 
-  const gapFindings = reportGaps(coverage).map(({ finding }) => finding)
+  const gapFindings = listGapFindings(coverage).map(({ finding }) => finding)
   const exitCodes = [
     getLintExitCode(gapFindings, input.failOn),
     ...releases.map(({ verdict, failOn }) => getLintExitCode(verdict.findings, failOn)),
   ]
-  return { configurations: releases, coverage, exitCode: exitCodes.includes(1) ? 1 : 0, secrets }
+  return { releases, coverage, exitCode: exitCodes.includes(1) ? 1 : 0, secrets }
 }
 
 /**
@@ -61,10 +61,10 @@ async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<Lint
  * @throws UsageError
  */
 export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {
-  const loadHostFacts = input.openFacts ?? createHostFactsLoader(io)
+  const loadHostFacts = input.loadHostFacts ?? createHostFactsLoader(io)
   const valuesInputs = input.file ?? input.paths
   await loadHostFacts(input.cluster, valuesInputs)
-  return { ...input, openFacts: loadHostFacts }
+  return { ...input, loadHostFacts }
 }
 
 /**
@@ -72,7 +72,7 @@ export async function prepareLint(input: LintInput, io: ReadingIo): Promise<Lint
  * any team file among them. Returns null if there are no such arguments.
  * @throws UsageError if they contain no release
  */
-export async function findLintTargets(input: LintInput, io: ReadingIo): Promise<LintTargets | null> {
+export async function resolveLintPaths(input: LintInput, io: ReadingIo): Promise<LintTargets | null> {
   const { paths = [], file: filesToMerge, skipOtherFiles = false } = input
   if (paths.length === 0) return null
   if (filesToMerge)
@@ -121,12 +121,12 @@ async function checkAllTargets(
   lintTargets: LintTargets,
   request: LintRequest,
   io: ReadingIo,
-): Promise<readonly CheckedFile[]> {
+): Promise<readonly LintedRelease[]> {
   const { targets } = lintTargets
-  const releases: CheckedFile[] = []
+  const releases: LintedRelease[] = []
   for (const [index, target] of targets.entries()) {
     io.progress?.(`${index + 1} of ${targets.length} configurations checked`)
-    releases.push(await checkTarget(target, { ...request, valuesSources: lintTargets.holders }, io))
+    releases.push(await checkTarget(target, { ...request, valuesSources: lintTargets.valuesSources }, io))
   }
   io.progress?.('') // Clears the progress line.
   return addSharedHostFindings(targets, releases)
@@ -134,13 +134,13 @@ async function checkAllTargets(
 
 /** Formats the report for people, without secrets. */
 export const formatLintText = (
-  { configurations, coverage, secrets }: LintResult,
+  { releases, coverage, secrets }: LintResult,
   options: Pick<ReportOptions, 'verbose' | 'all'> = {},
-): string => secrets.hide(formatLintReport(configurations, { ...options, output: 'text' }, coverage))
+): string => secrets.redactText(formatLintReport(releases, { ...options, output: 'text' }, coverage))
 
 /** Lists all findings as the library returns them, without secrets. */
-export function formatLintJson({ configurations, coverage, secrets }: LintResult): readonly Api.Finding[] {
-  const findings = buildJsonReport(configurations, secrets, coverage)
+export function listRedactedFindings({ releases, coverage, secrets }: LintResult): readonly Api.Finding[] {
+  const findings = buildJsonReport(releases, secrets, coverage)
   // The casts are safe, because hiding secrets changes only strings, not the shape of the findings.
-  return secrets.hideInJson(findings as unknown as Json) as unknown as typeof findings
+  return secrets.redactJson(findings as unknown as Json) as unknown as typeof findings
 }

@@ -10,19 +10,19 @@ import type { ReadingIo } from '../command.ts'
  */
 export type OperationIo = Partial<ReadingIo>
 
-export interface WithNotes {
+export interface WithStderrLines {
   /** Remarks about the inputs, and the reasons why values are rejected. Each ends with a newline. */
-  readonly notes: readonly string[]
+  readonly stderrLines: readonly string[]
 }
 
 /**
  * Runs an operation, and adds the lines that it writes to `err` to its result. Neither the result nor the
  * lines are redacted. A caller that shows them passes `io.secrets`, which collects the secrets to hide.
  */
-export async function collectNotes<Result extends object>(
+export async function collectStderrLines<Result extends object>(
   io: OperationIo,
   operation: (io: ReadingIo) => Promise<Result>,
-): Promise<Result & WithNotes> {
+): Promise<Result & WithStderrLines> {
   const lines: string[] = []
   const collectingIo: ReadingIo = {
     ...io,
@@ -32,5 +32,5 @@ export async function collectNotes<Result extends object>(
     },
   }
   const result = await operation(collectingIo)
-  return { ...result, notes: lines }
+  return { ...result, stderrLines: lines }
 }

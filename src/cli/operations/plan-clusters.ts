@@ -9,8 +9,7 @@ import {
 import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
-import type { PathOrText } from '../read-input.ts'
-import { getInputName } from '../read-input.ts'
+import { type PathOrText, getInputName } from '../read-input.ts'
 
 // The work behind `plan FOLDER`: the next safe upgrade of every virtual cluster in a repository or on a host
 // cluster.
@@ -41,7 +40,7 @@ export async function planClusters(input: ClustersInput, io: ReadingIo): Promise
     throw new UsageError(describeEmptyInputs(input.inputs))
 
   // The secrets in these values must be hidden in everything that is printed later.
-  for (const { importedRelease } of clusters) io.secrets?.add(importedRelease.values)
+  for (const { importedRelease } of clusters) io.secrets?.addInput(importedRelease.values)
 
   // Any unreadable file may install a virtual cluster, unless it is a template or a copy of the chart.
   const isListComplete = importProblems.every(({ hidesNoCluster }) => hidesNoCluster)

@@ -1,4 +1,4 @@
-import { describeHeaderVersion, getHeaderVersion } from '../../core/exchange/import/index.ts'
+import { describeHeaderVersion, getVersionKnownOnlyFromHeader } from '../../core/exchange/import/index.ts'
 import {
   type ClusterDifference,
   compareRepositories,
@@ -12,7 +12,7 @@ import type { AffectedCluster } from '../plan/repositories-report.ts'
 // The work behind `plan --from FOLDER --to FOLDER`, which reviewers run for a pull request: what the change
 // of a repository does to each of its virtual clusters.
 
-export interface Repositories {
+export interface RepositoryVersionsToCompare {
   readonly from: RepositoryVersion
   readonly to: RepositoryVersion
   /** The chart version to assume for virtual clusters whose files have none. */
@@ -33,7 +33,7 @@ const severityRanks = { error: 0, unknown: 1, warning: 2, info: 3, notRunning: 4
 
 /** Finds the virtual clusters that differ between two versions of a repository, with the effects on each. */
 export async function planRepositories(
-  { from, to, chart: fallbackChartVersion }: Repositories,
+  { from, to, chart: fallbackChartVersion }: RepositoryVersionsToCompare,
   io: ReadingIo,
 ): Promise<RepositoriesPlan> {
   const difference = await compareRepositories(from, to, {
@@ -47,7 +47,7 @@ export async function planRepositories(
   io.progress?.('') // Clears the progress line.
 
   const affectedClusters = unsortedClusters.toSorted(compareWorstFirst)
-  const isSafeToApply = difference.gaps.length === 0 && !affectedClusters.some(isHarmedOrUnknown)
+  const isSafeToApply = difference.changedGaps.length === 0 && !affectedClusters.some(isHarmedOrUnknown)
   return { affectedClusters, difference, isSafeToApply }
 }
 
@@ -63,10 +63,10 @@ async function assessCluster(
     .filter((side) => side !== null)
     .map((side) => side.importedRelease)
   // The secrets in these values must be hidden in everything that is printed later.
-  for (const release of releases) io.secrets?.add(release.values)
+  for (const release of releases) io.secrets?.addInput(release.values)
 
   const affectedCluster = await assessClusterDifference(cluster, fallbackChartVersion)
-  const headerVersions = releases.flatMap((release) => getHeaderVersion(release) ?? [])
+  const headerVersions = releases.flatMap((release) => getVersionKnownOnlyFromHeader(release) ?? [])
   const versionSentences = new Set(headerVersions.map(describeHeaderVersion))
   return { ...affectedCluster, notes: [...affectedCluster.notes, ...versionSentences] }
 }
@@ -83,10 +83,10 @@ function getSeverityRank(cluster: AffectedCluster): number {
   if (cluster.change === 'added') return severityRanks.notRunning
   if (cluster.change === 'removed') {
     // A virtual cluster whose name or namespace changes also counts as removed, and that is always an error.
-    const isReplaced = cluster.identity.length > 0
-    const isInstallerMissing = cluster.state.isInstallerFound === false
+    const isReplaced = cluster.identityChanges.length > 0
+    const isInstallerMissing = cluster.latestSnapshot.isInstallerFound === false
     return isInstallerMissing && !isReplaced ? severityRanks.notRunning : severityRanks.error
   }
-  const mildestRank = cluster.isUnknown ? severityRanks.unknown : severityRanks.info
+  const mildestRank = cluster.mayHaveUnknownEffects ? severityRanks.unknown : severityRanks.info
   return Math.min(mildestRank, ...cluster.effects.map(({ severity }) => severityRanks[severity]))
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatPlan } from '../plan/report.ts'
 import { planClusters } from './plan-clusters.ts'
-import { planChange, writeUpgradeFile } from './plan.ts'
+import { planChange, createFileForUpgradeStep } from './plan.ts'
 
 const sides = (from: string, to: string) => ({
   from: [{ name: 'old', text: from }],
@@ -11,18 +11,18 @@ const sides = (from: string, to: string) => ({
 test('a change of texts has a report, its notes and a text', async () => {
   const input = sides('{}', 'controlPlane: {statefulSet: {image: {tag: "0.33.1"}}}')
   const result = await planChange({ ...input, fromChart: 'vcluster-0.36.2', name: 'blue' })
-  if (!result.ok) throw new Error(result.notes.join(''))
-  expect(result.isPossible).toBe(true)
+  if (!result.ok) throw new Error(result.stderrLines.join(''))
+  expect(result.isSafeToApply).toBe(true)
   expect(result.report).toMatchObject({ from: '0.36.2', warnings: [{ rule: 'image-tag-chart-skew' }] })
-  expect(result.notes).toEqual([expect.stringContaining('We have not seen chart 0.36.2')])
+  expect(result.stderrLines).toEqual([expect.stringContaining('We have not seen chart 0.36.2')])
   expect(formatPlan(result)).toMatch(/^blue, on 0\.36\.2: /)
   expect(formatPlan(result, 'markdown')).toMatch(/^### /)
 })
 
 test('running values that their chart rejects have only notes', async () => {
-  const { ok, notes } = await planChange({ ...sides('sync: {toHots: {}}', '{}'), chart: '0.36' })
+  const { ok, stderrLines } = await planChange({ ...sides('sync: {toHots: {}}', '{}'), chart: '0.36' })
   expect(ok).toBe(false)
-  expect(notes.join('')).toContain('old is not what runs')
+  expect(stderrLines.join('')).toContain('old is not what runs')
 })
 
 test('no file is read without an Io', async () => {
@@ -32,7 +32,7 @@ test('no file is read without an Io', async () => {
 test('the file for a version on the way keeps its secrets', async () => {
   const text = 'controlPlane: {statefulSet: {env: [{name: DB_PASSWORD, value: Tr0ub4dor-3}]}}\n'
   const input = { ...sides(text, text), fromChart: '0.34', chart: '0.36' }
-  expect(await writeUpgradeFile(input, { version: 'v0.35.1', isOnlyValues: true })).toMatchObject({
+  expect(await createFileForUpgradeStep(input, { version: 'v0.35.1', isOnlyValues: true })).toMatchObject({
     text: expect.stringContaining('Tr0ub4dor-3'),
   })
 })

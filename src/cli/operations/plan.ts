@@ -1,27 +1,27 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import type { Catalog, JsonObject } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
-import { exposesSecret, createStepFile } from '../../repositories/index.ts'
+import { addsSecretToCommittableFile, createUpgradedFile } from '../../repositories/index.ts'
 import { type ChangeDetails, evaluateChange, planUpgrade } from '../plan/change.ts'
 import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { type LoadedChange, loadChange } from '../plan/load-change.ts'
-import type { ChangeInput } from '../plan/options.ts'
-import { type ReleaseReplacement, toReplacementJson, findReplacement } from '../plan/replacement.ts'
+import type { PlanChangeOptions } from '../plan/options.ts'
+import { type ReleaseReplacement, toReplacementJson, detectReleaseReplacement } from '../plan/replacement.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
 import { stripVersionPrefix } from '../built-in-charts.ts'
-import { describeHeaderVersions } from '../plan/header-comments.ts'
+import { describeVersionsFromComments } from '../plan/header-comments.ts'
 
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
 
-export interface PlanOutcome {
+export interface PlanSuccess {
   readonly ok: true
   /** What `plan --output json` prints, and the library returns. */
   readonly report: PlanJson
   /**
    * False if the change replaces the release, is harmful or rejected, lacks values, or has an unknown effect.
    */
-  readonly isPossible: boolean
+  readonly isSafeToApply: boolean
   /** The data for the text and Markdown formats. */
   readonly details: ChangeDetails | ReleaseReplacement
 }
@@ -29,7 +29,7 @@ export interface PlanOutcome {
 /**
  * `ok` is false if a file cannot be read, or if the running chart rejects its values. `stderrLines` says why.
  */
-export type PlanResult = (PlanOutcome | { readonly ok: false }) & WithNotes
+export type PlanResult = (PlanSuccess | { readonly ok: false }) & WithStderrLines
 
 type FileResult = { readonly ok: true; readonly text: string } | { readonly ok: false }
 
@@ -53,23 +53,28 @@ const patchVersionPattern = /^(?<minor>\d+\.\d+)\..*$/
  * Finds out what a change does to one running virtual cluster, and the steps to apply it.
  * @throws UsageError
  */
-export function planChange(input: ChangeInput, callerIo: OperationIo = {}): Promise<PlanResult> {
-  return collectNotes(callerIo, async (io): Promise<PlanOutcome | { readonly ok: false }> => {
+export function planChange(input: PlanChangeOptions, callerIo: OperationIo = {}): Promise<PlanResult> {
+  return collectStderrLines(callerIo, async (io): Promise<PlanSuccess | { readonly ok: false }> => {
     const change = await loadChange(io, input)
     return change ? planLoadedChange(change) : { ok: false }
   })
 }
 
-async function planLoadedChange(change: LoadedChange): Promise<PlanOutcome> {
+async function planLoadedChange(change: LoadedChange): Promise<PlanSuccess> {
   // With another name or namespace, the installer removes the release and creates a new one.
-  const replacement = findReplacement(change)
+  const replacement = detectReleaseReplacement(change)
   if (replacement)
-    return { ok: true, report: toReplacementJson(replacement), isPossible: false, details: replacement }
+    return { ok: true, report: toReplacementJson(replacement), isSafeToApply: false, details: replacement }
 
   const details = await evaluateChange(change)
   const report = toPlanJson(details)
-  const hasAllValues = details.missing.length === 0
-  return { ok: true, report, isPossible: hasAllValues && !details.isRejected && !report.isUnknown, details }
+  const hasAllValues = details.unreadableValuesNotes.length === 0
+  return {
+    ok: true,
+    report,
+    isSafeToApply: hasAllValues && !details.isHarmfulOrRejected && !report.isUnknown,
+    details,
+  }
 }
 
 /**
@@ -78,15 +83,15 @@ async function planLoadedChange(change: LoadedChange): Promise<PlanOutcome> {
  * identity. If that file cannot be edited, only the values are returned.
  * @throws UsageError
  */
-export function writeUpgradeFile(
-  input: ChangeInput,
+export function createFileForUpgradeStep(
+  input: PlanChangeOptions,
   { version, isOnlyValues }: FileRequest,
   callerIo: OperationIo = {},
-): Promise<FileResult & WithNotes> {
-  return collectNotes(callerIo, async (io): Promise<FileResult> => {
+): Promise<FileResult & WithStderrLines> {
+  return collectStderrLines(callerIo, async (io): Promise<FileResult> => {
     const change = await loadChange(io, input)
     if (!change) return { ok: false }
-    for (const sentence of describeHeaderVersions(change.versionsFromComments)) io.err(`${sentence}\n`)
+    for (const sentence of describeVersionsFromComments(change.versionsFromComments)) io.err(`${sentence}\n`)
     const step = await findUpgradeStep(change, version)
     if (!isOnlyValues) return rewriteRunningFile(change, step, io)
     const valuesFile = await createFile(change, step, null)
@@ -130,13 +135,13 @@ async function rewriteRunningFile(
   // An installer's file gets committed, so it may only contain secrets that such a file already has.
   const fileName = runningSide.sources[0]?.name ?? ''
   const edit = { name: fileName, before: joinInstallerFileTexts(change), after: text }
-  if (exposesSecret(edit, listSecrets(step.values))) {
+  if (addsSecretToCommittableFile(edit, listSecrets(step.values))) {
     io.err(
       `The new values have a secret that ${fileName} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
     )
     return { ok: false }
   }
-  if (!newFile.hasVersion) {
+  if (!newFile.hasNewChartVersion) {
     io.err(`The chart version is not in this file. Change it to ${step.catalog.chartVersion} where it is.\n`)
   }
   return { ok: true, text }
@@ -149,7 +154,11 @@ async function rewriteRunningFile(
 function createFile(change: LoadedChange, step: ChartWithValues, originalText: string | null) {
   // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
   const wrapperKey = change.installer.wrapper
-  return createStepFile(originalText, { release: change.config.release.name, ...step, wrapper: wrapperKey })
+  return createUpgradedFile(originalText, {
+    releaseName: change.config.release.name,
+    ...step,
+    wrapperChartKey: wrapperKey,
+  })
 }
 
 /** Returns the text of the `--from` file, and that of the `--to` file unless it is a plain values file. */

@@ -1,4 +1,4 @@
-import type { ExplainedManifest } from '../../core/chart/origins/index.ts'
+import type { ManifestWithOrigins } from '../../core/chart/origins/index.ts'
 import { type JsonObject, parseKubeVersion } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
 import { helmTemplateDefaults, type ReadingIo } from '../command.ts'
@@ -6,7 +6,7 @@ import { type LoadedRelease, loadRelease, type ReleaseInput } from '../load-rele
 import { hostOptions, defineReleaseOptions } from '../options/common.ts'
 import type { OptionTable } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
 import { warnIfChartUnverified } from '../built-in-charts.ts'
 import { renderRelease } from '../render-release.ts'
 
@@ -21,7 +21,7 @@ export const renderOptions = {
  * Adds `explain`, for the CLI and the library. The MCP tool does not have it: an assistant asks for single
  * objects instead.
  */
-export const explainedRenderOptions = {
+export const renderOptionsWithExplainFlag = {
   ...renderOptions,
   explain: {
     type: 'flag',
@@ -41,7 +41,7 @@ interface RenderSuccess {
    * What `render --output json` prints and the library returns: the objects (`docs`), the vCluster
    * configuration and its hash. Secrets are not redacted, because this output gets installed.
    */
-  readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly ExplainedManifest[] }
+  readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly ManifestWithOrigins[] }
 }
 
 /** `ok` is false if the values cannot be read, or if Helm would reject them. `stderrLines` says why. */
@@ -51,8 +51,11 @@ type RenderResult = RenderSuccess | { readonly ok: false }
  * Renders the objects that Helm would create.
  * @throws UsageError
  */
-export function renderObjects(input: RenderInput, io: OperationIo = {}): Promise<RenderResult & WithNotes> {
-  return collectNotes(io, (collectingIo) => loadAndRender(input, collectingIo))
+export function renderObjects(
+  input: RenderInput,
+  io: OperationIo = {},
+): Promise<RenderResult & WithStderrLines> {
+  return collectStderrLines(io, (collectingIo) => loadAndRender(input, collectingIo))
 }
 
 async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderResult> {
@@ -80,14 +83,14 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
  * @throws UsageError if the values are too large for that
  */
 async function explainManifests(
-  manifests: readonly ExplainedManifest[],
+  manifests: readonly ManifestWithOrigins[],
   { chart, release }: LoadedRelease,
   {
     values,
     isUpgrade,
     kubeVersion,
   }: { readonly values: JsonObject; readonly isUpgrade: boolean; readonly kubeVersion: string },
-): Promise<readonly ExplainedManifest[]> {
+): Promise<readonly ManifestWithOrigins[]> {
   const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
   const traces = traceSettings(chart, { overrides: values, release: { ...release, isUpgrade }, kubeVersion })
   if (!traces) {

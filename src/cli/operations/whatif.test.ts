@@ -7,14 +7,14 @@ test('a failed node has its answers', async () => {
   expect(await simulateFailure({ file: file('{}'), nodes: 2, nodeOff: ['1'] })).toMatchObject({
     kind: 'pods',
     report: { outlives: { node: 'no' }, off: { nodes: ['1'] } },
-    notes: [],
+    stderrLines: [],
   })
 })
 
 test('rejected values have only notes', async () => {
   expect(await simulateFailure({ file: file('sync: {toHots: {}}'), chart: '0.36' })).toEqual({
     ok: false,
-    notes: [expect.stringMatching(/^values:1:\d+: /)],
+    stderrLines: [expect.stringMatching(/^values:1:\d+: /)],
   })
 })
 

@@ -1,4 +1,8 @@
-import { buildFailureTable, type FailureRow, modelInstallation } from '../../core/cluster/failures/index.ts'
+import {
+  buildFailureTable,
+  type FailureTableRow,
+  buildInstallationModel,
+} from '../../core/cluster/failures/index.ts'
 import { countTaintedNodes, type HostFacts } from '../../core/cluster/host/index.ts'
 import {
   defaultConfig,
@@ -7,10 +11,10 @@ import {
   type MachinePlan,
   type Manifest,
   deriveValuesOnly,
+  type Config,
 } from '../../core/index.ts'
-import type { Config } from '../../core/config.ts'
 import type { ReadingIo } from '../command.ts'
-import { openHostFacts } from '../host-files.ts'
+import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { type LoadedRelease, loadRelease, getExplicitReleaseNames } from '../load-release.ts'
 import { loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
@@ -18,28 +22,28 @@ import { type MachinesReport, buildMachinesReport } from '../whatif/machines.ts'
 import { readNodeFailure } from '../whatif/node-failure.ts'
 import type { WhatifInput } from '../whatif/options.ts'
 import { type PodsReport, buildPodsReport } from '../whatif/pods.ts'
-import { type RunningReport, buildRunningReport } from '../whatif/running.ts'
-import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { type RunningClustersReport, buildRunningClustersReport } from '../whatif/running.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
 import { renderRelease } from '../render-release.ts'
-import { readReleaseContext } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/release-context.ts'
 import { addTeamDefaults } from '../team-options.ts'
 
 // The work behind `whatif`, shared by the command, the library and the MCP server. It simulates pods on the
 // nodes of a host cluster, machines for Standalone and Docker, or the virtual clusters that host facts list.
 
 /** `report` is what `whatif --output json` prints, and the library returns. */
-export type WhatifOutcome = { readonly ok: true } & (
-  | { readonly kind: 'pods'; readonly report: PodsReport; readonly rows: readonly FailureRow[] }
+export type WhatifSuccess = { readonly ok: true } & (
+  | { readonly kind: 'pods'; readonly report: PodsReport; readonly rows: readonly FailureTableRow[] }
   | { readonly kind: 'machines'; readonly report: MachinesReport; readonly machines: MachinePlan }
   /**
    * The report is about the virtual clusters that run according to the host facts, because there is no values
    * file.
    */
-  | { readonly kind: 'running'; readonly report: RunningReport }
+  | { readonly kind: 'running'; readonly report: RunningClustersReport }
 )
 
 /** `ok` is false if the values cannot be read, or if Helm would reject them. `stderrLines` says why. */
-export type WhatifResult = (WhatifOutcome | { readonly ok: false }) & WithNotes
+export type WhatifResult = (WhatifSuccess | { readonly ok: false }) & WithStderrLines
 
 /** The release of the values file, ready to be simulated. */
 interface SimulatedRelease {
@@ -54,19 +58,19 @@ interface SimulatedRelease {
  * @throws UsageError
  */
 export function simulateFailure(input: WhatifInput, io: OperationIo = {}): Promise<WhatifResult> {
-  return collectNotes(io, (collectingIo) => chooseAndRunSimulation(input, collectingIo))
+  return collectStderrLines(io, (collectingIo) => chooseAndRunSimulation(input, collectingIo))
 }
 
 async function chooseAndRunSimulation(
   input: WhatifInput,
   io: ReadingIo,
-): Promise<WhatifOutcome | { readonly ok: false }> {
+): Promise<WhatifSuccess | { readonly ok: false }> {
   const teamFile = await loadTeamFile(io, input, input.file?.[0])
   const options = addTeamDefaults(input, 'whatif', teamFile)
   const { cluster: hostFactFiles, file: valuesFiles } = options
-  const hostFacts = await openHostFacts(io, hostFactFiles, valuesFiles)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, valuesFiles)
   if (!valuesFiles && hostFacts?.virtualClusters?.length) {
-    return { ok: true, kind: 'running', report: buildRunningReport(hostFacts, options) }
+    return { ok: true, kind: 'running', report: buildRunningClustersReport(hostFacts, options) }
   }
 
   const release = await loadAndRenderRelease(options, hostFacts, io)
@@ -83,7 +87,7 @@ async function loadAndRenderRelease(
   io: ReadingIo,
 ): Promise<SimulatedRelease | null> {
   const loadedRelease = await loadRelease(io, options, defaultConfig.release)
-  const configWithoutValues = readReleaseContext(options, loadedRelease, hostFacts)
+  const configWithoutValues = buildConfigWithoutValues(options, loadedRelease, hostFacts)
   const kubeVersion = configWithoutValues.cluster.kubeVersion ?? defaultKubeVersion
   const { isUpgrade } = configWithoutValues.release
   const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
@@ -96,7 +100,7 @@ function simulateMachines(
   { loadedRelease }: SimulatedRelease,
   machines: MachinePlan,
   options: WhatifInput,
-): WhatifOutcome {
+): WhatifSuccess {
   const report = addHeaderVersion(buildMachinesReport(machines, options), loadedRelease)
   return { ok: true, kind: 'machines', report, machines }
 }
@@ -105,14 +109,14 @@ function simulatePods(
   { loadedRelease, config, manifests }: SimulatedRelease,
   hostFacts: HostFacts | null,
   options: WhatifInput,
-): WhatifOutcome {
-  const { effective } = deriveValuesOnly(config, loadedRelease.chart.catalog)
+): WhatifSuccess {
+  const { effectiveValues } = deriveValuesOnly(config, loadedRelease.chart.catalog)
   const taintedNodeCount = options.tainted ?? (hostFacts && countTaintedNodes(hostFacts))
   // `allNodes` also models the nodes without pods, which are otherwise left out for speed.
-  const installation = modelInstallation(
+  const installation = buildInstallationModel(
     config,
-    { manifests, effective },
-    { allNodes: true, tainted: taintedNodeCount },
+    { manifests, effectiveValues },
+    { shouldIncludeEmptyNodes: true, taintedNodeCount },
   )
   if (!installation) throw new UsageError('these values render no control plane')
   const failure = readNodeFailure(installation.nodes, options)

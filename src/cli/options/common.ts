@@ -1,13 +1,21 @@
-import { platformIds, severities, type Severity, type InstallerId, installerIds } from '../../core/index.ts'
+import {
+  platformIds,
+  severities,
+  type Severity,
+  type InstallerId,
+  installerIds,
+  type Release,
+  type Licence,
+  type ClusterPurpose,
+} from '../../core/index.ts'
 import type { OptionTable, OptionValues } from './table.ts'
-import type { Release, Licence, ClusterPurpose } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Declares the options that several commands share. Parsing, help and shell completion are generated from
 // these declarations.
 
 /** The words that each option accepts, on the command line and in requests from other programs. */
-export const optionValues = {
+export const allowedChoices = {
   purpose: ['development', 'staging', 'production'],
   installer: installerIds,
   platform: platformIds,
@@ -26,7 +34,7 @@ export const optionValues = {
 }
 
 /** Helm's options for single values. */
-export const setOptions = {
+export const helmSetOptions = {
   set: { type: 'list', argument: 'KEY=VALUE', help: 'single values, as in Helm' },
   setString: { type: 'list', argument: 'KEY=VALUE', help: 'the same, always as strings' },
   setJson: { type: 'list', argument: 'KEY=JSON', help: 'the same, as JSON' },
@@ -42,7 +50,7 @@ export const valuesOptions = {
     argument: 'FILE',
     help: 'values file, HelmRelease, Application or other file that "convert" reads, - for standard input; several are merged like in Helm',
   },
-  ...setOptions,
+  ...helmSetOptions,
   chart: {
     type: 'string',
     argument: 'CHART',
@@ -76,7 +84,7 @@ export const hostOptions = {
   purpose: {
     type: 'choice',
     argument: 'WORD',
-    choices: optionValues.purpose,
+    choices: allowedChoices.purpose,
     formerName: { key: 'intent' },
     help: 'what the virtual cluster is for',
     defaultDescription: 'production if anything has several replicas, else development',
@@ -84,7 +92,7 @@ export const hostOptions = {
   platform: {
     type: 'choice',
     argument: 'WORD',
-    choices: optionValues.platform,
+    choices: allowedChoices.platform,
     help: 'where the host cluster runs',
   },
   nodes: {
@@ -94,19 +102,19 @@ export const hostOptions = {
   },
   zones: { type: 'count', argument: 'N', help: 'number of their availability zones' },
   kubeVersion: { type: 'string', argument: 'VERSION', help: 'Kubernetes version of the host cluster' },
-  licence: { type: 'choice', argument: 'WORD', choices: optionValues.licence, help: 'licence of vCluster' },
+  licence: { type: 'choice', argument: 'WORD', choices: allowedChoices.licence, help: 'licence of vCluster' },
 } as const satisfies OptionTable
 
-export type HostOptions = OptionValues<typeof hostOptions>
+export type HostOptionValues = OptionValues<typeof hostOptions>
 
 /** A whole configuration: values, release and host cluster. */
 export const defineConfigurationOptions = (defaults: Pick<Release, 'name' | 'namespace'>) =>
   ({ ...defineReleaseOptions(defaults), ...hostOptions }) as const satisfies OptionTable
 
-export type ConfigurationOptions = OptionValues<ReturnType<typeof defineConfigurationOptions>>
+export type ConfigurationOptionValues = OptionValues<ReturnType<typeof defineConfigurationOptions>>
 
 /** `--cluster`, which names files with the output of kubectl. */
-export const clusterOption = {
+export const hostFactFilesOption = {
   type: 'list',
   argument: 'FILE',
   help: 'facts about the host cluster, from the output of kubectl (see "cluster --help"); other options win',
@@ -128,7 +136,7 @@ export const defineInstallerOption = (defaultDescription: string) =>
   ({
     type: 'choice',
     argument: 'WORD',
-    choices: optionValues.installer,
+    choices: allowedChoices.installer,
     help: 'what installs the release',
     defaultDescription,
   }) as const satisfies OptionTable[string]

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from 'vitest'
 import { commands } from '../commands.ts'
 import { tryRun } from '../try-run.fixture.ts'
-import { batchOption, hostOptions, defineOutputOption, setOptions } from './common.ts'
-import { checkOptions, parseOptions } from './parse.ts'
+import { batchOption, hostOptions, defineOutputOption, helmSetOptions } from './common.ts'
+import { parseOptionsObject, parseOptions } from './parse.ts'
 import { toFlag } from './table.ts'
 
 const table = {
   ...hostOptions,
-  set: setOptions.set,
+  set: helmSetOptions.set,
   output: defineOutputOption(['text', 'json']),
   batch: batchOption,
 }
@@ -30,7 +30,7 @@ describe('arguments and objects', () => {
     ],
   ])('%j has typed values', (args, passed, values) => {
     expect(parseOptions(table, args).options).toEqual({ output: 'text', ...values })
-    expect(checkOptions(table, passed)).toEqual({ output: 'text', ...values })
+    expect(parseOptionsObject(table, passed)).toEqual({ output: 'text', ...values })
   })
 
   test.each<[string[], object, string]>([
@@ -41,7 +41,7 @@ describe('arguments and objects', () => {
     [['--zones'], { zones: true }, "Option '--zones <value>' argument missing"],
   ])('%j has one message', (args, passed, message) => {
     expect(() => parseOptions(table, args)).toThrow(message)
-    expect(() => checkOptions(table, passed)).toThrow(message)
+    expect(() => parseOptionsObject(table, passed)).toThrow(message)
   })
 
   it('rejects other arguments beside one that stands alone', () => {

@@ -41,7 +41,7 @@ export function parseOptions<Table extends OptionTable>(
 
   const hasSeveralArguments = passedEntries.length + positionals.length > 1
   if (hasSeveralArguments) assertOptionsCanBeCombined(table, Object.keys(passedOptions))
-  return { options: checkOptions(table, passedOptions), positionals }
+  return { options: parseOptionsObject(table, passedOptions), positionals }
 }
 
 /**
@@ -49,7 +49,7 @@ export function parseOptions<Table extends OptionTable>(
  * defaults. The value of a former key is also set under the current one.
  * @throws UsageError
  */
-export function checkOptions<Table extends OptionTable>(
+export function parseOptionsObject<Table extends OptionTable>(
   table: Table,
   passedOptions: object,
 ): OptionValues<Table> {
@@ -80,7 +80,7 @@ export function checkOptions<Table extends OptionTable>(
  * Returns the text if it is one of the choices.
  * @throws UsageError otherwise, with a message that starts with `labelInErrors`
  */
-export function readChoice<Choice extends string>(
+export function parseChoiceOrThrow<Choice extends string>(
   labelInErrors: string,
   text: string,
   choices: readonly Choice[],
@@ -141,7 +141,7 @@ function parseValue(flag: string, declaration: OptionDeclaration, value: unknown
     if (declaration.describeInvalidValue && !declaration.choices.includes(lastText)) {
       throw new UsageError(declaration.describeInvalidValue(lastText))
     }
-    return readChoice(flag, lastText, declaration.choices)
+    return parseChoiceOrThrow(flag, lastText, declaration.choices)
   }
   if (declaration.type === 'list') return texts
   if (declaration.type === 'count') return parseCount(flag, lastText)

@@ -11,15 +11,15 @@ import {
 import { defaultConfig, type Path } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  findNewFindings,
-  type NewWarning,
-  renderReleaseWithExactChart,
+  collectFindingsForReport,
+  type PlanReportWarning,
+  renderReleaseWithGivenPatchVersion,
 } from '../../core/operate/plan/plan.ts'
 import {
   addInstallerEffects,
   type ClusterDifference,
   findInstallerHeadline,
-  getAppliedValues,
+  mergeValuesThatFluxPreserves,
   isHarmful,
   listInstallerFieldEffects,
   describeReplacement,
@@ -40,7 +40,7 @@ interface RenderedChange {
   readonly after: RenderedRelease
   /** The paths of values that have errors only after the change. */
   readonly invalidPaths: readonly Path[]
-  readonly warnings: readonly NewWarning[]
+  readonly warnings: readonly PlanReportWarning[]
 }
 
 const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
@@ -59,13 +59,13 @@ export async function assessClusterDifference(
   difference: ClusterDifference,
   fallbackChartVersion: string | undefined,
 ): Promise<AffectedCluster> {
-  const { before, after, identity: identityChanges } = difference
+  const { before, after, identityChanges } = difference
   // Another name or namespace makes it another release.
   if (identityChanges.length > 0) return assessReplacement(difference, fallbackChartVersion)
   if (!before || !after) return assessAdditionOrRemoval(difference)
 
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const values = getAppliedValues(
+  const values = mergeValuesThatFluxPreserves(
     { ...before, values: before.importedRelease.values },
     { ...after, values: after.importedRelease.values },
   )
@@ -81,7 +81,7 @@ async function assessReplacement(
   difference: ClusterDifference,
   fallbackChartVersion: string | undefined,
 ): Promise<AffectedCluster> {
-  const { state: snapshot, identity: identityChanges } = difference
+  const { latestSnapshot: snapshot, identityChanges } = difference
   const runningRelease = await renderRunningRelease(snapshot.importedRelease, fallbackChartVersion)
   // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and may
   // keep the release running.
@@ -108,7 +108,7 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
   const [unknownTitle] = listUnknownTitles(difference)
   if (unknownTitle) return { ...assessment, change: 'unknown', title: unknownTitle }
   if (!difference.after) return { ...assessment, change: 'removed', title: describeRemoval(difference) }
-  const title = difference.state.isInstallerFound
+  const title = difference.latestSnapshot.isInstallerFound
     ? 'New virtual cluster'
     : 'New, but we did not find what installs it'
   return { ...assessment, change: 'added', title }
@@ -116,7 +116,7 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
 
 /** Without the chart, only the fields of the installer can be compared. */
 function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
-  const installerReport = difference.installer
+  const installerReport = difference.installerReport
   const effects = listInstallerFieldEffects(installerReport)
   // Only a harmful change of the installer matters more than the unknown version.
   const shouldIgnoreWarnings = true
@@ -126,7 +126,7 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(effects),
-    isUnknown: true,
+    mayHaveUnknownEffects: true,
     effects,
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
@@ -140,16 +140,16 @@ function assessUpdate(
   const valueEffects = [...listChangeEffects(before, after, invalidPaths)]
   if (difference.losesNamespace) valueEffects.unshift(namespacePrunedEffect)
   const rows = buildChangeRows(before, after, valueEffects)
-  const effects = addInstallerEffects(valueEffects, difference.installer)
+  const effects = addInstallerEffects(valueEffects, difference.installerReport)
   const title = chooseUpdateTitle(difference, { allEffects: effects, valueEffects, rows })
 
   const notes = listUnknownTitles(difference).filter((unknownTitle) => unknownTitle !== title)
-  if (difference.state.isInstallerFound === false)
+  if (difference.latestSnapshot.isInstallerFound === false)
     notes.push('We did not find what installs it. The effects apply if it runs.')
   notes.push(...warnings.map(formatWarning))
 
-  const change = getUpdateKind(listInstallerFieldEffects(difference.installer))
-  return { ...createEmptyAssessment(difference), change, effects, rows, notes, title }
+  const change = getUpdateKind(listInstallerFieldEffects(difference.installerReport))
+  return { ...createEmptyAssessment(difference), change, effects, changedValues: rows, notes, title }
 }
 
 function chooseUpdateTitle(
@@ -163,7 +163,10 @@ function chooseUpdateTitle(
   // If something is unknown, the title says so, unless a harmful effect is certain anyway.
   const [unknownTitle] = listUnknownTitles(difference)
   if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
-  const installerTitle = findInstallerHeadline(difference.installer, hasHarmfulEffect(update.valueEffects))
+  const installerTitle = findInstallerHeadline(
+    difference.installerReport,
+    hasHarmfulEffect(update.valueEffects),
+  )
   return installerTitle ?? buildChangeHeadline(update.rows, update.valueEffects).title
 }
 
@@ -178,12 +181,13 @@ function getUpdateKind(installerEffects: readonly ChangeEffect[]): 'removed' | '
 
 function createEmptyAssessment(difference: ClusterDifference): Omit<AffectedCluster, 'change' | 'title'> {
   const isUnknown =
-    difference.unknown.length > 0 || difference.installer.changes.some((change) => change.isUnknown)
-  return { ...difference, isUnknown, effects: [], rows: [], notes: [] }
+    difference.unknownReasons.length > 0 ||
+    difference.installerReport.changes.some((change) => change.isUnknown)
+  return { ...difference, mayHaveUnknownEffects: isUnknown, effects: [], changedValues: [], notes: [] }
 }
 
 function listUnknownTitles(difference: ClusterDifference): readonly string[] {
-  return difference.unknown.map((reason) => titlesByUnknownReason[reason])
+  return difference.unknownReasons.map((reason) => titlesByUnknownReason[reason])
 }
 
 /**
@@ -219,9 +223,9 @@ async function renderChange(
     ...defaultConfig,
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
-  const before = renderReleaseWithExactChart(config, oldChart, oldRelease.values, nodeJsEncodings)
-  const after = renderReleaseWithExactChart(config, newChart, newRelease.values, nodeJsEncodings)
-  const { errors, warnings } = findNewFindings(
+  const before = renderReleaseWithGivenPatchVersion(config, oldChart, oldRelease.values, nodeJsEncodings)
+  const after = renderReleaseWithGivenPatchVersion(config, newChart, newRelease.values, nodeJsEncodings)
+  const { errors, warnings } = collectFindingsForReport(
     {
       config: defaultConfig,
       runningRelease: before,

@@ -4,7 +4,7 @@ import {
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
-import { findNewFindings, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { collectFindingsForReport, renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
 import {
   chartVersionSchema,
   type SchemaOutput,
@@ -16,7 +16,7 @@ import {
   valuesInputSchema,
 } from '../../core/text/requests/fields.ts'
 import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
-import { answerEach } from '../lines.ts'
+import { answerJsonLines } from '../lines.ts'
 import { toEffectJson } from './json.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 
@@ -45,8 +45,8 @@ const releaseCache = new Map<string, RenderedRelease>()
 const maxCacheSize = 64
 
 /** Answers each line of `plan --batch` with the effects of its change. */
-export function planLines(lines: readonly string[]): Promise<string> {
-  return answerEach(lines, { type: requestSchema, answer: answerChange })
+export function answerPlanBatch(lines: readonly string[]): Promise<string> {
+  return answerJsonLines(lines, { requestSchema, answerRequest: answerChange })
 }
 
 async function answerChange(request: ChangeRequest): Promise<object> {
@@ -67,7 +67,7 @@ async function answerChange(request: ChangeRequest): Promise<object> {
     firstInstalledMinor: from.created && stripVersionPrefix(from.created),
   }
   const newRelease = renderWithCache(to.chart, newChart, newValues.values)
-  const { errors } = findNewFindings(
+  const { errors } = collectFindingsForReport(
     {
       config: defaultConfig,
       runningRelease,
@@ -99,7 +99,7 @@ function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonO
   const cacheKey = `${chartVersion} ${JSON.stringify(values)}`
   const cachedRelease = releaseCache.get(cacheKey)
   if (cachedRelease) return cachedRelease
-  const release = renderReleaseWithExactChart(defaultConfig, chart, values, nodeJsEncodings)
+  const release = renderReleaseWithGivenPatchVersion(defaultConfig, chart, values, nodeJsEncodings)
   if (releaseCache.size >= maxCacheSize) releaseCache.clear()
   releaseCache.set(cacheKey, release)
   return release

@@ -1,10 +1,10 @@
-import { loadIntermediateVersions } from '../../core/chart/load-version.ts'
+import { loadIntermediateCharts } from '../../core/chart/load-version.ts'
 import {
   migrateRunningOverrides,
   type ChangedValueRow,
   type ChangeEffect,
   compareValues,
-  sumEffectsOfUpgradePath,
+  combineEffectsOfUpgradePath,
   namespacePrunedEffect,
   buildChangeRows,
   listSkippedMinorEffects,
@@ -12,24 +12,24 @@ import {
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
 import { type DeriveOptions, type JsonObject } from '../../core/index.ts'
-import { type NewWarning, type Plan, type PlanInput, buildPlan } from '../../core/operate/plan/plan.ts'
+import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '../../core/operate/plan/plan.ts'
 import {
   type ChangedFile,
   compareInstallers,
-  findImportedDefinition,
-  getAppliedValues,
+  findInstallerWithoutFolder,
+  mergeValuesThatFluxPreserves,
   type InstallerReport,
   isHarmful,
   listInstallerFieldEffects,
   type PlannedChange,
-  type ReleaseVersion,
-  listPrunableNamespaces,
+  type ReleaseSide,
+  mapNamespacesToPrunability,
 } from '../../repositories/index.ts'
 import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { createTeamCheck } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { findWrapperChartFolder, listFilesForPlanCommands } from './input-files.ts'
-import { describeSavingFiles } from './save-files.ts'
+import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
 
 // Plans one change for `plan --from FILE --to FILE`. It compares the running side (`--from`) with the new
@@ -43,10 +43,10 @@ export interface ChangeDetails
   extends PlannedChange, Pick<LoadedChange, 'newChartSupport' | 'assumed' | 'versionsFromComments'> {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
-  readonly warnings: readonly NewWarning[]
+  readonly warnings: readonly PlanReportWarning[]
   /** The file before and after the change; null unless both sides have a file, of the same kind. */
   readonly file: ChangedFile | null
-  readonly isRejected: boolean
+  readonly isHarmfulOrRejected: boolean
 }
 
 interface RenderedNewSide {
@@ -82,13 +82,13 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
     rows: buildChangeRows(runningRelease, newRelease, effects),
     plan,
     newChartSupport: change.newChartSupport,
-    missing: change.missing,
-    installer: installerReport,
+    unreadableValuesNotes: change.missing,
+    installerReport,
     assumed: change.assumed,
     versionsFromComments: change.versionsFromComments,
     warnings: plan.findings.warnings,
     file: findChangedFile(change),
-    isRejected: hasHarmOrRejection(analysis, effects),
+    isHarmfulOrRejected: hasHarmOrRejection(analysis, effects),
   }
 }
 
@@ -99,7 +99,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
   const newVersion = summariseNewSide(change)
   const installerReport = compareInstallers(runningVersion, newVersion)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = getAppliedValues(runningVersion, newVersion)
+  const newValues = mergeValuesThatFluxPreserves(runningVersion, newVersion)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
     ({ severity }) => severity === 'error',
@@ -117,16 +117,16 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
     assumedReleaseFields: change.assumed.filter((field) => field !== 'version'),
     hasLegacyValuesFormat: change.hasLegacyRunningValues,
     hasInstallerFile: runningSide.installer !== null && runningSide.file !== null,
-    migrationMessages: requiredMigrations.map((migration) => migration.words),
-    buildSaveFilesBlocks: describeSavingFiles,
+    migrationMessages: requiredMigrations.map((migration) => migration.description),
+    buildSaveFilesBlocks: buildSaveValuesBlocks,
     harmfulFileEffects: [...listNamespaceLossEffects(change), ...harmfulInstallerEffects],
   })
   return { plan, newRelease, requiredMigrations, installerReport }
 }
 
-function summariseRunningSide({ runningSide, charts }: LoadedChange): ReleaseVersion {
+function summariseRunningSide({ runningSide, charts }: LoadedChange): ReleaseSide {
   return {
-    definition: findImportedDefinition(runningSide, runningSide.sources),
+    definition: findInstallerWithoutFolder(runningSide, runningSide.sources),
     version: charts.runningChart.catalog.chartVersion,
     values: runningSide.values,
   }
@@ -141,8 +141,8 @@ function summariseNewSide({
   newSideAsWritten,
   newSideWithSetFlags,
   charts,
-}: LoadedChange): ReleaseVersion {
-  const definition = findImportedDefinition(newSideAsWritten, newSideAsWritten.sources)
+}: LoadedChange): ReleaseSide {
+  const definition = findInstallerWithoutFolder(newSideAsWritten, newSideAsWritten.sources)
   const hasNoVersion = newSideAsWritten.exactChartVersion === null && newSideAsWritten.declaredChart === null
   const isVersionMissing = definition !== null && hasNoVersion && runningSide.exactChartVersion !== null
   return {
@@ -176,10 +176,7 @@ function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): 
  */
 async function loadUpgradeCharts({ charts }: LoadedChange): Promise<PlanInput['chart']> {
   const { runningChart, newChart } = charts
-  const intermediateCharts = await loadIntermediateVersions(
-    runningChart.catalog.minor,
-    newChart.catalog.minor,
-  )
+  const intermediateCharts = await loadIntermediateCharts(runningChart.catalog.minor, newChart.catalog.minor)
   if (runningChart.catalog.minor === newChart.catalog.minor) return newChart
   return { ...newChart, runningChart, intermediateCharts }
 }
@@ -233,8 +230,8 @@ function listNamespaceLossEffects({
 }: LoadedChange): readonly ChangeEffect[] {
   if (runningSide.kind !== 'flux' || newSideAsWritten.kind !== 'flux') return []
   const { namespace } = config.release
-  const runningNamespaces = listPrunableNamespaces(runningSide.sources.map(({ text }) => text))
-  const newNamespaces = listPrunableNamespaces(newSideAsWritten.sources.map(({ text }) => text))
+  const runningNamespaces = mapNamespacesToPrunability(runningSide.sources.map(({ text }) => text))
+  const newNamespaces = mapNamespacesToPrunability(newSideAsWritten.sources.map(({ text }) => text))
   const isPrunable = runningNamespaces.get(namespace) === true
   return isPrunable && !newNamespaces.has(namespace) ? [namespacePrunedEffect] : []
 }
@@ -248,7 +245,7 @@ function listAllEffects(
   const invalidPaths = plan.findings.errors.flatMap(({ paths }) => paths.slice(0, 1))
   return [
     ...listNamespaceLossEffects(change),
-    ...sumEffectsOfUpgradePath(runningRelease, plan.intermediateUpgrades, newRelease, invalidPaths),
+    ...combineEffectsOfUpgradePath(runningRelease, plan.intermediateUpgrades, newRelease, invalidPaths),
     ...listSkippedMinorEffects(runningRelease, newRelease),
   ]
 }

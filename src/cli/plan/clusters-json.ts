@@ -4,7 +4,7 @@ import {
   describeRunningState,
   groupBySharedVersion,
 } from '../../repositories/index.ts'
-import { formatInstallerJson } from './json.ts'
+import { toInstallerReportJson } from './json.ts'
 import { toSettingsJson } from './settings-json.ts'
 
 // The output of `plan FOLDER --output json`: all virtual clusters with their next safe upgrade. Its field
@@ -68,7 +68,7 @@ function toClusterJson(cluster: AssessedCluster): object {
     ahead: cluster.laterUpgradeNotes,
     needsDecision: cluster.needsDecision,
     ...toSettingsJson(cluster),
-    notChecked: formatInstallerJson(cluster.installerReport).notChecked,
+    notChecked: toInstallerReportJson(cluster.installerReport).notChecked,
     file: cluster.file.name || null,
     running: hasRunningState ? describeRunningState(cluster) : undefined,
     blockers: cluster.blockers.map(({ title, text, needsDecision }) => ({ title, text, needsDecision })),

@@ -6,7 +6,7 @@ import {
   describeUncheckedField,
   describeUpgradeLimit,
   getUncheckedFieldsTitle,
-  printReleaseSecretsCommand,
+  releaseSecretsCommand,
   type ClustersAssessment,
   describeUncertainInstallation,
   formatNextStep,
@@ -18,7 +18,7 @@ import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/r
 import { createCliEnvironment } from '../command.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toClustersAssessmentJson } from './clusters-json.ts'
-import { mergeClusterNotes } from './notes.ts'
+import { mergeClusterSentences } from './notes.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 
@@ -137,7 +137,7 @@ function listClusterSentences(clusters: readonly AssessedCluster[], format: Plan
     if (sharedVersionSentence !== undefined) sentences.push(sharedVersionSentence)
     return { label: cluster.uniqueLabel, texts: sentences }
   })
-  return mergeClusterNotes(sentencesOfEachCluster)
+  return mergeClusterSentences(sentencesOfEachCluster)
 }
 
 function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[] {
@@ -192,7 +192,7 @@ function listGeneralSentences(assessment: ClustersAssessment): readonly string[]
   }
   if (clusters.some(isExactVersionUnknown)) {
     sentences.push(
-      `To see which versions run, add the output of this command as a file. It contains secrets: ${printReleaseSecretsCommand}`,
+      `To see which versions run, add the output of this command as a file. It contains secrets: ${releaseSecretsCommand}`,
     )
   }
   // A virtual cluster that runs, but is in no file, has an empty file name.

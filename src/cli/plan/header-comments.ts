@@ -1,25 +1,29 @@
-import { dropHeaderVersion, getHeaderVersion, isHeaderBehind } from '../../core/exchange/import/index.ts'
-import type { ChangeInput } from './options.ts'
+import {
+  dropHeaderVersion,
+  getVersionKnownOnlyFromHeader,
+  canHeaderVersionCauseDowngrade,
+} from '../../core/exchange/import/index.ts'
+import type { PlanChangeOptions } from './options.ts'
 import type { PlanSide } from './sides.ts'
 
 // A values file from the wizard starts with a comment that gives its chart version, release name and
 // namespace. That header comment may be outdated, so this file decides when `plan` believes it.
 
 /** The chart versions that a plan takes from header comments: the running one and the new one. */
-export type HeaderVersions = Readonly<{ from?: string; to?: string }>
+export type VersionsFromComments = Readonly<{ from?: string; to?: string }>
 
 interface ResolvedSides {
   readonly runningSide: PlanSide
   readonly newSide: PlanSide
-  readonly versionsFromComments: HeaderVersions
+  readonly versionsFromComments: VersionsFromComments
 }
 
 /**
  * Removes from both sides what their header comments say, wherever better information exists.
  * @param options the options of the command, including the defaults of the team
  */
-export function resolveHeaders(
-  options: ChangeInput,
+export function dropOverruledHeaderComments(
+  options: PlanChangeOptions,
   runningSideAsRead: PlanSide,
   newSideAsRead: PlanSide,
 ): ResolvedSides {
@@ -29,8 +33,10 @@ export function resolveHeaders(
 
   // The header of the new file asks for an upgrade only if it has changed, and never for a downgrade.
   const hasChartOption = options.chart !== undefined
-  const isHeaderUnchanged = getHeaderVersion(newSideAsRead) === getHeaderVersion(runningSideAsRead)
-  const wouldDowngrade = runningVersion !== undefined && isHeaderBehind(newSideAsRead, runningVersion)
+  const isHeaderUnchanged =
+    getVersionKnownOnlyFromHeader(newSideAsRead) === getVersionKnownOnlyFromHeader(runningSideAsRead)
+  const wouldDowngrade =
+    runningVersion !== undefined && canHeaderVersionCauseDowngrade(newSideAsRead, runningVersion)
   const shouldIgnoreNewHeader = hasChartOption || isHeaderUnchanged || wouldDowngrade
   const newSide = shouldIgnoreNewHeader ? dropHeaderVersion(newSideAsRead) : newSideAsRead
 
@@ -38,14 +44,14 @@ export function resolveHeaders(
 }
 
 /** Lets `--name`, `--namespace` and `--from-chart` win over the header comment of the running side. */
-function overruleRunningHeader(runningSide: PlanSide, options: ChangeInput): PlanSide {
+function overruleRunningHeader(runningSide: PlanSide, options: PlanChangeOptions): PlanSide {
   // A plain values file without an installer can have its names only from the header comment.
   const isPlainValuesFile = runningSide.kind === 'values' && runningSide.installer === null
   const namedSide = isPlainValuesFile ? applyNameOptions(runningSide, options) : runningSide
   return options.fromChart === undefined ? namedSide : dropHeaderVersion(namedSide)
 }
 
-function applyNameOptions(side: PlanSide, options: ChangeInput): PlanSide {
+function applyNameOptions(side: PlanSide, options: PlanChangeOptions): PlanSide {
   const { name = side.release.name, namespace = side.release.namespace } = options
   const release: { name?: string; namespace?: string } = {}
   if (name) release.name = name
@@ -53,9 +59,9 @@ function applyNameOptions(side: PlanSide, options: ChangeInput): PlanSide {
   return { ...side, release }
 }
 
-function collectHeaderVersions(runningSide: PlanSide, newSide: PlanSide): HeaderVersions {
-  const runningVersion = getHeaderVersion(runningSide)
-  const newVersion = getHeaderVersion(newSide)
+function collectHeaderVersions(runningSide: PlanSide, newSide: PlanSide): VersionsFromComments {
+  const runningVersion = getVersionKnownOnlyFromHeader(runningSide)
+  const newVersion = getVersionKnownOnlyFromHeader(newSide)
   const versions: { from?: string; to?: string } = {}
   if (runningVersion) versions.from = runningVersion
   if (newVersion) versions.to = newVersion
@@ -63,10 +69,10 @@ function collectHeaderVersions(runningSide: PlanSide, newSide: PlanSide): Header
 }
 
 /** Says which versions are taken from header comments, each with the option that sets it. */
-export function describeHeaderVersions({
+export function describeVersionsFromComments({
   from: runningVersion,
   to: newVersion,
-}: HeaderVersions): readonly string[] {
+}: VersionsFromComments): readonly string[] {
   const sentences: string[] = []
   if (runningVersion) {
     sentences.push(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
-import { planLines } from './batch.ts'
+import { answerPlanBatch } from './batch.ts'
 
 const flux = (spec: string, metadata = 'name: a, namespace: flux-system', values = '{}'): string =>
   `apiVersion: helm.toolkit.fluxcd.io/v2
@@ -104,9 +104,11 @@ test('machines get the effect and the differences', async () => {
     unchanged: 0,
   })
   const line = { id: 1, from: { chart: '0.36', name: 'a' }, to: { chart: '0.36', name: 'b' } }
-  expect(JSON.parse(await planLines([JSON.stringify(line)]))).toMatchObject({ effects: replaced.effects })
+  expect(JSON.parse(await answerPlanBatch([JSON.stringify(line)]))).toMatchObject({
+    effects: replaced.effects,
+  })
   const unnamed = JSON.stringify({ ...line, to: { chart: '0.36' } })
-  expect(await planLines([unnamed])).toContain('no-restart')
+  expect(await answerPlanBatch([unnamed])).toContain('no-restart')
 })
 
 const [on, off] = ['telemetry: {enabled: true}\n', 'telemetry: {enabled: false}\n']

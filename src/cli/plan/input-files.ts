@@ -1,7 +1,6 @@
 import { dirname } from 'node:path'
-import type { InstallerDetails } from '../../core/config.ts'
-import { isPrivateFile, getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import { isSameJson } from '../../core/index.ts'
+import { type InstallerDetails, isSameJson } from '../../core/index.ts'
+import { isInSecretsFolder, getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import type { InputFiles } from '../../core/operate/plan/plan.ts'
 import type { PathOrText } from '../read-input.ts'
 import type { LoadedChange } from './load-change.ts'
@@ -41,7 +40,8 @@ export function findWrapperChartFolder({ runningSide, newSideAsWritten }: Loaded
 function findSecretValuesFile({ options, installer }: LoadedChange): string | undefined {
   if (options.to?.length !== 2) return undefined
   const [, secondInput] = options.to
-  if (typeof secondInput !== 'string' || !isPrivateFile(secondInput.replaceAll('\\', '/'))) return undefined
+  if (typeof secondInput !== 'string' || !isInSecretsFolder(secondInput.replaceAll('\\', '/')))
+    return undefined
   return getInstallerOperations(installer).takesValuesFile ? secondInput : undefined
 }
 

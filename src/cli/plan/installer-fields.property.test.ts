@@ -14,11 +14,11 @@ import {
 } from '../../core/index.ts'
 import { isObject } from '../../core/text/json.ts'
 import { traceJson } from '../../repositories/evaluate/traced.ts'
-import { argoTables } from '../../repositories/fields/tables/argo-cd.ts'
+import { argoFieldRoles } from '../../repositories/fields/tables/argo-cd.ts'
 import type { FieldRole, FieldRoleSpec, FieldTable } from '../../repositories/fields/tables/field-table.ts'
-import { fluxTables } from '../../repositories/fields/tables/flux.ts'
-import { helmfileTables } from '../../repositories/fields/tables/helmfile.ts'
-import { terraformTables } from '../../repositories/fields/tables/terraform.ts'
+import { fluxFieldRolesByKind } from '../../repositories/fields/tables/flux.ts'
+import { helmfileFieldRoles } from '../../repositories/fields/tables/helmfile.ts'
+import { terraformFieldRoles } from '../../repositories/fields/tables/terraform.ts'
 import {
   type Files,
   fluxRepository,
@@ -60,7 +60,7 @@ const applicationSet = JSON.stringify({
 const flux = (file: string, kind: string): Subject => ({
   files: fluxRepository,
   file,
-  table: fluxTables[kind],
+  table: fluxFieldRolesByKind[kind],
 })
 const argo = (file: string, table: FieldTable, at: Path = []): Subject => ({
   files: argoRepository,
@@ -87,21 +87,28 @@ const subjects: Readonly<Record<string, Subject>> = {
   HelmRepository: flux('apps/loft.yaml', 'HelmRepository'),
   Kustomization: flux('cluster/apps.yaml', 'Kustomization'),
   GitRepository: flux('cluster/git.yaml', 'GitRepository'),
-  Application: { ...argo('apps/shop.yaml', argoTables.Application), schema: argoSchema, isComplete: true },
-  'chart source': { ...argo('apps/shop.yaml', argoTables.chartSource, ['spec', 'source']), isComplete: true },
-  'parent Application': argo('root.yaml', argoTables.Application),
+  Application: {
+    ...argo('apps/shop.yaml', argoFieldRoles.Application),
+    schema: argoSchema,
+    isComplete: true,
+  },
+  'chart source': {
+    ...argo('apps/shop.yaml', argoFieldRoles.chartSource, ['spec', 'source']),
+    isComplete: true,
+  },
+  'parent Application': argo('root.yaml', argoFieldRoles.Application),
   ApplicationSet: {
     files: { 'set.yaml': applicationSet },
     file: 'set.yaml',
-    table: argoTables.ApplicationSet,
+    table: argoFieldRoles.ApplicationSet,
     isComplete: true,
   },
-  helm_release: { ...terraform(writeTerraform(), terraformTables.release), schema: terraformSchema },
-  provider: terraform(`${writeTerraform()}provider "helm" {\n}\n`, terraformTables.provider),
-  'Helmfile release': helmfile(helmfileTables.release, 'releases', '0'),
-  helmDefaults: helmfile(helmfileTables.defaults, 'helmDefaults'),
-  'Helmfile repository': helmfile(helmfileTables.repository, 'repositories', '0'),
-  Helmfile: helmfile(helmfileTables.file),
+  helm_release: { ...terraform(writeTerraform(), terraformFieldRoles.release), schema: terraformSchema },
+  provider: terraform(`${writeTerraform()}provider "helm" {\n}\n`, terraformFieldRoles.provider),
+  'Helmfile release': helmfile(helmfileFieldRoles.release, 'releases', '0'),
+  helmDefaults: helmfile(helmfileFieldRoles.helmDefaults, 'helmDefaults'),
+  'Helmfile repository': helmfile(helmfileFieldRoles.repository, 'repositories', '0'),
+  Helmfile: helmfile(helmfileFieldRoles.topLevel),
 }
 
 function parse(text: string): JsonObject {

@@ -6,11 +6,11 @@ import {
   twoTeams,
   written,
 } from '../../core/exchange/installers/fleet/written.fixture.ts'
-import { getTarget } from '../../core/exchange/installers/targets.ts'
+import { getDownloadFormat } from '../../core/exchange/installers/targets.ts'
 import { madeFiles } from '../../core/exchange/installers/shared/made-files.fixture.ts'
 import { targetInput } from '../../core/exchange/installers/shared/target-input.fixture.ts'
 import { compareInstallers } from '../../repositories/fields/compare-installers.ts'
-import { findDefinition } from '../../repositories/fields/find-definition.ts'
+import { findInstallerDefinition } from '../../repositories/fields/find-definition.ts'
 import { listClustersInFiles } from '../../repositories/index.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import {
@@ -284,7 +284,7 @@ describe('our own downloads have nothing under "Not checked"', () => {
   async function listUnchecked(texts: Files): Promise<readonly unknown[]> {
     const files = Object.entries(texts).map(([name, text]) => ({ name, text }))
     const definitions = (await listClustersInFiles(files)).flatMap(
-      (cluster) => findDefinition(cluster, files) ?? [],
+      (cluster) => findInstallerDefinition(cluster, files) ?? [],
     )
     expect(definitions).not.toEqual([])
     return definitions.flatMap((definition) => {
@@ -297,7 +297,7 @@ describe('our own downloads have nothing under "Not checked"', () => {
     test.each([false, true])('one virtual cluster, with secrets apart: %s', async (split) => {
       const overrides = nestedValues({ ...values, ...dataSource('a') })
       expect(
-        await listUnchecked(madeFiles(getTarget(tool), await targetInput({ overrides, split }))),
+        await listUnchecked(madeFiles(getDownloadFormat(tool), await targetInput({ overrides, split }))),
       ).toEqual([])
     })
 

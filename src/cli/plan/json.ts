@@ -27,7 +27,7 @@ export interface PlanJson extends Omit<Api.Plan, 'ok'> {
 
 /** Converts the plan for a change that keeps the release's name and namespace. */
 export function toPlanJson(details: ChangeDetails): PlanJson {
-  const { plan, versionsFromComments, installer: installerReport } = details
+  const { plan, versionsFromComments, installerReport } = details
   const hasVersionsFromComments = Object.keys(versionsFromComments).length > 0
   return {
     name: details.name,
@@ -37,14 +37,14 @@ export function toPlanJson(details: ChangeDetails): PlanJson {
     support: details.newChartSupport,
     // These two list the values that a file only refers to, and the facts that we had to assume about the
     // release.
-    missing: details.missing,
+    missing: details.unreadableValuesNotes,
     assumed: details.assumed,
     // This lists changes of the name or namespace. A plan with any is converted by `toReplacementJson`
     // instead.
     identity: [],
     warnings: details.warnings,
     isUnknown: installerReport.changes.some((fieldChange) => fieldChange.isUnknown),
-    ...formatInstallerJson(installerReport),
+    ...toInstallerReportJson(installerReport),
     effects: addInstallerEffects(details.effects, installerReport).map(toEffectJson),
     changes: details.rows.map(toChangedValueJson),
     hangsOnHost: plan.dependsOnHostVersion,
@@ -63,7 +63,7 @@ export function toEffectJson({ name, severity, remedySteps }: ChangeEffect): Api
 }
 
 /** Converts the comparison of the installers: the fields that changed, and those that are not checked. */
-export function formatInstallerJson({
+export function toInstallerReportJson({
   changes,
   uncheckedFields,
 }: InstallerReport): Pick<Api.Plan, 'installerChanges' | 'notChecked'> {

@@ -1,41 +1,46 @@
 import { buildPreviousRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
-import type { Team } from '../../core/checks/team/index.ts'
+import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   defaultConfig,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   formatPath,
   resolveInstaller,
   type JsonObject,
   type LoadedChart,
-  readPrivateSettingPaths,
+  listPathsLeftInSecretsFile,
   type SupportStatus,
   supportFactsDate,
   getSupportStatus,
+  type InstallerDetails,
+  type Config,
 } from '../../core/index.ts'
-import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
-import { openHostFacts } from '../host-files.ts'
+import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { chooseInstaller } from '../load-release.ts'
-import { applySetFlags } from '../set-values.ts'
+import { applyHelmSetOptions } from '../set-values.ts'
 import { loadTeamFile } from '../team-file.ts'
-import { type ChangeInput, normaliseChartOptions } from './options.ts'
+import { type PlanChangeOptions, normaliseChartOptions } from './options.ts'
 import {
-  type Assumed,
+  type AssumedReleaseFact,
   listAssumedFacts,
   loadSideCharts,
-  firstCurrentMinor,
+  oldestNonLegacyMinor,
   getSupportedVersion,
   resolveRelease,
   type PlanSide,
   readRunningSide,
   readSide,
 } from './sides.ts'
-import type { InstallerDetails, Config } from '../../core/config.ts'
 import { getInputName } from '../read-input.ts'
-import { readReleaseContext } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/release-context.ts'
 import { addTeamDefaults } from '../team-options.ts'
-import { resolveHeaders, type HeaderVersions, describeHeaderVersions } from './header-comments.ts'
+import {
+  dropOverruledHeaderComments,
+  type VersionsFromComments,
+  describeVersionsFromComments,
+} from './header-comments.ts'
 
 // Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
 // chart versions, release names and installer.
@@ -48,8 +53,8 @@ interface ChangeCharts {
 /** Both sides of a change, with their charts and host cluster. */
 export interface LoadedChange {
   /** The input, completed by the team's file. */
-  readonly options: ChangeInput
-  readonly team: Team | null
+  readonly options: PlanChangeOptions
+  readonly team: TeamConfig | null
   readonly runningSide: PlanSide
   /** The running values have the format before 0.20. */
   readonly hasLegacyRunningValues: boolean
@@ -70,9 +75,9 @@ export interface LoadedChange {
   /** Support of the target version; null if its dates are unknown. */
   readonly newChartSupport: SupportStatus | null
   /** The facts about the running release that neither the files nor the options give. */
-  readonly assumed: readonly Assumed[]
+  readonly assumed: readonly AssumedReleaseFact[]
   /** The chart versions that comments at the top of the files state. */
-  readonly versionsFromComments: HeaderVersions
+  readonly versionsFromComments: VersionsFromComments
 }
 
 /** What the files of both sides contain. */
@@ -92,7 +97,7 @@ type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null. @throws
  * UsageError
  */
-export async function loadChange(io: ReadingIo, input: ChangeInput): Promise<LoadedChange | null> {
+export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
   const explicitOptions = await normaliseChartOptions(io, input)
   const teamFile = await loadTeamFile(io, explicitOptions, explicitOptions.to?.[0])
   const team = teamFile?.team ?? null
@@ -116,7 +121,7 @@ export async function loadChange(io: ReadingIo, input: ChangeInput): Promise<Loa
   if (renderedRunningSide.helmRejections.length > 0) {
     const fileNames = (options.from ?? []).map(getInputName).join(', ')
     io.err(explainRejectedRunningFile(fileNames, renderedRunningSide))
-    for (const note of describeHeaderVersions(sides.versionsFromComments)) io.err(`${note}\n`)
+    for (const note of describeVersionsFromComments(sides.versionsFromComments)) io.err(`${note}\n`)
     return null
   }
   return {
@@ -133,18 +138,18 @@ export async function loadChange(io: ReadingIo, input: ChangeInput): Promise<Loa
 }
 
 /** Returns null if a side cannot be imported; the reason has then been printed. */
-async function readSides(io: ReadingIo, options: ChangeInput): Promise<ChangeSides | null> {
+async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<ChangeSides | null> {
   const fromFiles = await readRunningSide(io, options)
   if (!fromFiles) return null
   const toFiles = await readSide(io, '--to', options.to)
   if (!toFiles) return null
-  const { runningSide, newSide, versionsFromComments } = resolveHeaders(
+  const { runningSide, newSide, versionsFromComments } = dropOverruledHeaderComments(
     options,
     fromFiles.runningSide,
     toFiles,
   )
   // There is no wrapper chart here, so the flags apply to the top level of the values.
-  const { imported: newSideWithSetFlags } = await applySetFlags(io, options, {
+  const { imported: newSideWithSetFlags } = await applyHelmSetOptions(io, options, {
     imported: newSide,
     vclusterPath: [],
     wrapperValues: {},
@@ -163,32 +168,32 @@ async function readSides(io: ReadingIo, options: ChangeInput): Promise<ChangeSid
  * `--chart`.
  */
 function addChartVersions(
-  options: ChangeInput,
+  options: PlanChangeOptions,
   explicitChart: string | undefined,
   sides: ChangeSides,
-): ChangeInput {
+): PlanChangeOptions {
   // A version in the file is more specific than that of the team.
   const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? options.chart
   // Legacy values are compared by way of the first chart that has the current format.
-  if (sides.hasLegacyRunningValues) return { ...options, fromChart: firstCurrentMinor, chart }
+  if (sides.hasLegacyRunningValues) return { ...options, fromChart: oldestNonLegacyMinor, chart }
   return { ...options, chart }
 }
 
 /** Decides the release name, the host cluster and the installer, which both sides share. */
 async function loadDeployment(
   io: ReadingIo,
-  options: ChangeInput,
+  options: PlanChangeOptions,
   {
     sides,
     charts,
     team,
-  }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: Team | null },
+  }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: TeamConfig | null },
 ): Promise<Deployment> {
   const { runningSide, newSideWithSetFlags: newSide } = sides
   const release = resolveRelease(options, runningSide, newSide)
   const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
-  const hostFacts = await openHostFacts(io, options.cluster, valuesFiles)
-  const { cluster, host = null } = readReleaseContext(
+  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, valuesFiles)
+  const { cluster, host = null } = buildConfigWithoutValues(
     { ...options, upgrade: true },
     { chart: charts.newChart, release },
     hostFacts,
@@ -208,10 +213,10 @@ async function loadDeployment(
   // Installer and deployment mode (Standalone or Docker) hold for both sides, even if only one file shows
   // them. So they are decided from both.
   const bothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveDeploymentMode(bothSides) ?? undefined
+  const deploymentMode = resolveHostlessMode(bothSides) ?? undefined
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
-    ...renderReleaseWithExactChart(config, chart, overrides, nodeJsEncodings),
+    ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
   return { config, installer: resolveInstaller(bothSides), render }
@@ -239,7 +244,7 @@ function listMissingValues(option: string, { notes, sources, values }: PlanSide)
   const missingValuesNotes = notes.filter(({ mayHideAnySetting }) => mayHideAnySetting)
   const messages = missingValuesNotes.map(({ message }) => message)
   for (const { name, text } of sources) {
-    const settings = readPrivateSettingPaths(text, values).map(formatPath).join(', ')
+    const settings = listPathsLeftInSecretsFile(text, values).map(formatPath).join(', ')
     if (settings !== '')
       messages.push(
         `A comment in ${name} says that a second file sets ${settings}. Add it with another ${option}.`,

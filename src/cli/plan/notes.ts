@@ -10,7 +10,7 @@ interface ClusterSentences {
  * Lists each sentence once, after the labels of all virtual clusters that it applies to: "shop, blog: The
  * control plane restarts."
  */
-export function mergeClusterNotes(clusters: readonly ClusterSentences[]): readonly string[] {
+export function mergeClusterSentences(clusters: readonly ClusterSentences[]): readonly string[] {
   const labelledSentences = clusters.flatMap((cluster) =>
     [...new Set(cluster.texts)].map((sentence) => ({ label: cluster.label, sentence })),
   )

@@ -2,9 +2,9 @@ import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { type ReadingIo, type OptionsWithInlineFiles } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import {
-  setOptions,
+  helmSetOptions,
   hostOptions,
-  clusterOption,
+  hostFactFilesOption,
   teamOptions,
   defineInstallerOption,
   defineOutputOption,
@@ -29,8 +29,8 @@ export const planOptions = {
     argument: 'FILE',
     help: 'desired state, in any of these forms; several --from or --to are merged like in Helm',
   },
-  ...setOptions,
-  set: { ...setOptions.set, help: 'single values of the desired state, as in Helm' },
+  ...helmSetOptions,
+  set: { ...helmSetOptions.set, help: 'single values of the desired state, as in Helm' },
   fromChart: {
     type: 'string',
     argument: 'VERSION',
@@ -71,7 +71,7 @@ export const planOptions = {
     defaultDescription: 'from the files, else the commands have NAMESPACE',
   },
   installer: defineInstallerOption('from the files, else helm'),
-  cluster: clusterOption,
+  cluster: hostFactFilesOption,
   ...teamOptions,
   output: { ...defineOutputOption(planFormats), describeInvalidValue: describeUnknownFormat },
   batch: batchOption,
@@ -80,7 +80,7 @@ export const planOptions = {
 export type PlanOptions = OptionValues<typeof planOptions>
 
 /** The options that describe one change. In place of a path, a program may pass a file in memory. */
-export type ChangeInput = OptionsWithInlineFiles<
+export type PlanChangeOptions = OptionsWithInlineFiles<
   Omit<PlanOptions, 'values' | 'onlyValues'>,
   'from' | 'to' | 'cluster'
 >
@@ -90,7 +90,7 @@ export type ChangeInput = OptionsWithInlineFiles<
  * version. It also warns on standard error if `--from-chart` or `--chart` is a patch release that we have not
  * verified.
  */
-export async function normaliseChartOptions<Options extends ChangeInput>(
+export async function normaliseChartOptions<Options extends PlanChangeOptions>(
   io: ReadingIo,
   options: Options,
 ): Promise<Options> {
@@ -108,7 +108,7 @@ export async function normaliseChartOptions<Options extends ChangeInput>(
 const chartVersionPattern = /^v?(?<minor>\d+\.\d+)(?:\.\d+.*)?$/
 
 /** @throws UsageError if the minor version of the chart is not supported */
-export function checkChartOption(chart: string | undefined): void {
+export function assertChartVersionSupported(chart: string | undefined): void {
   if (chart === undefined) return
   const minor = chart.replace(chartVersionPattern, '$<minor>')
   if (!chartMinorsNewestFirst.includes(minor)) throw new UsageError(describeUnknownChart(chart))

@@ -2,20 +2,25 @@ import { truncateToCommentLimit } from '../../repositories/index.ts'
 import { runBatch } from '../batch.ts'
 import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
-import { openHostFacts } from '../host-files.ts'
+import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { formatClustersReport } from './clusters-report.ts'
 import { formatRepositoriesReport } from './repositories-report.ts'
 import { planClusters } from '../operations/plan-clusters.ts'
 import { planRepositories } from '../operations/plan-repositories.ts'
-import { planChange, writeUpgradeFile } from '../operations/plan.ts'
+import { planChange, createFileForUpgradeStep } from '../operations/plan.ts'
 import { toLogSafeJson } from '../safe-text.ts'
 import { loadTeamFile } from '../team-file.ts'
 import { formatPlan } from './report.ts'
-import { checkChartOption, type PlanOptions, planOptions, normaliseChartOptions } from './options.ts'
+import {
+  assertChartVersionSupported,
+  type PlanOptions,
+  planOptions,
+  normaliseChartOptions,
+} from './options.ts'
 import { toFlag } from '../options/table.ts'
 import { defineCommand } from '../options/define-command.ts'
-import { printConfig } from '../team-options.ts'
+import { printEffectiveTeamSettings } from '../team-options.ts'
 
 const usage = `Shows what a change does to a running virtual cluster, and the steps to apply it; or the next upgrade of many.
 
@@ -99,8 +104,8 @@ async function printNextUpgrades(
       `${toFlag(unexpectedKey)} is about one change: use --from and --to, without other files`,
     )
   }
-  checkChartOption(options.fromChart)
-  const hostFacts = await openHostFacts(io, options.cluster, inputPaths)
+  assertChartVersionSupported(options.fromChart)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, inputPaths)
   // The host facts are null if the files of `--cluster` turn out to describe a virtual cluster instead.
   const hasNothingToReport = !hostFacts && inputPaths.length === 0
   if (hasNothingToReport) return 1
@@ -150,7 +155,7 @@ async function printFolderComparison(
       `${toFlag(unexpectedKey)} is about one virtual cluster: use --from and --to with files`,
     )
   }
-  checkChartOption(options.chart)
+  assertChartVersionSupported(options.chart)
   const from = { folder: fromPath, files: await readNamedFiles(io, fromPath) }
   const to = { folder: toPath, files: await readNamedFiles(io, toPath) }
   const { affectedClusters, difference, isSafeToApply } = await planRepositories(
@@ -165,14 +170,14 @@ async function printFolderComparison(
 
 async function printTeamSettings(options: PlanOptions, io: Io): Promise<ExitCode> {
   const teamFile = await loadTeamFile(io, options, options.to?.[0])
-  await printConfig(io, 'plan', await normaliseChartOptions(io, options), teamFile)
+  await printEffectiveTeamSettings(io, 'plan', await normaliseChartOptions(io, options), teamFile)
   return 0
 }
 
 /** Prints the file to deploy for one chart version of the upgrade, including its secrets. */
 async function printFileForVersion(version: string, options: PlanOptions, io: Io): Promise<ExitCode> {
   const isOnlyValues = options.onlyValues !== undefined
-  const file = await writeUpgradeFile(options, { version, isOnlyValues }, io)
+  const file = await createFileForUpgradeStep(options, { version, isOnlyValues }, io)
   if (!file.ok) return 1
   await printUnredacted(io, file.text)
   return 0
@@ -184,7 +189,7 @@ async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> 
   const { output } = options
   const report = output === 'json' ? `${toLogSafeJson(result.report, 2)}\n` : formatPlan(result, output)
   await io.out(truncateIfMarkdown(options, report))
-  return result.isPossible ? 0 : 1
+  return result.isSafeToApply ? 0 : 1
 }
 
 /** The options have a key only for what the user has passed, and for `output`, which has a default. */

@@ -5,7 +5,7 @@ import type { ClusterDifference } from '../../repositories/index.ts'
  * Says what happens to a virtual cluster whose files are removed from the repository. That depends on its
  * installer, and on settings that protect it from deletion.
  */
-export function describeRemoval({ state: removedRelease, removal }: ClusterDifference): string {
+export function describeRemoval({ latestSnapshot: removedRelease, removal }: ClusterDifference): string {
   // The field is optional, and a missing value does not mean that the installer is unknown.
   const isInstallerUnknown = removedRelease.isInstallerFound === false
   if (isInstallerUnknown) return 'Its file is removed. We did not find what installed it'
@@ -26,7 +26,7 @@ export function describeRemoval({ state: removedRelease, removal }: ClusterDiffe
 
 /** Describes the removal of a virtual cluster that Flux or Argo CD installs. */
 function describeGitOpsRemoval(removal: NonNullable<ClusterDifference['removal']>): string {
-  const { by: decidingObject, setting: decidingSetting } = removal
+  const { decidingObject, settingText: decidingSetting } = removal
   const objectTitle = `the ${decidingObject.kind} ${decidingObject.name}`
   const installerTitle = decidingObject.kind === 'Application' ? 'Argo CD' : 'Flux'
   switch (removal.kind) {

@@ -42,7 +42,7 @@ const furtherAdvice = [
 ]
 
 /** Returns null if the release keeps its identity. */
-export function findReplacement(change: LoadedChange): ReleaseReplacement | null {
+export function detectReleaseReplacement(change: LoadedChange): ReleaseReplacement | null {
   const identityChanges = compareIdentities(readIdentity(change.runningSide), readNewIdentity(change))
   if (identityChanges.length === 0) return null
   return {

@@ -4,10 +4,10 @@ import {
   type ChangedValueRow,
 } from '../../core/cluster/changes/index.ts'
 import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
-import type { NewWarning, PlanStep } from '../../core/operate/plan/plan.ts'
+import type { PlanReportWarning, PlanStep } from '../../core/operate/plan/plan.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import {
-  formatChangeMarkdown,
+  formatPullRequestComment,
   describeUncheckedField,
   formatFieldChange,
   formatLocation,
@@ -15,13 +15,13 @@ import {
   formatGroupNote,
   getIncompleteValuesWarning,
   describeVersionSupport,
-  formatChangeTitle,
+  formatPlannedChangeTitle,
 } from '../../repositories/index.ts'
-import type { PlanOutcome } from '../operations/plan.ts'
+import type { PlanSuccess } from '../operations/plan.ts'
 import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
-import { describeHeaderVersions } from './header-comments.ts'
+import { describeVersionsFromComments } from './header-comments.ts'
 
 // Formats the result of `plan` for one change: the changed settings with their effects, what was not checked,
 // and the numbered steps.
@@ -37,7 +37,7 @@ const stepTextIndent = '   '
 const stepCommandIndent = '     '
 
 /** Formats the plan as text, or as Markdown for a pull request comment. The result ends with a newline. */
-export function formatPlan({ details: change }: PlanOutcome, format: 'text' | 'markdown' = 'text'): string {
+export function formatPlan({ details: change }: PlanSuccess, format: 'text' | 'markdown' = 'text'): string {
   if (change.kind === 'replacement') return toLogSafeText(formatReplacement(change, format))
   const report = format === 'markdown' ? formatPlanMarkdown(change) : formatPlanText(change)
   return toLogSafeText(report)
@@ -47,13 +47,13 @@ function formatPlanMarkdown(change: ChangeDetails): string {
   const changedFiles = change.file ? [change.file] : []
   const warnings = change.warnings.map((warning) => escapeMarkdownText(formatWarning(warning)))
   const remarks = [...describeAssumptions(change), ...warnings, ...listVersionRemarks(change)]
-  return formatChangeMarkdown(change, changedFiles, remarks)
+  return formatPullRequestComment(change, changedFiles, remarks)
 }
 
 function formatPlanText(change: ChangeDetails): string {
   const paragraphs: readonly Paragraph[] = [
     formatMissingValues(change),
-    [toPrintableLine(formatChangeTitle(change, change.rows))],
+    [toPrintableLine(formatPlannedChangeTitle(change, change.rows))],
     ...describeAssumptions(change).map((assumption) => [assumption]),
     formatInstallerChanges(change),
     ...effectGroups.map((group) => formatEffectGroup(group, change)),
@@ -66,14 +66,14 @@ function formatPlanText(change: ChangeDetails): string {
   return `${paragraphTexts.join('\n\n')}\n`
 }
 
-export function formatWarning({ rule, chart, message }: NewWarning): string {
+export function formatWarning({ rule, chart, message }: PlanReportWarning): string {
   return `Warning for ${chart}: ${message} (${rule})`
 }
 
 /** Says what the plan assumes about the running release, and which option sets it. */
 function describeAssumptions(change: ChangeDetails): readonly string[] {
   const { assumed: assumedFacts, from: runningRelease } = change
-  const sentences = [...describeHeaderVersions(change.versionsFromComments)]
+  const sentences = [...describeVersionsFromComments(change.versionsFromComments)]
   if (assumedFacts.includes('version')) {
     sentences.push(
       `The running version is not known. This plan assumes ${runningRelease.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
@@ -114,14 +114,14 @@ function listVersionRemarks(change: ChangeDetails): readonly string[] {
 }
 
 /** Warns about values that a file only refers to, and that the plan could not read. */
-function formatMissingValues({ missing: missingValuesWarnings }: ChangeDetails): Paragraph {
+function formatMissingValues({ unreadableValuesNotes: missingValuesWarnings }: ChangeDetails): Paragraph {
   if (missingValuesWarnings.length === 0) return []
   return [getIncompleteValuesWarning(), ...missingValuesWarnings.map(formatItem)]
 }
 
-function formatInstallerChanges({ installer }: ChangeDetails): Paragraph {
-  if (installer.changes.length === 0) return []
-  const lines = installer.changes.flatMap((fieldChange) => [
+function formatInstallerChanges({ installerReport }: ChangeDetails): Paragraph {
+  if (installerReport.changes.length === 0) return []
+  const lines = installerReport.changes.flatMap((fieldChange) => [
     formatItem(`${formatFieldChange(fieldChange)} (${formatLocation(fieldChange)})`),
     formatItemDetail(fieldChange.explanation),
   ])
@@ -145,10 +145,13 @@ function formatChangedValue(row: ChangedValueRow): readonly string[] {
   return [formatItem(`${subject}: ${row.before} -> ${row.after}`), ...explanations.map(formatItemDetail)]
 }
 
-function formatUncheckedFields({ installer }: ChangeDetails): Paragraph {
-  if (installer.uncheckedFields.length === 0) return []
+function formatUncheckedFields({ installerReport }: ChangeDetails): Paragraph {
+  if (installerReport.uncheckedFields.length === 0) return []
   const heading = `${getUncheckedFieldsTitle()}. These fields can change how the installer applies this.`
-  return [heading, ...installer.uncheckedFields.map((field) => formatItem(describeUncheckedField(field)))]
+  return [
+    heading,
+    ...installerReport.uncheckedFields.map((field) => formatItem(describeUncheckedField(field))),
+  ]
 }
 
 function formatItem(text: string): string {

@@ -10,8 +10,8 @@ import {
   type RepositoryDifference,
 } from '../../repositories/index.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
-import { toEffectJson, formatInstallerJson } from './json.ts'
-import { mergeClusterNotes } from './notes.ts'
+import { toEffectJson, toInstallerReportJson } from './json.ts'
+import { mergeClusterSentences } from './notes.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 
@@ -26,9 +26,9 @@ export interface AffectedCluster extends ClusterDifference {
    */
   readonly change: 'removed' | 'changed' | 'added' | 'unknown'
   /** Whether the change can have more effects than `effects` lists. */
-  readonly isUnknown: boolean
+  readonly mayHaveUnknownEffects: boolean
   readonly effects: readonly ChangeEffect[]
-  readonly rows: readonly ChangedValueRow[]
+  readonly changedValues: readonly ChangedValueRow[]
   /** Sentences about the whole virtual cluster. */
   readonly notes: readonly string[]
   /** The worst effect in a few words. */
@@ -36,7 +36,7 @@ export interface AffectedCluster extends ClusterDifference {
 }
 
 /** A gap that the change touches, so that the effect of the change is not known. */
-type TouchedGap = RepositoryDifference['gaps'][number]
+type TouchedGap = RepositoryDifference['changedGaps'][number]
 
 /** How text or Markdown writes each element of the report. */
 interface ReportStyle {
@@ -91,7 +91,7 @@ export function formatRepositoriesReport(
     formatSection(
       style,
       'Unknown, because the change concerns what cannot be evaluated:',
-      difference.gaps.flatMap(describeTouchedGap),
+      difference.changedGaps.flatMap(describeTouchedGap),
     ),
     formatSection(
       style,
@@ -108,7 +108,7 @@ export function formatRepositoriesReport(
  */
 function formatHeading(
   clusters: readonly AffectedCluster[],
-  { unchanged: unchangedCount, gaps: touchedGaps }: RepositoryDifference,
+  { unchangedCount, changedGaps: touchedGaps }: RepositoryDifference,
 ): string {
   const countText = `${clusters.length} of ${clusters.length + unchangedCount} virtual clusters are affected`
   if (touchedGaps.length === 0) return countText
@@ -120,7 +120,7 @@ function formatClusterTable(style: ReportStyle, clusters: readonly AffectedClust
   if (clusters.length === 0) return ''
   const tableRows = clusters.map((cluster) => [
     cluster.label,
-    cluster.state.namespace ?? '–',
+    cluster.latestSnapshot.namespace ?? '–',
     formatChartVersions(cluster),
     cluster.title,
   ])
@@ -143,12 +143,12 @@ function formatSection(style: ReportStyle, title: string, items: readonly string
 }
 
 function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
-  const items = mergeClusterNotes(
-    clusters.map(({ label, notes, rows, missing: encryptedValueNames }) => ({
+  const items = mergeClusterSentences(
+    clusters.map(({ label, notes, changedValues, changedEncryptedNames: encryptedValueNames }) => ({
       label,
       texts: [
         ...notes,
-        ...rows.map(describeChangedValue),
+        ...changedValues.map(describeChangedValue),
         ...encryptedValueNames.map(describeEncryptedChange),
       ],
     })),
@@ -169,19 +169,19 @@ function describeEncryptedChange(valueName: string): string {
 }
 
 function describeInstallerChanges(clusters: readonly AffectedCluster[]): readonly string[] {
-  return mergeClusterNotes(
-    clusters.map(({ label, installer }) => ({
+  return mergeClusterSentences(
+    clusters.map(({ label, installerReport }) => ({
       label,
-      texts: installer.changes.map(omitApplicationName).map(describeInstallerChange),
+      texts: installerReport.changes.map(omitApplicationName).map(describeInstallerChange),
     })),
   )
 }
 
 function describeUncheckedFields(clusters: readonly AffectedCluster[]): readonly string[] {
-  return mergeClusterNotes(
-    clusters.map(({ label, installer }) => ({
+  return mergeClusterSentences(
+    clusters.map(({ label, installerReport }) => ({
       label,
-      texts: installer.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
+      texts: installerReport.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
     })),
   )
 }
@@ -195,10 +195,10 @@ function omitApplicationName<Field extends { readonly object: string }>(field: F
 }
 
 function listUntouchedGaps({
-  faults: allGaps,
-  gaps: touchedGaps,
+  importProblems: allGaps,
+  changedGaps: touchedGaps,
 }: RepositoryDifference): readonly ImportProblem[] {
-  const touchedProblems = new Set(touchedGaps.map(({ fault }) => fault))
+  const touchedProblems = new Set(touchedGaps.map(({ problem }) => problem))
   return allGaps.filter((problem) => !touchedProblems.has(problem))
 }
 
@@ -207,7 +207,7 @@ function describeGap({ file, ...problem }: ImportProblem): readonly string[] {
   return describeRejection(file.name, problem)
 }
 
-function describeTouchedGap({ fault: problem, changed: changedFiles }: TouchedGap): readonly string[] {
+function describeTouchedGap({ problem, changedFilePaths: changedFiles }: TouchedGap): readonly string[] {
   if (changedFiles.length === 0) return describeGap(problem)
   const namedFiles = changedFiles.slice(0, maxNamedFiles).join(', ')
   const unnamedCount = changedFiles.length - maxNamedFiles
@@ -218,12 +218,15 @@ function describeTouchedGap({ fault: problem, changed: changedFiles }: TouchedGa
 /** The field names of the result are published. */
 function toRepositoriesJson(
   clusters: readonly AffectedCluster[],
-  { unchanged: unchangedCount, faults: allGaps, gaps: touchedGaps }: RepositoryDifference,
+  { unchangedCount, importProblems: allGaps, changedGaps: touchedGaps }: RepositoryDifference,
 ): object {
   return {
     clusters: clusters.map(toClusterJson),
     unchanged: unchangedCount,
-    unknown: touchedGaps.map(({ fault, changed }) => ({ ...toGapJson(fault), changed })),
+    unknown: touchedGaps.map(({ problem, changedFilePaths }) => ({
+      ...toGapJson(problem),
+      changed: changedFilePaths,
+    })),
     unreadable: allGaps.map(toGapJson),
   }
 }
@@ -233,13 +236,18 @@ function toGapJson({ file, line, message }: ImportProblem): object {
 }
 
 function toClusterJson(cluster: AffectedCluster): object {
-  const { state: latestRelease, missing: encryptedValueNames, identity: identityChanges, notes } = cluster
+  const {
+    latestSnapshot: latestRelease,
+    changedEncryptedNames: encryptedValueNames,
+    identityChanges,
+    notes,
+  } = cluster
   return {
     name: latestRelease.name,
     label: cluster.label,
     namespace: latestRelease.namespace,
     change: cluster.change,
-    isUnknown: cluster.isUnknown,
+    isUnknown: cluster.mayHaveUnknownEffects,
     from: cluster.before?.version ?? null,
     to: cluster.after?.version ?? null,
     file: latestRelease.file.name,
@@ -248,15 +256,20 @@ function toClusterJson(cluster: AffectedCluster): object {
     ...(encryptedValueNames.length > 0 && { missing: encryptedValueNames }),
     ...(identityChanges.length > 0 && { identity: identityChanges }),
     ...(notes.length > 0 && { notes }),
-    ...formatInstallerJson(cluster.installer),
+    ...toInstallerReportJson(cluster.installerReport),
   }
 }
 
 /** Checks whether a single file defines both the virtual cluster and its change. */
-function isChangeInOneFile({ before, after, state: latestRelease, installer }: AffectedCluster): boolean {
-  const isDefinedInSeveralFiles = before?.isOneFile === false || after?.isOneFile === false
+function isChangeInOneFile({
+  before,
+  after,
+  latestSnapshot: latestRelease,
+  installerReport,
+}: AffectedCluster): boolean {
+  const isDefinedInSeveralFiles = before?.isDefinedInOneFile === false || after?.isDefinedInOneFile === false
   // The owner is the object that applies the cluster, so a new owner always involves another file.
-  const isChangedInOtherFile = installer.changes.some(
+  const isChangedInOtherFile = installerReport.changes.some(
     ({ file, field }) => field === 'owner' || file !== latestRelease.file.name,
   )
   return !isDefinedInSeveralFiles && !isChangedInOtherFile

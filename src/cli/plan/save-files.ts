@@ -5,7 +5,7 @@ import type { PlanFile, PlanStep } from '../../core/operate/plan/plan.ts'
  * know how the program was started (npx, Docker, a script), so the step asks the reader to repeat their own
  * command, and lists only what to append to it.
  */
-export function describeSavingFiles(files: readonly PlanFile[]): PlanStep['blocks'] {
+export function buildSaveValuesBlocks(files: readonly PlanFile[]): PlanStep['blocks'] {
   return [
     {
       kind: 'text',

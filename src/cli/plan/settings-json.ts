@@ -4,7 +4,7 @@ import {
   type Json,
   type JsonObject,
   type Path,
-  splitOffFreeText,
+  separatePossibleSecrets,
 } from '../../core/index.ts'
 import { isUnreadValuePlaceholder, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { walkTracedLeaves, type ImportedCluster, toPlainJson } from '../../repositories/index.ts'
@@ -91,7 +91,7 @@ function findLinesInSingleFile(
     }
     // If the value itself is not in the file, this finds its nearest parent, which is less deep.
     const location = locateValue(path)
-    const isWrittenInFile = path.length > 0 && location?.depth === path.length
+    const isWrittenInFile = path.length > 0 && location?.foundKeyCount === path.length
     if (isWrittenInFile) fileLines[printedPath] = `${location.file ?? fileName}:${location.startLine}`
   }
   addLeafLines(values, [], 'values')
@@ -119,8 +119,8 @@ function redactSettingValues(
 
 function redactFreeText(values: JsonObject): Json {
   // The search for free text takes a whole config, but only the values matter here.
-  const { freeText } = splitOffFreeText({ ...defaultConfig, overrides: values })
-  const freeTextPathKeys = new Set(freeText.map(({ path }) => JSON.stringify(path)))
+  const { possibleSecrets } = separatePossibleSecrets({ ...defaultConfig, overrides: values })
+  const freeTextPathKeys = new Set(possibleSecrets.map(({ path }) => JSON.stringify(path)))
   const redactValue = (value: Json, path: Path): Json => {
     if (typeof value === 'string') {
       // A placeholder such as `${Secret db, key url}` only says where a value is, so it stays.

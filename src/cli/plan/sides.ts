@@ -1,18 +1,17 @@
 import {
   compareMinors,
   defaultConfig,
-  isLaterPatch,
+  isLaterPatchOfSameMinor,
   type LoadedChart,
   parsePatchNumber,
+  type Release,
 } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease } from '../../core/exchange/import/index.ts'
 import { type ReadingIo } from '../command.ts'
 import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
-import type { ChangeInput } from './options.ts'
-import type { Release } from '../../core/config.ts'
-import type { PathOrText, NamedText } from '../read-input.ts'
-import { readPathOrText } from '../read-input.ts'
+import type { PlanChangeOptions } from './options.ts'
+import { type PathOrText, type NamedText, readPathOrText } from '../read-input.ts'
 import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
 
@@ -23,10 +22,10 @@ import { reportAndUnwrapImport } from '../print-remarks.ts'
 export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
 
 /** A fact about the running release that neither the files nor the options give. */
-export type Assumed = 'version' | 'name' | 'namespace'
+export type AssumedReleaseFact = 'version' | 'name' | 'namespace'
 
 /** Charts before this one are called legacy. Their values have another format, and must be converted. */
-export const firstCurrentMinor = '0.20'
+export const oldestNonLegacyMinor = '0.20'
 
 /** Matches the chart versions from 0.0 to 0.19, such as `0.9` and `v0.19.7`. */
 const legacyVersionPattern = /^v?0\.1?\d(?:\.|$)/
@@ -37,7 +36,7 @@ const chartVersionPattern = /^v?(?<minor>0\.\d+)/
 /** Reads the files of `--from`. Returns null if they cannot be imported; the reason has then been printed. */
 export async function readRunningSide(
   io: ReadingIo,
-  options: ChangeInput,
+  options: PlanChangeOptions,
 ): Promise<{ readonly runningSide: PlanSide; readonly hasLegacyValues: boolean } | null> {
   const optionVersion = options.fromChart ?? null
   const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(optionVersion))
@@ -54,7 +53,7 @@ function isLegacyVersion(chartVersion: string | null): boolean {
 
 /** Chooses the chart minor version that legacy values of the running side are converted to. */
 function chooseConversionMinor(runningVersion: string | null): string {
-  if (runningVersion === null || isLegacyVersion(runningVersion)) return firstCurrentMinor
+  if (runningVersion === null || isLegacyVersion(runningVersion)) return oldestNonLegacyMinor
   return chartVersionPattern.exec(runningVersion)?.groups?.['minor'] ?? runningVersion
 }
 
@@ -90,7 +89,7 @@ export async function readSide(
  * other side. If none of these gives one, it is the newest version that has all the settings.
  */
 export async function loadSideCharts(
-  options: Pick<ChangeInput, 'fromChart'> & { readonly chart?: string | undefined },
+  options: Pick<PlanChangeOptions, 'fromChart'> & { readonly chart?: string | undefined },
   runningSide: ImportedRelease,
   newSide: ImportedRelease,
 ): Promise<{ readonly runningChart: LoadedChart; readonly newChart: LoadedChart }> {
@@ -106,7 +105,7 @@ export async function loadSideCharts(
   // instead of downgrading.
   const isBareMinor = parsePatchNumber(newVersion) === null
   const wouldDowngradePatch =
-    isBareMinor && isLaterPatch(runningChart.catalog.chartVersion, newChart.catalog.chartVersion)
+    isBareMinor && isLaterPatchOfSameMinor(runningChart.catalog.chartVersion, newChart.catalog.chartVersion)
   return { runningChart, newChart: wouldDowngradePatch ? runningChart : newChart }
 }
 
@@ -125,11 +124,11 @@ export function getSupportedVersion({
 
 /** The new file can supply the name and the namespace, which stay the same, but not the running version. */
 export function listAssumedFacts(
-  options: Pick<ChangeInput, 'fromChart' | 'name' | 'namespace'>,
+  options: Pick<PlanChangeOptions, 'fromChart' | 'name' | 'namespace'>,
   runningSide: ImportedRelease,
   newSide: ImportedRelease,
-): readonly Assumed[] {
-  const assumedFacts: Assumed[] = []
+): readonly AssumedReleaseFact[] {
+  const assumedFacts: AssumedReleaseFact[] = []
   const runningVersion = options.fromChart ?? getSupportedVersion(runningSide)
   if (runningVersion === undefined) assumedFacts.push('version')
   for (const field of ['name', 'namespace'] as const) {
@@ -141,7 +140,7 @@ export function listAssumedFacts(
 
 /** Takes the name and the namespace from the options, else from a side, else from the defaults. */
 export function resolveRelease(
-  options: ChangeInput,
+  options: PlanChangeOptions,
   runningSide: ImportedRelease,
   newSide: ImportedRelease,
 ): Release {

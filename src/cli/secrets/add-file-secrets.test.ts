@@ -8,7 +8,7 @@ function hide(files: Readonly<Record<string, string>>, report: string): string {
     secrets,
     Object.entries(files).map(([name, text]) => ({ name, text })),
   )
-  return secrets.hide(report)
+  return secrets.redactText(report)
 }
 
 const other = { 'apps/my_shop.yaml': 'kind: Database\nspec:\n  password: Tr0ub4dor\n' }

@@ -28,7 +28,7 @@ export function addFileSecrets(secrets: KnownSecrets, files: readonly NamedFile[
     if (unreadReason) continue
     const isManifest = kindLinePattern.test(text)
     const mayReachValues = doesAnyFileCopyFields || !isManifest || installerOrValuesPattern.test(text)
-    if (mayReachValues) secrets.add(text, filePath)
-    else secrets.addWhenNamed(text, filePath)
+    if (mayReachValues) secrets.addInput(text, filePath)
+    else secrets.addDeferredFile(text, filePath)
   }
 }

@@ -54,7 +54,7 @@ function decodeBase64Text(text: string): string {
 }
 
 /** Lists the ways in which a report may write a secret, starting with the secret itself. */
-export function listSpellings(secret: string): readonly string[] {
+export function listEscapedAndEncodedForms(secret: string): readonly string[] {
   const jsonForm = JSON.stringify(secret).slice(1, -1)
   const yamlForm = secret.replaceAll("'", "''")
   const shellForm = secret.replaceAll("'", "'\\''")

@@ -19,17 +19,17 @@ export function createRedactingIo(io: Io, args: readonly string[]): Io {
   const secrets = new KnownSecrets()
   for (const arg of args) {
     // An argument such as `--set password=…` may contain a secret, too.
-    if (arg.includes('=')) secrets.add(arg)
+    if (arg.includes('=')) secrets.addInput(arg)
   }
   // The release name and the namespace must stay readable, even if a password is the same word.
-  for (const name of listReleaseAndNamespaceNames(args)) secrets.addName(name)
+  for (const name of listReleaseAndNamespaceNames(args)) secrets.keepNameReadable(name)
   return {
     ...io,
     secrets,
     out: (textOrBytes) =>
       io.out(typeof textOrBytes === 'string' ? redactReport(textOrBytes, secrets) : textOrBytes),
     outUnredacted: (text) => io.out(text),
-    err: (text) => io.err(secrets.hide(text)),
+    err: (text) => io.err(secrets.redactText(text)),
   }
 }
 
@@ -42,10 +42,10 @@ function listReleaseAndNamespaceNames(args: readonly string[]): readonly string[
 /** A report in JSON is redacted string by string, so that it remains valid JSON. */
 function redactReport(report: string, secrets: KnownSecrets): string {
   secrets.includeFilesNamedInText(report)
-  if (secrets.isEmpty()) return report
+  if (secrets.hasNoSecrets()) return report
   const json = parseJsonReport(report)
-  if (json === null) return secrets.hide(report)
-  return `${toLogSafeJson(secrets.hideInJson(json), 2)}\n`
+  if (json === null) return secrets.redactText(report)
+  return `${toLogSafeJson(secrets.redactJson(json), 2)}\n`
 }
 
 /** Returns null if the report is not JSON. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { KnownSecrets } from './known-secrets.ts'
 
-const hide = (input: string, text: string): string => new KnownSecrets().add(input).hide(text)
+const hide = (input: string, text: string): string => new KnownSecrets().addInput(input).redactText(text)
 
 test('replaces a secret that is long, shortened or encoded', () => {
   const long = Array.from({ length: 60 }, (_, index) => `x${index}`).join('')
@@ -28,8 +28,10 @@ test('an ordinary word is replaced where it is a value', () => {
 })
 
 test('the path of a file stays, also if a comment makes it look like a secret', () => {
-  const known = new KnownSecrets().add('# Secret: examples/db2.yaml\n').add('', 'apps/examples/db2.yaml')
-  expect(known.hide('apps/examples/db2.yaml:1:1')).toBe('apps/examples/db2.yaml:1:1')
+  const known = new KnownSecrets()
+    .addInput('# Secret: examples/db2.yaml\n')
+    .addInput('', 'apps/examples/db2.yaml')
+  expect(known.redactText('apps/examples/db2.yaml:1:1')).toBe('apps/examples/db2.yaml:1:1')
 })
 
 test('replaces a password of digits, but not a longer number that contains it', () => {

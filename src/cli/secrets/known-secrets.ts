@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
-import { findNestedSecrets, listSpellings } from './find-secrets.ts'
-import { minSecretCharacters, StringReplacer } from './replace-strings.ts'
+import { findNestedSecrets, listEscapedAndEncodedForms } from './find-secrets.ts'
+import { minSecretCharacters, SecretRedactor } from './replace-strings.ts'
 
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and
 // replaces them wherever they appear in its output.
@@ -47,10 +47,10 @@ export class KnownSecrets {
   /** The secrets that could appear by chance. They are redacted only where `likelyValuePattern` matches. */
   readonly #commonSecrets = new Set<string>()
   /** Redacts all secrets that are not common, wherever they appear. */
-  readonly #redactor = new StringReplacer()
+  readonly #redactor = new SecretRedactor()
 
   /** Adds a text or values, in which secrets are to be found. The path of the file stays readable. */
-  add(input: SearchableInput, filePath = ''): this {
+  addInput(input: SearchableInput, filePath = ''): this {
     const isTooLong = typeof input === 'string' && input.length > maxSearchedCharacters
     if (!isTooLong) this.#pendingInputs.add(input)
     this.#keepFilePathReadable(filePath)
@@ -58,11 +58,11 @@ export class KnownSecrets {
   }
 
   /** Adds a file that is searched only if a text to redact names it. */
-  addWhenNamed(text: string, filePath: string): void {
+  addDeferredFile(text: string, filePath: string): void {
     // This is `db` for `apps/shop-db.yaml`.
     const lastWord = splitWords(filePath.replace(extensionPattern, '')).at(-1)
     if (lastWord === undefined) {
-      this.add(text, filePath)
+      this.addInput(text, filePath)
       return
     }
     const texts = this.#deferredTextsByWord.get(lastWord) ?? []
@@ -75,41 +75,41 @@ export class KnownSecrets {
   includeFilesNamedInText(text: string): void {
     if (this.#deferredTextsByWord.size === 0) return
     for (const word of splitWords(text)) {
-      for (const fileText of this.#deferredTextsByWord.get(word) ?? []) this.add(fileText)
+      for (const fileText of this.#deferredTextsByWord.get(word) ?? []) this.addInput(fileText)
       this.#deferredTextsByWord.delete(word)
     }
   }
 
   /** Protects a name that printed commands need. A secret that equals the name counts as common. */
-  addName(name: string): void {
+  keepNameReadable(name: string): void {
     this.#readableNames.add(name)
   }
 
   /** Checks that no input has a secret. Inputs that were not searched yet are searched now. */
-  isEmpty(): boolean {
+  hasNoSecrets(): boolean {
     if (this.#pendingInputs.size > 0) this.#searchPendingInputs()
     return this.#allSecrets.size === 0
   }
 
   /** Replaces each secret in a text with the placeholder. */
-  hide(text: string): string {
+  redactText(text: string): string {
     if (text === '') return text
     this.includeFilesNamedInText(text)
-    if (this.isEmpty()) return text
+    if (this.hasNoSecrets()) return text
     const redactCommonSecret = (word: string): string =>
       this.#commonSecrets.has(word) ? secretPlaceholder : word
     return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactCommonSecret)
   }
 
   /** Redacts all strings of a JSON value. A key of letters alone is a field name, and stays. */
-  hideInJson(value: Json): Json {
-    if (typeof value === 'string') return this.hide(value)
-    if (Array.isArray(value)) return value.map((item: Json) => this.hideInJson(item))
+  redactJson(value: Json): Json {
+    if (typeof value === 'string') return this.redactText(value)
+    if (Array.isArray(value)) return value.map((item: Json) => this.redactJson(item))
     if (!isObject(value)) return value
     return Object.fromEntries(
       Object.entries(value).map(([key, child]) => [
-        fieldNamePattern.test(key) ? key : this.hide(key),
-        this.hideInJson(child),
+        fieldNamePattern.test(key) ? key : this.redactText(key),
+        this.redactJson(child),
       ]),
     )
   }
@@ -147,7 +147,7 @@ export class KnownSecrets {
       this.#commonSecrets.add(secret)
       return
     }
-    for (const form of new Set(listSpellings(secret))) this.#redactor.addSecret(form)
+    for (const form of new Set(listEscapedAndEncodedForms(secret))) this.#redactor.addSecret(form)
   }
 }
 

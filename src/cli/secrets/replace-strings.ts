@@ -6,7 +6,7 @@ export const minSecretCharacters = 6
 const maxPieceCharacters = 64
 
 /** Replaces many secrets by a placeholder, in a time that does not depend on their number. */
-export class StringReplacer {
+export class SecretRedactor {
   readonly #piecesByPrefix = new Map<string, Set<string>>()
 
   addSecret(secret: string): void {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { around, packed, small, type ChartTexts } from '../../core/chart/package/charts.fixture.ts'
 import { run } from '../main.ts'
-import { readChartFiles } from './open-chart.ts'
+import { readChartFolderOrArchive } from './open-chart.ts'
 import { saveFile } from './save-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'charts-'))
@@ -33,7 +33,7 @@ async function runCli(...args: string[]): Promise<{ code: number; out: string; e
   const code = await run(args, {
     stdin: (async function* () {})(),
     readFile,
-    readChart: readChartFiles,
+    readChart: readChartFolderOrArchive,
     writeFile: saveFile,
     out: async (text) => void (out += String(text)),
     err: (text) => void (err += text),

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import type { OpenedChartPackage, PackedFile } from '../../core/chart/package/open-package.ts'
+import type { OpenedChartPackage, ChartPackageFile } from '../../core/chart/package/open-package.ts'
 import { importPackageSupport } from '../charts.ts'
 
 // Reads the user's own chart from disk, for `--chart PATH`.
@@ -17,7 +17,7 @@ export async function openChart(
   { acceptsAnyChart = false } = {},
 ): Promise<OpenedChartPackage> {
   const { openChartPackage } = await importPackageSupport()
-  const chartContent = await readChartFiles(chartPath)
+  const chartContent = await readChartFolderOrArchive(chartPath)
   // Templates can ask for the current time.
   const nowMs = Date.now()
   return openChartPackage(chartContent, nowMs, { acceptsAnyChart })
@@ -27,11 +27,17 @@ export async function openChart(
  * Returns the files of a directory, or the bytes of a `.tgz`. It is async so that an error of the file system
  * becomes a rejected promise.
  */
-export async function readChartFiles(chartPath: string): Promise<Uint8Array | readonly PackedFile[]> {
+export async function readChartFolderOrArchive(
+  chartPath: string,
+): Promise<Uint8Array | readonly ChartPackageFile[]> {
   return statSync(chartPath).isDirectory() ? readFilesRecursively(chartPath) : readFileSync(chartPath)
 }
 
-function readFilesRecursively(folder: string, subfolder = '', files: PackedFile[] = []): PackedFile[] {
+function readFilesRecursively(
+  folder: string,
+  subfolder = '',
+  files: ChartPackageFile[] = [],
+): ChartPackageFile[] {
   for (const entry of readdirSync(join(folder, subfolder))) {
     const name = subfolder ? `${subfolder}/${entry}` : entry
     const filePath = join(folder, name)

@@ -4,18 +4,18 @@ import {
   judgeApiSurvival,
 } from '../../core/cluster/failures/index.ts'
 import { uncheckedObjectSchema } from '../../core/text/requests/fields.ts'
-import { answerEach, type LineProblem } from '../lines.ts'
+import { answerJsonLines, type BatchLineError } from '../lines.ts'
 
 /**
  * Answers each line of `whatif --batch`: what still works after the event, and whether the API survives the
  * failure of any one node or zone.
  */
-export function whatifLines(lines: readonly string[]): Promise<string> {
-  return answerEach(lines, {
+export function answerWhatifBatch(lines: readonly string[]): Promise<string> {
+  return answerJsonLines(lines, {
     // Any JSON object passes here, because `parseFailureScenario` checks the fields.
-    type: uncheckedObjectSchema,
-    answer: answerScenario,
-    formatProblem: toErrorJson,
+    requestSchema: uncheckedObjectSchema,
+    answerRequest: answerScenario,
+    toErrorJson,
   })
 }
 
@@ -35,6 +35,6 @@ function answerScenario(request: Parameters<typeof parseFailureScenario>[0]): ob
  * Other commands report a line that cannot be parsed with the kind `yaml`, as they do for invalid values.
  * This command reads no YAML, and reports every invalid line as `schema`.
  */
-function toErrorJson({ kind, message }: LineProblem): object {
+function toErrorJson({ kind, message }: BatchLineError): object {
   return { kind: kind === 'yaml' ? 'schema' : kind, message }
 }

@@ -1,5 +1,5 @@
 import {
-  describeMachineFailure,
+  listMachineFailureEffects,
   listMachineFailures,
   summariseMachineResilience,
   listMachineRecoverySteps,
@@ -64,7 +64,7 @@ function reportRequestedFailure(
 }
 
 function reportUsualFailures(plan: MachinePlan): MachinesReport['failures'] {
-  return listMachineFailures(plan).map(({ title, off: failedMachineNames }) => ({
+  return listMachineFailures(plan).map(({ title, failedMachineNames }) => ({
     what: title,
     answers: describeEffectsByTitle(plan, failedMachineNames),
   }))
@@ -75,6 +75,6 @@ function reportUsualFailures(plan: MachinePlan): MachinesReport['failures'] {
  * thing.
  */
 function describeEffectsByTitle(plan: MachinePlan, failedMachineNames: readonly string[]): Api.Answers {
-  const effects = describeMachineFailure(plan, failedMachineNames)
+  const effects = listMachineFailureEffects(plan, failedMachineNames)
   return Object.fromEntries(effects.map(({ title, text }) => [title, text]))
 }

@@ -2,7 +2,7 @@ import { defaultConfig } from '../../core/index.ts'
 import type { OptionsWithInlineFiles } from '../command.ts'
 import {
   batchOption,
-  clusterOption,
+  hostFactFilesOption,
   defineConfigurationOptions,
   defineOutputOption,
   teamOptions,
@@ -13,7 +13,7 @@ import { nodeFailureOptions } from './node-failure.ts'
 /** The command-line options of `whatif`, which simulates failures of pods, nodes and zones. */
 export const whatifOptions = {
   ...defineConfigurationOptions(defaultConfig.release),
-  cluster: clusterOption,
+  cluster: hostFactFilesOption,
   ...nodeFailureOptions,
   tainted: {
     type: 'count',

@@ -1,21 +1,21 @@
 import {
   describeFailureEffects,
-  findCrowdedDomain,
+  findCrowdedNodeOrZone,
   type Failure,
-  type FailureRow,
+  type FailureTableRow,
   listFailedNodes,
   predictFailureOutcome,
   judgeApiSurvival,
   placePods,
-  type PlannedInstallation,
+  type InstallationModel,
   type Pod,
   listRecoverySteps,
-  drainAllNodes,
+  simulateUpgradeOfAllNodes,
   summariseResilience,
 } from '../../core/cluster/failures/index.ts'
 import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
-import type { Release } from '../../core/config.ts'
+import type { Release } from '../../core/index.ts'
 
 // Builds the result of `whatif` for a virtual cluster whose pods run on a host cluster. It is printed as
 // JSON, so its field names are published and cannot change.
@@ -74,8 +74,8 @@ interface UsualFailureReport {
  * and the usual failures.
  */
 export function buildPodsReport(
-  installation: PlannedInstallation,
-  usualFailures: readonly FailureRow[],
+  installation: InstallationModel,
+  usualFailures: readonly FailureTableRow[],
   requestedFailure: NodeFailure | null,
   release: Partial<Release>,
 ): PodsReport {
@@ -91,7 +91,7 @@ export function buildPodsReport(
 }
 
 function reportRequestedFailure(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: NodeFailure,
   release: Partial<Release>,
 ): RequestedFailureReport {
@@ -105,13 +105,13 @@ function reportRequestedFailure(
 }
 
 function reportNodeUpgrade(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   pods: readonly Pod[],
   release: Partial<Release>,
 ): NodeUpgradeReport {
   const upgradeFailure: Failure = { upgrade: true }
-  const { pods: podsAfterDrains, blockedEvictions } = drainAllNodes(installation.nodes, pods)
-  const crowdedNodeOrZone = findCrowdedDomain(installation, podsAfterDrains)
+  const { pods: podsAfterDrains, blockedEvictions } = simulateUpgradeOfAllNodes(installation.nodes, pods)
+  const crowdedNodeOrZone = findCrowdedNodeOrZone(installation, podsAfterDrains)
   return {
     pods: listPlacements(podsAfterDrains),
     outlives: judgePlacement(installation, podsAfterDrains),
@@ -124,23 +124,23 @@ function reportNodeUpgrade(
 
 /** The effects of a usual failure are given in their short form. */
 function reportUsualFailure(
-  installation: PlannedInstallation,
-  { title, answers: effects, failure }: FailureRow,
+  installation: InstallationModel,
+  { title, effects, failure }: FailureTableRow,
 ): UsualFailureReport {
   return {
     what: title,
-    answers: Object.fromEntries(effects.map((effect) => [effect.title, effect.short])),
+    answers: Object.fromEntries(effects.map((effect) => [effect.title, effect.jsonValue])),
     event: failure,
     outcome: predictFailureOutcome(installation, failure),
   }
 }
 
-function describeEffectsByTitle(installation: PlannedInstallation, failure: Failure): EffectsByTitle {
+function describeEffectsByTitle(installation: InstallationModel, failure: Failure): EffectsByTitle {
   const effects = describeFailureEffects(installation, failure)
   return Object.fromEntries(effects.map((effect) => [effect.title, effect.text]))
 }
 
-function judgePlacement(installation: PlannedInstallation, pods: readonly Pod[]): ApiSurvival {
+function judgePlacement(installation: InstallationModel, pods: readonly Pod[]): ApiSurvival {
   return {
     node: judgeApiSurvival('node', installation, pods),
     zone: judgeApiSurvival('zone', installation, pods),

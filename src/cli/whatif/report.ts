@@ -1,11 +1,11 @@
-import { type FailureRow, formatMachineTitle } from '../../core/cluster/failures/index.ts'
+import { type FailureTableRow, formatMachineTitle } from '../../core/cluster/failures/index.ts'
 import type { Machine, MachinePlan } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
-import type { WhatifOutcome } from '../operations/whatif.ts'
+import type { WhatifSuccess } from '../operations/whatif.ts'
 import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { MachinesReport } from './machines.ts'
 import type { PodsReport } from './pods.ts'
-import type { RunningReport } from './running.ts'
+import type { RunningClustersReport } from './running.ts'
 
 // Formats the result of `whatif` as text. There are three kinds of report: for pods on a host cluster, for
 // the machines of Standalone and Docker, and for the virtual clusters that already run on a host cluster.
@@ -15,7 +15,7 @@ type EffectsByTitle = Api.Answers
 type RecoverySteps = PodsReport['upgrade']['toDo'] | NonNullable<MachinesReport['off']>['toDo']
 
 /** The result ends with a newline. */
-export function formatWhatif(outcome: WhatifOutcome): string {
+export function formatWhatif(outcome: WhatifSuccess): string {
   switch (outcome.kind) {
     case 'pods':
       return toLogSafeText(formatPodsReport(outcome.report, outcome.rows))
@@ -26,7 +26,7 @@ export function formatWhatif(outcome: WhatifOutcome): string {
   }
 }
 
-function formatPodsReport(report: PodsReport, usualFailures: readonly FailureRow[]): string {
+function formatPodsReport(report: PodsReport, usualFailures: readonly FailureTableRow[]): string {
   const { verdict, pods, off: requestedFailure, upgrade } = report
   const placementRows = pods.map((placement) => [`  ${placement.pod}`, describePodNode(placement)])
   const paragraphs = [`${verdict}.\n`, `Likely placement of the pods:\n${formatColumns(placementRows)}`]
@@ -56,8 +56,11 @@ function formatRequestedNodeFailure(failure: NonNullable<PodsReport['off']>): re
 }
 
 /** Each failure gets a paragraph, because its four effects do not fit side by side in a terminal. */
-function formatUsualFailure({ title, answers: effects }: FailureRow): string {
-  const effectRows = effects.map(({ title: effectTitle, cell: briefText }) => [`  ${effectTitle}`, briefText])
+function formatUsualFailure({ title, effects }: FailureTableRow): string {
+  const effectRows = effects.map(({ title: effectTitle, tableCellText: briefText }) => [
+    `  ${effectTitle}`,
+    briefText,
+  ])
   return `${toPrintableLine(title)}:\n${formatColumns(effectRows)}`
 }
 
@@ -100,14 +103,14 @@ function formatFailureTable(failures: MachinesReport['failures']): string {
   return formatColumns([['What fails', ...effectTitles], ...failureRows])
 }
 
-function formatRunningClustersReport(report: RunningReport): string {
+function formatRunningClustersReport(report: RunningClustersReport): string {
   const { down: unreadyNodes, virtualClusters } = report
   const unreadyRemark = unreadyNodes.length === 0 ? '' : ` (no longer ready: ${unreadyNodes.join(', ')})`
   const clusterRows = virtualClusters.map(({ namespace, name, text }) => [`  ${namespace}/${name}`, text])
   return `${describeSituation(report)}${unreadyRemark}:\n${formatColumns(clusterRows)}`
 }
 
-function describeSituation({ off: requestedNodes, isDrain }: RunningReport): string {
+function describeSituation({ off: requestedNodes, isDrain }: RunningClustersReport): string {
   if (requestedNodes.length === 0) return 'Now'
   const nodesText = formatNodeNames(requestedNodes)
   return isDrain ? `During the drain of ${nodesText}` : `With ${nodesText} off`

@@ -1,26 +1,33 @@
 import { listFailedNodes, type SchedulableNode } from '../../core/cluster/failures/index.ts'
-import { type HostFacts, predictRunningOutcomes, type RunningOutcome } from '../../core/cluster/host/index.ts'
+import {
+  type HostFacts,
+  predictHealthAfterNodeFailure,
+  type RunningClusterHealth,
+} from '../../core/cluster/host/index.ts'
 import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
 
 // `whatif --cluster` without values: what a failure does to the virtual clusters that really run on a host
 // cluster.
 
 /** The report is printed as JSON, so its field names cannot change. */
-export interface RunningReport {
+export interface RunningClustersReport {
   /** The nodes that the options fail or drain. */
   readonly off: readonly string[]
   readonly isDrain: boolean
   /** The other nodes that are not ready, according to the host facts. */
   readonly down: readonly string[]
   /** Whether each virtual cluster would still work, fully or in part. */
-  readonly virtualClusters: readonly RunningOutcome[]
+  readonly virtualClusters: readonly RunningClusterHealth[]
 }
 
 /**
  * Predicts the state of each running virtual cluster without the nodes that the options name.
  * @throws UsageError
  */
-export function buildRunningReport(facts: HostFacts, options: NodeFailureOptions): RunningReport {
+export function buildRunningClustersReport(
+  facts: HostFacts,
+  options: NodeFailureOptions,
+): RunningClustersReport {
   const failure = readNodeFailure(listKnownNodes(facts), options)
   const failedNodeNames = failure ? listFailedNodes(failure) : []
   const failedNodeSet = new Set(failedNodeNames)
@@ -31,7 +38,7 @@ export function buildRunningReport(facts: HostFacts, options: NodeFailureOptions
     off: failedNodeNames,
     isDrain: failure !== null && 'drain' in failure,
     down: otherUnreadyNodes.map(({ name }) => name),
-    virtualClusters: predictRunningOutcomes(facts, failedNodeSet) ?? [],
+    virtualClusters: predictHealthAfterNodeFailure(facts, failedNodeSet) ?? [],
   }
 }
 

@@ -5,7 +5,7 @@ import { toLogSafeJson } from '../safe-text.ts'
 import { loadTeamFile } from '../team-file.ts'
 import { whatifOptions } from './options.ts'
 import { formatWhatif } from './report.ts'
-import { printConfig } from '../team-options.ts'
+import { printEffectiveTeamSettings } from '../team-options.ts'
 
 const usage = `Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
 
@@ -44,7 +44,7 @@ export const whatifCommand = defineCommand({
       // This shows the options together with the defaults from the team's file, and simulates nothing.
       const firstValuesFile = options.file?.[0]
       const teamFile = await loadTeamFile(io, options, firstValuesFile)
-      await printConfig(io, 'whatif', options, teamFile)
+      await printEffectiveTeamSettings(io, 'whatif', options, teamFile)
       return 0
     }
     const result = await simulateFailure(options, io)

@@ -1,11 +1,11 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { JsonObject } from '../text/json.ts'
-import { loadVersion } from './load-version.ts'
+import { loadChartOfMinor } from './load-version.ts'
 import { openTestChart } from './open-chart.fixture.ts'
 
 /** Loads the oldest minor version first, which imports the modules of all others. */
 beforeAll(async () => {
-  await loadVersion('0.20')
+  await loadChartOfMinor('0.20')
 }, 60_000)
 
 /** The data of the ConfigMap; undefined if there is none. */

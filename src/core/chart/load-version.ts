@@ -11,9 +11,9 @@ import { renderTemplates } from './render/render.ts'
 import { renderTemplatesCached } from './render/render-once.ts'
 import type { LoadedChart } from './render-config.ts'
 import { compareMinors } from '../text/formats/minor.ts'
-import { builtInEncodings } from '../text/go/encodings.ts'
+import { portableRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
-import { coalesceValues } from '../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../text/values/coalesce.ts'
 import { createTrialTemplates } from './render/trial-templates.ts'
 
 // Loads a supported chart version on demand: its catalog (defaults and schema) and its templates, which are
@@ -53,15 +53,18 @@ const configSecretFileName = 'config-secret.yaml'
  * @param runningMinor the minor version of the running virtual cluster. If it differs, that chart and those
  *   in between are loaded too.
  */
-export async function loadVersion(minor: string, runningMinor: string = minor): Promise<LoadedChart | null> {
+export async function loadChartOfMinor(
+  minor: string,
+  runningMinor: string = minor,
+): Promise<LoadedChart | null> {
   const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
   if (!catalog || !templates) return null
   const loadedChart = { catalog, chart: createBuiltInChart(catalog, templates) }
   if (runningMinor === minor) return loadedChart
   return {
     ...loadedChart,
-    runningChart: await loadVersion(runningMinor),
-    intermediateCharts: await loadIntermediateVersions(runningMinor, minor),
+    runningChart: await loadChartOfMinor(runningMinor),
+    intermediateCharts: await loadIntermediateCharts(runningMinor, minor),
   }
 }
 
@@ -78,7 +81,7 @@ export async function loadTemplates(minor: string): Promise<ChartTemplates | nul
 /**
  * Loads the charts between two minor versions, oldest first: 0.34 and 0.35 for an upgrade from 0.33 to 0.36.
  */
-export async function loadIntermediateVersions(
+export async function loadIntermediateCharts(
   oldMinor: string,
   newMinor: string,
 ): Promise<readonly LoadedChart[]> {
@@ -86,7 +89,7 @@ export async function loadIntermediateVersions(
   const intermediateMinors = minorsOldestFirst.filter(
     (minor) => compareMinors(minor, oldMinor) > 0 && compareMinors(minor, newMinor) < 0,
   )
-  const loadedCharts = await Promise.all(intermediateMinors.map((minor) => loadVersion(minor)))
+  const loadedCharts = await Promise.all(intermediateMinors.map((minor) => loadChartOfMinor(minor)))
   return loadedCharts.filter((loadedChart) => loadedChart !== null)
 }
 
@@ -97,7 +100,7 @@ export async function loadIntermediateVersions(
 function createBuiltInChart(catalog: Catalog, templates: ChartTemplates): Chart {
   return {
     mergeWithDefaults: (overrides, exactVersion) =>
-      coalesceValues(getCatalogOfExactVersion(catalog, exactVersion).defaults, overrides),
+      computeEffectiveValues(getCatalogOfExactVersion(catalog, exactVersion).defaults, overrides),
     validate: (values, exactVersion) =>
       validateValues(getCatalogOfExactVersion(catalog, exactVersion), values),
     render: (input) => renderBuiltInChart(catalog, templates, input),
@@ -137,7 +140,7 @@ function* warmUpInSteps(
     renderOneFile(configSecretFileName, { [key]: section })
     yield
     // The control plane's pod template contains a hash of that YAML, so hashing is warmed up too.
-    const encodings = input.encodings ?? builtInEncodings
+    const encodings = input.encodings ?? portableRenderEncoders
     encodings.sha256(JSON.stringify(section))
     yield
   }

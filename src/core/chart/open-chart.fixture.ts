@@ -2,7 +2,7 @@ import { loadCatalog } from './catalog/catalog.ts'
 import { type KubernetesObject, createContext, HelmError } from './render/context.ts'
 import type { Json, JsonObject } from '../text/json.ts'
 import { loadTemplates } from './load-version.ts'
-import { coalesceValues } from '../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../text/values/coalesce.ts'
 
 interface ChartOptions {
   readonly minor?: string
@@ -18,7 +18,7 @@ export async function openTestChart(overrides: JsonObject, options: ChartOptions
   const [catalog, chart] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
   if (!catalog || !chart) throw new Error(`no chart ${minor}`)
   const context = createContext({
-    values: coalesceValues(catalog.defaults, overrides),
+    values: computeEffectiveValues(catalog.defaults, overrides),
     release: { name: release, namespace, isUpgrade: false },
     chart: { name: 'vcluster', version: options.chartVersion ?? catalog.chartVersion },
     templatesVersion: catalog.chartVersion,

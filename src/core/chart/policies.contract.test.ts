@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { setting } from './render/testing/setting.fixture.ts'
 import type { Json, JsonObject } from '../text/json.ts'
-import { loadVersion } from './load-version.ts'
+import { loadChartOfMinor } from './load-version.ts'
 import { openTestChart } from './open-chart.fixture.ts'
-import { coalesceValues } from '../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../text/values/coalesce.ts'
 import { templatePart } from '../text/values/template-part.fixture.ts'
 import { getAtPath } from '../text/values/tree.ts'
 
 /** Loading the oldest version also loads all later ones, because it is defined by its differences to them. */
 beforeAll(async () => {
-  await loadVersion('0.20')
+  await loadChartOfMinor('0.20')
 }, 60_000)
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
@@ -18,7 +18,7 @@ const documents = async (file: string, overrides: JsonObject, options?: ChartOpt
   (await openTestChart(overrides, options)).documents(file)
 
 const all = (...maps: JsonObject[]): JsonObject =>
-  maps.reduce((merged, map) => coalesceValues(merged, map), {})
+  maps.reduce((merged, map) => computeEffectiveValues(merged, map), {})
 const kind = (expected: string) => expect.objectContaining({ kind: expected })
 
 describe('pod-disruption-budget.yaml', () => {
@@ -64,7 +64,7 @@ describe('quota and limits', () => {
     [{ quota: {}, scopeSelector: { matchExpressions: [{}] } }, { scopeSelector: { matchExpressions: [{}] } }],
     [{ quota: {} }, null],
   ])('quota %j', async (policy, expected) => {
-    const defaults = (await loadVersion('0.36'))?.catalog.defaults ?? {}
+    const defaults = (await loadChartOfMinor('0.36'))?.catalog.defaults ?? {}
     const usual = getAtPath(defaults, ['policies', 'resourceQuota', 'quota']) as JsonObject
     const cleared = Object.fromEntries(Object.keys(usual).map((key) => [key, null]))
     const quota = { ...cleared, ...(policy['quota'] as JsonObject) }

@@ -2,13 +2,17 @@ import { type Catalog, getCatalogToInstall } from './catalog/catalog.ts'
 import type { HelmRejection } from './catalog/validate.ts'
 import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import { type Config, defaultKubeVersion } from '../config.ts'
-import type { FastEncodings } from '../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
 import { minimiseOverrides } from '../text/values/coalesce.ts'
 import { PathSet } from '../text/values/path-set.ts'
 import { getAtPath } from '../text/values/tree.ts'
 import { findChartSetting } from './catalog/fields.ts'
-import { isPlaceholder, findPlaceholderPaths, removePlaceholders } from '../text/values/placeholders.ts'
+import {
+  hasExternalPlaceholder,
+  findPlaceholderPaths,
+  removePlaceholders,
+} from '../text/values/placeholders.ts'
 
 // Renders a config as `helm template` would. A config holds the user's overrides, the release and facts about
 // the host cluster. Merging the overrides with the chart defaults gives the effective values, which the
@@ -53,7 +57,7 @@ export interface RenderedConfig extends MergedValues {
 export function renderConfig(
   config: Config,
   loadedChart: LoadedChart,
-  encodings?: FastEncodings,
+  encodings?: ChartRenderEncoders,
 ): RenderedConfig {
   const { chart } = loadedChart
   const mergedConfig = mergeConfigValues(config, loadedChart)
@@ -102,7 +106,7 @@ export function createValuesMerger({ catalog, chart }: LoadedChart): (overrides:
 export function buildRenderInput(
   { release, cluster }: Config,
   values: JsonObject,
-  encodings?: FastEncodings,
+  encodings?: ChartRenderEncoders,
   chartVersion?: string,
 ): RenderInput {
   return {
@@ -152,7 +156,7 @@ function findHiddenRejections(
     getAtPath(minimalOverrides, path) !== undefined &&
     getAtPath(overridesWithoutPlaceholders, path) === undefined
   const isRealViolation = (path: Path): boolean => {
-    const involvesPlaceholder = placeholderPaths.overlaps(path)
+    const involvesPlaceholder = placeholderPaths.hasPathAncestorOrDescendant(path)
     return !involvesPlaceholder || isUnknownSetting(catalog, path)
   }
   return rejections.filter(({ path }) => path && wasRemoved(path) && isRealViolation(path))
@@ -160,6 +164,6 @@ function findHiddenRejections(
 
 function isUnknownSetting(catalog: Catalog, path: Path): boolean {
   // A key such as `${NAME}` may become a valid one when it is substituted.
-  const hasPlaceholderKey = path.some((key) => isPlaceholder(key))
+  const hasPlaceholderKey = path.some((key) => hasExternalPlaceholder(key))
   return !hasPlaceholderKey && findChartSetting(catalog, path) === null
 }

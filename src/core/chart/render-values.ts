@@ -1,8 +1,8 @@
 import type { HelmRejection } from './catalog/validate.ts'
 import { type Manifest, findRenderedObject } from './render/chart.ts'
-import { configYamlBySecret } from './render/manifests.ts'
+import { decodedConfigYamlCache } from './render/manifests.ts'
 import type { Release } from '../config.ts'
-import type { FastEncodings } from '../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
 import { type LoadedChart, createValuesMerger } from './render-config.ts'
 import { getAtPath } from '../text/values/tree.ts'
@@ -13,13 +13,13 @@ import { readValues } from '../text/values/yaml.ts'
 
 interface RenderValuesInput {
   /** The text of a values file, or its parsed values. */
-  readonly text: string | JsonObject
+  readonly textOrValues: string | JsonObject
   readonly release: Release
   readonly kubeVersion: string
   /** The chart version to show in labels and image tags, if it is not that of the loaded chart. */
   readonly chartVersion?: string
   /** Faster encoding and hash functions, such as those of Node.js. */
-  readonly codec?: FastEncodings
+  readonly encodings?: ChartRenderEncoders
 }
 
 export interface RenderedValues {
@@ -54,7 +54,9 @@ export type RenderValuesResult = RenderedValues | RejectedValues
 export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput): RenderValuesResult {
   const { catalog, chart } = loadedChart
   const parseResult =
-    typeof input.text === 'string' ? readValues(input.text) : { ok: true as const, values: input.text }
+    typeof input.textOrValues === 'string'
+      ? readValues(input.textOrValues)
+      : { ok: true as const, values: input.textOrValues }
   if (!parseResult.ok) return { ...parseResult, kind: 'values' }
 
   const mergeWithDefaults = createValuesMerger(loadedChart)
@@ -68,7 +70,7 @@ export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput)
     values: effectiveValues,
     release: input.release,
     kubeVersion: input.kubeVersion,
-    encodings: input.codec,
+    encodings: input.encodings,
   })
   if (!renderResult.ok) return renderResult
   const { manifests } = renderResult
@@ -94,7 +96,7 @@ function readConfigYaml(manifests: readonly Manifest[]): string {
   if (!secret) return ''
   // The Secret has the text in base64. The renderer records the plain text in this map while it builds the
   // Secret.
-  return configYamlBySecret.get(secret) ?? ''
+  return decodedConfigYamlCache.get(secret) ?? ''
 }
 
 function readConfigHash(manifests: readonly Manifest[]): string | null {

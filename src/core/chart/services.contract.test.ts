@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { setting } from './render/testing/setting.fixture.ts'
 import { type Json, type JsonObject, isObject } from '../text/json.ts'
-import { loadVersion } from './load-version.ts'
+import { loadChartOfMinor } from './load-version.ts'
 import { openTestChart } from './open-chart.fixture.ts'
-import { coalesceValues } from '../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../text/values/coalesce.ts'
 import { templatePart } from '../text/values/template-part.fixture.ts'
 import { getAtPath } from '../text/values/tree.ts'
 
 /** Loads the oldest minor version first, which imports the modules of all others. */
 beforeAll(async () => {
-  await loadVersion('0.20')
+  await loadChartOfMinor('0.20')
 }, 60_000)
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
@@ -19,7 +19,7 @@ const documents = async (file: string, overrides: JsonObject, options?: ChartOpt
   (await openTestChart(overrides, options)).documents(file)
 
 const all = (...maps: JsonObject[]): JsonObject =>
-  maps.reduce((merged, map) => coalesceValues(merged, map), {})
+  maps.reduce((merged, map) => computeEffectiveValues(merged, map), {})
 const names = (list: Json | undefined): Json[] =>
   Array.isArray(list) ? list.map((item: Json) => (isObject(item) ? (item['name'] ?? null) : null)) : []
 

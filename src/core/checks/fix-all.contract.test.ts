@@ -3,17 +3,17 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { mainPresets } from '../../wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../wizard/steps/start/write.ts'
 import { compareManifests } from '../cluster/changes/compare-manifests.ts'
 import { listChangeEffects } from '../cluster/changes/effects.ts'
 import type { RenderedRelease } from '../cluster/changes/rendered-release.ts'
 import { type Config, defaultConfig } from '../config.ts'
-import type { CorpusCase } from '../chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../chart/corpus/compare-case.ts'
 import { derive, renderReleaseForComparison } from '../derive.ts'
 import { applyAllSafeFixes } from './fix-all.ts'
 import type { JsonObject } from '../text/json.ts'
-import { loadVersion } from '../chart/load-version.ts'
-import { allUnsureAnswerIds } from './engine/questions.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
+import { notSureAnswersToAllQuestions } from './engine/questions.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 
@@ -24,13 +24,14 @@ const recorded = (chart: string): readonly JsonObject[] =>
     .toString('utf8')
     .split('\n')
     .filter(Boolean)
-    .map((line) => readValues((JSON.parse(line) as CorpusCase).values))
+    .map((line) => readValues((JSON.parse(line) as RecordedHelmCase).values))
     .flatMap((read) => (read.ok ? [read.values] : []))
 
 const starting = (chart: string): readonly JsonObject[] =>
   mainPresets.map(
     ({ id }) =>
-      writeStartingPoint({ presetId: id, presetOptions: [] }, { ...defaultConfig, chart, cluster }).values,
+      generateStartingPointFile({ presetId: id, presetOptions: [] }, { ...defaultConfig, chart, cluster })
+        .values,
   )
 
 /** What `plan` calls rejected or damage. */
@@ -45,7 +46,7 @@ test.each([
   ['0.24', 'a known release'],
   ['0.36', 'a file in Git'],
 ])('chart %s, %s: no safe fix does damage to a running virtual cluster', async (chart, source) => {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   let fixes = 0
   for (const overrides of sampleOf([...recorded(chart), ...starting(chart)], 8)) {
@@ -54,7 +55,7 @@ test.each([
       chart,
       cluster,
       overrides,
-      confirmedChecks: allUnsureAnswerIds,
+      confirmedChecks: notSureAnswersToAllQuestions,
     }
     const from = renderReleaseForComparison(config, version)
     // Nothing runs with values that the chart rejects.

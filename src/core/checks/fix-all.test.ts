@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { allPresets } from '../../wizard/steps/start/presets.ts'
-import { apply } from '../apply.ts'
+import { applyPatch } from '../apply.ts'
 import { type StatedClusterFacts, type Config, defaultConfig } from '../config.ts'
-import type { CorpusCase } from '../chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../chart/corpus/compare-case.ts'
 import { derive, type LoadedChart } from '../derive.ts'
 import { applyAllSafeFixes } from './fix-all.ts'
 import type { Json, JsonObject, Path } from '../text/json.ts'
-import { loadVersion } from '../chart/load-version.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
 import type { Finding } from './engine/rule.ts'
 import { getAtPath, isPathPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
@@ -60,17 +60,17 @@ const clusters: readonly Partial<StatedClusterFacts>[] = [
   { intent: 'production', nodes: 1, zones: 0, platform: 'openshift' },
 ]
 
-function recorded(minor: string): readonly CorpusCase[] {
+function recorded(minor: string): readonly RecordedHelmCase[] {
   const file = join(import.meta.dirname, '../chart/corpus/cases', `${minor}.jsonl.gz`)
   const lines = gunzipSync(readFileSync(file)).toString('utf8').split('\n').filter(Boolean)
-  return lines.map((line) => JSON.parse(line) as CorpusCase)
+  return lines.map((line) => JSON.parse(line) as RecordedHelmCase)
 }
 
 /** A sample of versions with different features. Running all would take too long. */
 describe.each(endsOf(['0.20', '0.24', '0.30', '0.36']))(
   'safe fixes of %s lose no input and cause no error',
   async (chart) => {
-    const version = await loadVersion(chart)
+    const version = await loadChartOfMinor(chart)
     if (!version) throw new Error(`no chart ${chart}`)
 
     test('for recorded values', { timeout: 60_000 }, () => {
@@ -87,7 +87,7 @@ describe.each(endsOf(['0.20', '0.24', '0.30', '0.36']))(
     test('for every starting point', () => {
       const faults = sampleOf(allPresets, 3).flatMap(({ id }) =>
         clusters.flatMap((cluster) => {
-          const start = apply({ ...defaultConfig, chart }, { cluster })
+          const start = applyPatch({ ...defaultConfig, chart }, { cluster })
           const config = withPreset(start, id)
           return faultsOf(config, version).map((fault) => `${id}: ${fault}`)
         }),
@@ -123,10 +123,10 @@ test.each<{ name: string; chart: string; text: string; cluster?: Partial<StatedC
     text: 'controlPlane: {statefulSet: {probes: {livenessProbe: {enabled: false}}}}',
   },
 ])('does not change $name', async ({ chart, text, cluster }) => {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   const overrides = values(text)
-  const start = apply(
+  const start = applyPatch(
     { ...defaultConfig, chart, overrides },
     { cluster: { intent: 'production', nodes: 3, ...cluster } },
   )
@@ -135,7 +135,7 @@ test.each<{ name: string; chart: string; text: string; cluster?: Partial<StatedC
 })
 
 test('does not apply fixes that would exceed the quota', async () => {
-  const version = await loadVersion('0.30')
+  const version = await loadChartOfMinor('0.30')
   if (!version) throw new Error('no chart 0.30')
   const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
   const quota = { 'limits.cpu': '8', 'limits.memory': '16Gi' }
@@ -150,7 +150,7 @@ test('does not apply fixes that would exceed the quota', async () => {
 test.each(['0.24', '0.30', '0.36'])(
   'fixes all errors in the example of the HA guide on %s',
   async (chart) => {
-    const version = await loadVersion(chart)
+    const version = await loadChartOfMinor(chart)
     const text = readFileSync(join(import.meta.dirname, '../../../e2e/fixtures/ha-guide.yaml'), 'utf8')
     const read = readValues(text)
     if (!version || !read.ok) throw new Error('no chart or no example')
@@ -159,7 +159,7 @@ test.each(['0.24', '0.30', '0.36'])(
     for (; fixes < 6; fixes++) {
       const wrong = derive(config, version).findings.find(({ severity, fix }) => severity === 'error' && fix)
       if (!wrong?.fix) break
-      config = apply(config, wrong.fix.patch)
+      config = applyPatch(config, wrong.fix.patch)
     }
     const view = derive(config, version)
     expect(view.findings.filter(({ severity }) => severity === 'error')).toEqual([])
@@ -169,7 +169,7 @@ test.each(['0.24', '0.30', '0.36'])(
 )
 
 test.runIf(isExhaustive)('a mistake that is repeated hundreds of times is fixed everywhere', async () => {
-  const version = await loadVersion('0.36')
+  const version = await loadChartOfMinor('0.36')
   if (!version) throw new Error('no such version')
   const env = Array.from({ length: 300 }, (_, index) => ({ name: `A${index}`, value: index }))
   const overrides = { controlPlane: { statefulSet: { env } } }
@@ -199,7 +199,7 @@ test('a fix that causes a warning at its own setting is left to the user', () =>
 })
 
 test('a fix that its consequences undo does not count as applied', async () => {
-  const version = (await loadVersion(defaultConfig.chart)) as LoadedChart
+  const version = (await loadChartOfMinor(defaultConfig.chart)) as LoadedChart
   const config = { ...defaultConfig, overrides: { telemetri: { enabled: false } } }
   const view = (next: Config) => derive(next, version)
   expect(applyAllSafeFixes(config, view).applied).toHaveLength(1)

@@ -1,4 +1,4 @@
-import { apply } from '../apply.ts'
+import { applyPatch } from '../apply.ts'
 import type { Config, ConfigPatch, Edit } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
@@ -49,7 +49,7 @@ const listIndexPattern = /^\d+$/
 export function applyAllSafeFixes(
   initialConfig: Config,
   deriveFindings: DeriveFindings,
-  { shouldFix = () => true, applyFix = apply }: FixAllOptions = {},
+  { shouldFix = () => true, applyFix = applyPatch }: FixAllOptions = {},
 ): FixAllResult {
   let current: CheckedConfig = { config: initialConfig, findings: deriveFindings(initialConfig).findings }
   const fixedFindings: Finding[] = []
@@ -94,7 +94,7 @@ function planNextStep(
 ): FixStep | null {
   // `apply` returns the same object if a patch changes nothing.
   const changesConfig = ({ fix }: Finding): boolean =>
-    fix !== undefined && apply(config, fix.patch) !== config
+    fix !== undefined && applyPatch(config, fix.patch) !== config
   const nextFinding = fixableFindings.find(changesConfig)
   if (!nextFinding?.fix) return null
   const { patch } = nextFinding.fix
@@ -111,7 +111,7 @@ function planBatch(firstFinding: Finding, fixableFindings: readonly Finding[]): 
     if (finding === firstFinding || finding.rule !== firstFinding.rule) continue
     const patch = finding.fix?.patch ?? {}
     const edits = patch.edits ?? []
-    const conflictsWithBatch = edits.some(({ path }) => editedPaths.overlaps(path))
+    const conflictsWithBatch = edits.some(({ path }) => editedPaths.hasPathAncestorOrDescendant(path))
     if (conflictsWithBatch || !isBatchablePatch(patch)) continue
     batchFindings.push(finding)
     for (const edit of edits) {
@@ -195,5 +195,5 @@ function hasNewWarningAtFixedSetting(
   const newWarnings = findingsAfter.filter(
     ({ rule, severity }) => severity === 'warning' && !ruleIdsBefore.has(rule),
   )
-  return newWarnings.some(({ paths }) => paths.some((path) => fixedPaths.covers(path)))
+  return newWarnings.some(({ paths }) => paths.some((path) => fixedPaths.hasPathOrAncestor(path)))
 }

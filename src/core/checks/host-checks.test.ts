@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { apply } from '../apply.ts'
+import { applyPatch } from '../apply.ts'
 import type { HostCheck } from './host-checks.ts'
 import { defaultConfig, type ConfigPatch } from '../config.ts'
 import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
-import { loadVersion } from '../chart/load-version.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
 import { splitDottedPath, setAtPath } from '../text/values/tree.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
 
 const release = { name: 'team', namespace: 'tenants', isUpgrade: true }
 
 /** The checks of a cluster on GKE, whose defaults need none. */
 const checksFor = (overrides: JsonObject, patch: ConfigPatch = {}): readonly HostCheck[] =>
-  derive(apply(defaultConfig, { cluster: { platform: 'gke' }, release, overrides, ...patch }), version)
+  derive(applyPatch(defaultConfig, { cluster: { platform: 'gke' }, release, overrides, ...patch }), version)
     .manualHostChecks
 
 const at = (path: string, value: JsonObject[string]): JsonObject =>

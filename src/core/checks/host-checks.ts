@@ -4,7 +4,7 @@ import { findCorednsSyncedToHost, readAsWorkload, type Workload } from '../clust
 import type { Config, Release } from '../config.ts'
 import { getPlatformFacts } from '../chart/facts/platform.ts'
 import type { JsonObject } from '../text/json.ts'
-import { isHostNeedMet } from '../cluster/needs/answer-need.ts'
+import { checkRequiredHostObject } from '../cluster/needs/answer-need.ts'
 import {
   type AnsweredCheck,
   type HostCheck,
@@ -15,8 +15,8 @@ import {
 import { listCustomKindChecks, listSyncedKindChecks } from '../cluster/needs/custom-resources.ts'
 import {
   listChartDownloadChecks,
-  listFreeServiceNameChecks,
-  listSourceObjectChecks,
+  listServiceNameConflictChecks,
+  listReferencedHostObjectChecks,
 } from '../cluster/needs/named-objects.ts'
 import { listNodeLabelChecks } from '../cluster/needs/nodes.ts'
 import { listRbacBindingChecks } from '../cluster/needs/permissions.ts'
@@ -34,7 +34,7 @@ export type {
   RequiredHostObject,
   LabelRequirement,
 } from '../cluster/needs/check.ts'
-export { lacksClusterRole } from '../cluster/needs/permissions.ts'
+export { needsDisabledClusterRole } from '../cluster/needs/permissions.ts'
 
 // A host check is something that must exist on the host cluster before the installation, such as a storage
 // class or a Secret. This file collects all checks for an installation. Host facts (the output of kubectl, if
@@ -43,7 +43,7 @@ export { lacksClusterRole } from '../cluster/needs/permissions.ts'
 /** The objects of an installation, and the values from which they are rendered. */
 interface Installation {
   readonly manifests: readonly Manifest[]
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   /** Whether the values disable a ClusterRole that the control plane needs. */
   readonly lacksClusterRole?: boolean
   /** What the enabled set-ups, such as a proxy or an audit log, need on the host cluster. */
@@ -95,7 +95,7 @@ export function listHostChecks(
   const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
   return [...uniqueChecksById.values()].map((check) => ({
     ...check,
-    isMet: isHostNeedMet(hostFacts, check.requiredObject, release.namespace),
+    isMet: checkRequiredHostObject(hostFacts, check.requiredObject, release.namespace),
   }))
 }
 
@@ -103,7 +103,7 @@ export function listHostChecks(
 function collectChecks(input: CheckInput, imageCopyCommands: string): readonly HostCheck[] {
   const { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing } = input
   const privateRegistries = findPrivateRegistries(workloads)
-  const podChecks = listPodChecks(input, privateRegistries[0]?.host)
+  const podChecks = listPodChecks(input, privateRegistries[0]?.address)
   const settingChecks = listChecksForSettings(input)
   return [
     ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(mayBeMissing),
@@ -114,11 +114,11 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
     ...listNodeChecks(input),
     ...listIngressClassChecks(input),
     ...renderedObjects.flatMap(listCustomKindChecks),
-    ...listSyncedKindChecks(installation.effective),
+    ...listSyncedKindChecks(installation.effectiveValues),
     ...listTenantChecks(input),
     ...settingChecks,
-    ...listFreeServiceNameChecks(installation.effective, release),
-    ...listChartDownloadChecks(installation.effective),
+    ...listServiceNameConflictChecks(installation.effectiveValues, release),
+    ...listChartDownloadChecks(installation.effectiveValues),
   ]
 }
 
@@ -156,7 +156,7 @@ function listPodChecks(input: CheckInput, registryHostname: string | undefined):
   const { release, installation, renderedObjects, workloads, mayBeMissing } = input
   const releaseAndRegistry = { release, registry: registryHostname }
   return [
-    ...listTenantAccountChecks(installation.effective, release),
+    ...listTenantAccountChecks(installation.effectiveValues, release),
     ...workloads.flatMap((workload) => listPodReferenceChecks(workload, releaseAndRegistry)),
     ...renderedObjects.flatMap((object) => listAccountPullSecretChecks(object, releaseAndRegistry)),
   ].filter(mayBeMissing)
@@ -188,9 +188,9 @@ function listChecksForSettings({
   installation,
   mayBeMissing,
 }: CheckInput): readonly HostCheck[] {
-  const { effective: effectiveValues, setUps = [] } = installation
+  const { effectiveValues, setUps = [] } = installation
   const checks = [
-    ...listSourceObjectChecks(effectiveValues, release),
+    ...listReferencedHostObjectChecks(effectiveValues, release),
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]
   // An object of the installation can satisfy a check only in the namespace of the release.
@@ -224,7 +224,7 @@ function isInReleaseNamespace({ requiredObject }: HostCheck, release: Release): 
  * cluster.
  */
 function listNodeChecks({ cluster, installation, workloads }: CheckInput): readonly HostCheck[] {
-  const corednsWorkload = findCorednsSyncedToHost(installation.effective)
+  const corednsWorkload = findCorednsSyncedToHost(installation.effectiveValues)
   const allWorkloads = corednsWorkload ? [...workloads, corednsWorkload] : workloads
   return listNodeLabelChecks(allWorkloads, cluster.platform)
 }
@@ -237,7 +237,7 @@ function listIngressClassChecks({
 }: CheckInput): readonly HostCheck[] {
   // The platform's usual IngressClass is assumed to exist only if the real ones are unknown.
   const assumedPlatform = hostFacts?.ingressClasses ? null : cluster.platform
-  const assumedClassName = getPlatformFacts(assumedPlatform).ingressClass
+  const assumedClassName = getPlatformFacts(assumedPlatform).builtInIngressClass
   return renderedObjects
     .filter((object) => object['kind'] === 'Ingress')
     .map((ingress) => read.string(ingress, ['spec', 'ingressClassName']))
@@ -251,7 +251,7 @@ function listIngressClassChecks({
  * provides it.
  */
 function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): readonly HostCheck[] {
-  return listTenantWorkloadChecks(installation.effective, cluster.platform).filter((check) => {
+  return listTenantWorkloadChecks(installation.effectiveValues, cluster.platform).filter((check) => {
     const isClusterScoped = check.requiredObject.namespace === null
     return !isClusterScoped || mayBeMissing(check)
   })
@@ -261,7 +261,7 @@ function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): 
  * Checks whether the user still has to verify or fulfil a check. An unmet check does not always count: a
  * missing class or driver that the values name is reported as an error by a lint rule instead.
  */
-export function isOpenCheck({ isMet, requiredObject, help }: AnsweredCheck): boolean {
+export function needsUserAttention({ isMet, requiredObject, help }: AnsweredCheck): boolean {
   if (isMet === null) return true
   if (isMet) return false
   // An error of a lint rule would not show the manifest that we offer for the missing object.
@@ -281,7 +281,7 @@ function needsChangeOutsideValues({ kind, namespace }: RequiredHostObject): bool
 }
 
 /** Returns the new checks, without those that an existing check already covers. */
-export function filterUncoveredChecks(
+export function omitAlreadyCoveredChecks(
   newChecks: readonly HostCheck[],
   existingChecks: readonly HostCheck[],
 ): readonly HostCheck[] {

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { apply } from '../apply.ts'
+import { applyPatch } from '../apply.ts'
 import { type Config, defaultConfig, type ConfigPatch } from '../config.ts'
 import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
-import { loadVersion } from '../chart/load-version.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
 import { deriveValuesOnly } from '../derive-values.ts'
 import type { HostFacts } from '../cluster/host/host-facts.ts'
-import { readHost } from '../cluster/host/index.ts'
+import { parseKubectlOutput } from '../cluster/host/index.ts'
 import { type Readiness, assessReadiness } from './readiness.ts'
-import { getUnsureAnswerId } from './engine/questions.ts'
+import { getNotSureAnswerId } from './engine/questions.ts'
 import { buildAcceptedShortageId } from '../cluster/assumptions/node-plan.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
-const at = (patch: ConfigPatch): Config => apply(defaultConfig, patch)
+const at = (patch: ConfigPatch): Config => applyPatch(defaultConfig, patch)
 const stated = { platform: 'gke', nodes: 3, zones: 3, licence: 'paid' } as const
 const stateOf = (config: Config) => assessReadiness(derive(config, version), config)
 
@@ -36,7 +36,7 @@ const three = {
 }
 
 function hostOf(...lines: readonly string[]): HostFacts {
-  const read = readHost(lines.join('\n'))
+  const read = parseKubectlOutput(lines.join('\n'))
   if (!read.ok) throw new Error(read.message)
   return read.facts
 }
@@ -101,7 +101,7 @@ test('shows what would break in a running virtual cluster', () => {
   const previous = { chart: '0.36', values: members(3) }
   const config = at({ cluster: { ...stated, previous }, overrides: members(5) })
   expect(stateOf(config)).toMatchObject({ state: 'broken', title: expect.stringContaining('etcd') })
-  expect(stateOf(apply(config, { overrides: members(3) })).state).not.toBe('broken')
+  expect(stateOf(applyPatch(config, { overrides: members(3) })).state).not.toBe('broken')
 })
 
 test('shows nothing before the rules are loaded', () => {
@@ -115,12 +115,12 @@ test('a required rule asks for the number of nodes, and the answer "not sure" ad
   const open = derive(config, version)
   expect(open.openQuestions.map(({ fact }) => fact)).toEqual(['nodes'])
   expect(open.findings.map(({ rule }) => rule)).not.toContain('antiaffinity-needs-nodes')
-  const answered = derive(apply(config, { confirmedChecks: [getUnsureAnswerId('nodes')] }), version)
+  const answered = derive(applyPatch(config, { confirmedChecks: [getNotSureAnswerId('nodes')] }), version)
   expect(answered.openQuestions).toEqual([])
   const note = answered.findings.find(({ rule }) => rule === 'antiaffinity-needs-nodes')
   expect(note).toMatchObject({ severity: 'info' })
   expect(note?.fix).toBeUndefined()
-  expect(derive(apply(config, { cluster: { nodes: 3 } }), version).openQuestions).toEqual([])
+  expect(derive(applyPatch(config, { cluster: { nodes: 3 } }), version).openQuestions).toEqual([])
 })
 
 const withTwoToCorrect = (overrides: Config['overrides']) => {

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
+import { resolveHostlessMode } from '../cluster/assumptions/assume.ts'
 import type { Config } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
@@ -122,7 +122,7 @@ function summariseRejection(
 ): ReadinessSummary | null {
   const hasUnparsableYaml = config.invalidText !== null
   if (!hasUnparsableYaml && helmRejections.length === 0) return null
-  const runsWithoutHelm = resolveDeploymentMode(config) !== null
+  const runsWithoutHelm = resolveHostlessMode(config) !== null
   const firstMessage = errorFindings[0]?.message ?? helmRejections[0]?.message ?? null
   return {
     state: 'refused',
@@ -161,8 +161,8 @@ function summariseIncompleteCheck({ manifests, runningChanges }: DerivedView): R
 
 function summariseNodeShortage({ nodeShortage }: DerivedView): ReadinessSummary | null {
   if (!nodeShortage || nodeShortage.isAccepted) return null
-  const podCount = nodeShortage.pods.length
-  const startsWithoutThesePods = nodeShortage.starts
+  const podCount = nodeShortage.pendingPods.length
+  const startsWithoutThesePods = nodeShortage.canApiStart
   return {
     state: 'unplaced',
     tone: startsWithoutThesePods ? 'warning' : 'error',
@@ -189,7 +189,7 @@ function summariseMissingInput(
 
 /** If there are both warnings and waiting pods, the short title names the warnings. */
 function summariseWarnings({ nodeShortage }: DerivedView, warningCount: number): ReadinessSummary | null {
-  const pendingPodCount = nodeShortage?.pods.length ?? 0
+  const pendingPodCount = nodeShortage?.pendingPods.length ?? 0
   const parts: string[] = []
   if (warningCount > 0) parts.push(warningCount === 1 ? t`1 warning` : t`${warningCount} warnings`)
   if (pendingPodCount > 0) {
@@ -216,7 +216,7 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
  */
 function summariseHostRequirements(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
-  const runsOnHostCluster = resolveDeploymentMode(config) === null
+  const runsOnHostCluster = resolveHostlessMode(config) === null
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 

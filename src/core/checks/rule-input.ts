@@ -1,18 +1,18 @@
 import type { RenderedRelease } from '../cluster/changes/rendered-release.ts'
 import type { Manifest, RenderResult } from '../chart/render/chart.ts'
-import { readPrivateSettingPaths } from '../text/values/split-secrets.ts'
+import { listPathsLeftInSecretsFile } from '../text/values/split-secrets.ts'
 import { listHostChecks } from './host-checks.ts'
 import { deriveTopology } from '../cluster/topology/topology.ts'
 import type { Config } from '../config.ts'
-import type { FastEncodings } from '../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
-import type { KubernetesCheck } from './language/rejected-values.ts'
-import { findMarkedValues } from './values-to-fill.ts'
+import type { KubernetesTypeProblemFinder } from './language/rejected-values.ts'
+import { findValuesToFillFromComments } from './values-to-fill.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
 import type { RenderedChartSummary, RuleInput } from './engine/rule.ts'
 import { analyseRunningChanges, renderReleaseForComparison } from '../cluster/running-changes.ts'
-import { isNameAssumed, resolvePurpose, resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
-import { type WrittenScalar, createWrittenScalarFinder } from '../text/values/written.ts'
+import { isReleaseNameAssumed, resolvePurpose, resolveHostlessMode } from '../cluster/assumptions/assume.ts'
+import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/written.ts'
 import { memoizePerObject } from '../text/once-for.ts'
 
 // Prepares the input of the rules, which check a config for faults: its values, its rendered objects and
@@ -26,18 +26,18 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
    */
   readonly today?: string
   /** Faster encodings than the built-in ones. */
-  readonly fastEncodings?: FastEncodings
+  readonly fastEncodings?: ChartRenderEncoders
   /**
    * Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. Default: looks in
    * `config.text`.
    */
-  readonly findScalarSpelling?: WrittenScalar
+  readonly findScalarSpelling?: ScalarSpellingFinder
   /**
    * The text of the values file, in which "TO FILL IN" comments mark missing values. Default: `config.text`.
    */
   readonly valuesFileText?: string | null
   /** Finds values that Kubernetes rejects. The page shows these in its editor instead. */
-  readonly findKubernetesRejections?: KubernetesCheck
+  readonly findKubernetesRejections?: KubernetesTypeProblemFinder
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasVclusterPlatform?: boolean
   /**
@@ -72,7 +72,7 @@ export function buildRuleInput(
   const { catalog, effectiveValues } = renderedConfig
   const purpose = resolvePurpose(config)
   const fileText = environment.valuesFileText ?? config.text
-  const pathsInSecretsFile = readPrivateSettingPaths(fileText, config.overrides)
+  const pathsInSecretsFile = listPathsLeftInSecretsFile(fileText, config.overrides)
   return {
     values: effectiveValues,
     overrides: renderedConfig.minimalOverrides,
@@ -84,8 +84,8 @@ export function buildRuleInput(
     catalog,
     topology: deriveTopology(effectiveValues, catalog.minor),
     schemaRejections: renderedConfig.rejections,
-    findScalarSpelling: environment.findScalarSpelling ?? createWrittenScalarFinder(config.text),
-    valuesMarkedToFill: findMarkedValues(effectiveValues, fileText),
+    findScalarSpelling: environment.findScalarSpelling ?? createScalarSpellingFinder(config.text),
+    valuesMarkedToFill: findValuesToFillFromComments(effectiveValues, fileText),
     unreadablePaths: [...(environment.unreadablePaths ?? []), ...pathsInSecretsFile],
     findObjectsInFolder: environment.findObjectsInFolder,
     ...pickEnvironmentFields(environment),
@@ -106,7 +106,7 @@ function listAssumedInputs(
   // The page shows the purpose of a starting point in a field, where the user can correct it.
   const isPurposeShown = isInWebPage === true && config.start.presetId !== null
   const assumedInputs: ('name' | 'purpose')[] = []
-  if (isNameAssumed(config)) assumedInputs.push('name')
+  if (isReleaseNameAssumed(config)) assumedInputs.push('name')
   if (!isPurposeStated && !isPurposeShown) assumedInputs.push('purpose')
   return assumedInputs
 }
@@ -125,12 +125,12 @@ function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
 
 /** Host facts count only if vCluster runs on a host cluster, and they describe a real one. */
 function buildHostFields(config: Config, { effectiveValues, renderResult }: RenderedConfig): OptionalFields {
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   if (deploymentMode) return { deploymentMode }
   const { host } = config
   if (!host || host.isVirtual) return {}
   const manifests = renderResult?.ok ? renderResult.manifests : []
-  const unmetChecks = listHostChecks(config, { manifests, effective: effectiveValues }).filter(
+  const unmetChecks = listHostChecks(config, { manifests, effectiveValues }).filter(
     ({ isMet }) => isMet === false,
   )
   return { host, unmetHostRequirements: unmetChecks.map(({ requiredObject }) => requiredObject) }
@@ -186,7 +186,7 @@ const listRenderedObjects = (manifests: readonly Manifest[]): readonly JsonObjec
 function createObjectRenderer(
   config: Config,
   chart: LoadedChart,
-  codec?: FastEncodings,
+  codec?: ChartRenderEncoders,
 ): (overrides: JsonObject) => readonly JsonObject[] {
   return memoizePerObject((overrides: JsonObject) => {
     const { renderResult } = renderConfig({ ...config, overrides }, chart, codec)

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { applyEditToValues } from '../apply.ts'
-import type { CorpusCase } from '../chart/corpus/compare-case.ts'
-import { loadVersion } from '../chart/load-version.ts'
+import type { RecordedHelmCase } from '../chart/corpus/compare-case.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
 import { compareManifests } from '../cluster/changes/compare-manifests.ts'
 import { listChangeEffects } from '../cluster/changes/effects.ts'
 import type { RenderedRelease } from '../cluster/changes/rendered-release.ts'
@@ -13,7 +13,7 @@ import { derive, buildExampleConfig, rules, renderReleaseForComparison } from '.
 import { quantityToNumber } from '../text/formats/quantity.ts'
 import { diffValues, formatPath, getAtPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
-import { allUnsureAnswerIds } from './engine/questions.ts'
+import { notSureAnswersToAllQuestions } from './engine/questions.ts'
 import type { Finding } from './engine/rule.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 
@@ -30,7 +30,7 @@ const recorded = gunzipSync(
   .toString('utf8')
   .split('\n')
   .filter(Boolean)
-  .map((line) => readValues((JSON.parse(line) as CorpusCase).values))
+  .map((line) => readValues((JSON.parse(line) as RecordedHelmCase).values))
   .flatMap((read) =>
     read.ok
       ? [{ config: { ...defaultConfig, chart, cluster: production, overrides: read.values }, only: rules }]
@@ -56,11 +56,11 @@ function loweredIn(
 ): readonly string[] {
   if (severity === 'error' || rule === 'resources-suspicious') return []
   const hasRange = from.manifests.some(({ object }) => object?.['kind'] === 'LimitRange')
-  return diffValues(from.effective, to.effective).flatMap(({ path, before, after }) => {
+  return diffValues(from.effectiveValues, to.effectiveValues).flatMap(({ path, before, after }) => {
     const isLimit = path.at(-2) === 'limits'
     if (!isLimit && path.at(-2) !== 'requests' && path.at(-1) !== 'size') return []
     const fallback = hasRange
-      ? getAtPath(from.effective, ['policies', 'limitRange', 'default', ...path.slice(-1)])
+      ? getAtPath(from.effectiveValues, ['policies', 'limitRange', 'default', ...path.slice(-1)])
       : null
     const present = isLimit
       ? (quantityToNumber(before ?? fallback) ?? Infinity)
@@ -97,9 +97,9 @@ test.each([
     let checked = 0
     // With known running values, the plan starts from those: fix-all.contract.test.ts.
     for (const { config, only } of configs.filter((candidate) => !candidate.config.cluster.previous)) {
-      const version = await loadVersion(config.chart)
+      const version = await loadChartOfMinor(config.chart)
       if (!version) throw new Error(`no chart ${config.chart}`)
-      const { findings } = derive({ ...config, confirmedChecks: allUnsureAnswerIds }, version, {
+      const { findings } = derive({ ...config, confirmedChecks: notSureAnswersToAllQuestions }, version, {
         rulesToRun: only,
         mayBeRunning: true,
       })

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { apply } from '../apply.ts'
+import { applyPatch } from '../apply.ts'
 import { defaultConfig } from '../config.ts'
 import { derive } from '../derive.ts'
-import { loadVersion } from '../chart/load-version.ts'
+import { loadChartOfMinor } from '../chart/load-version.ts'
 import { formatPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 
-const version = await loadVersion(defaultConfig.chart)
+const version = await loadChartOfMinor(defaultConfig.chart)
 
 function openIn(text: string): readonly string[] {
   const read = readValues(text)
   if (!version || !read.ok) throw new Error(`Cannot be read: ${text}`)
-  const { valuesToFill } = derive(apply(defaultConfig, { text, overrides: read.values }), version)
+  const { valuesToFill } = derive(applyPatch(defaultConfig, { text, overrides: read.values }), version)
   return valuesToFill.map(({ path }) => formatPath(path))
 }
 

@@ -37,7 +37,7 @@ export function findValuesToFill(effectiveValues: JsonObject, fileText: string):
   return [
     ...findRequiredValuesToFill(effectiveValues),
     ...findSecretsToFill(effectiveValues),
-    ...findMarkedValues(effectiveValues, fileText),
+    ...findValuesToFillFromComments(effectiveValues, fileText),
   ]
 }
 
@@ -82,7 +82,10 @@ function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] 
  * Finds the values that only a comment in the values file asks for, and no other setting requires. That is
  * either a to-do comment, or a comment on a value that the page's URL left out.
  */
-export function findMarkedValues(effectiveValues: JsonObject, fileText: string): readonly ValueToFill[] {
+export function findValuesToFillFromComments(
+  effectiveValues: JsonObject,
+  fileText: string,
+): readonly ValueToFill[] {
   const valuesToFill = [...findTodoValues(effectiveValues, fileText), ...findValuesLeftOutOfUrl(fileText)]
   if (valuesToFill.length === 0) return []
   const requiredPaths = new Set(findMissingUserInputs(effectiveValues).map(({ path }) => formatPath(path)))
@@ -98,7 +101,7 @@ function findTodoValues(effectiveValues: JsonObject, fileText: string): readonly
   const valuesToFill: ValueToFill[] = []
   for (const comment of findTodoComments(fileText)) {
     const { path } = comment
-    const description = comment.words
+    const description = comment.description
     // `findValuesLeftOutOfUrl` reports these.
     const isLeftOutOfUrl = description === leftOutTodoText
     if (isLeftOutOfUrl || !isEmptyValue(getAtPath(effectiveValues, path))) continue
@@ -136,7 +139,7 @@ function findValuesLeftOutOfUrl(fileText: string): readonly ValueToFill[] {
 /**
  * Sets `isValueToFill` on each finding whose main setting, which is its first path, is a value to fill in.
  */
-export function markAsMissing<Finding extends { readonly paths: readonly Path[] }>(
+export function flagFindingsAboutValuesToFill<Finding extends { readonly paths: readonly Path[] }>(
   findings: readonly Finding[],
   valuesToFill: readonly ValueToFill[],
 ): readonly (Finding & { readonly isValueToFill?: boolean })[] {

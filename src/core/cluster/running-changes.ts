@@ -5,7 +5,7 @@ import { countUpgrades, buildChangeHeadline } from './changes/headline.ts'
 import { buildChangeRows } from './changes/rows.ts'
 import type { RenderedRelease } from './changes/rendered-release.ts'
 import {
-  sumEffectsOfUpgradePath,
+  combineEffectsOfUpgradePath,
   type UpgradeCharts,
   type IntermediateUpgrade,
   buildIntermediateCacheKey,
@@ -14,10 +14,10 @@ import {
 import { isChangeImpactUnknown } from './secrets/left-out.ts'
 import { deriveTopology } from './topology/topology.ts'
 import type { Config, RunningReleaseState } from '../config.ts'
-import type { FastEncodings } from '../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
-import { resolveDeploymentMode } from './assumptions/assume.ts'
+import { resolveHostlessMode } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
@@ -47,7 +47,7 @@ const upgradeCache = new WeakMap<
 export function analyseRunningChanges(
   config: Config,
   loadedChart: LoadedChart,
-  fastEncodings?: FastEncodings,
+  fastEncodings?: ChartRenderEncoders,
   renderedConfig?: RenderedConfig,
   followsUpgradePlan = false,
 ): ChangeAnalysis | null {
@@ -78,7 +78,7 @@ export function analyseRunningChanges(
 export function renderReleaseForComparison(
   config: Config,
   loadedChart: LoadedChart,
-  fastEncodings?: FastEncodings,
+  fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
   return toRenderedRelease(config, renderConfig(config, loadedChart, fastEncodings))
 }
@@ -87,11 +87,11 @@ export function renderReleaseForComparison(
  * Renders `overrides` with the patch version of `loadedChart`. Within the minor version that is running,
  * rendering would otherwise switch to the running patch version.
  */
-export function renderReleaseWithExactChart(
+export function renderReleaseWithGivenPatchVersion(
   config: Config,
   loadedChart: LoadedChart,
   overrides: JsonObject,
-  fastEncodings?: FastEncodings,
+  fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
   const cluster = choosePatchVersion(config.cluster, 'loaded')
   const configToRender = { ...config, cluster, chart: loadedChart.catalog.minor, overrides }
@@ -116,11 +116,11 @@ function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): Rend
   return {
     catalog,
     overrides: config.overrides,
-    effective: effectiveValues,
+    effectiveValues,
     topology: deriveTopology(effectiveValues, catalog.minor),
     manifests: renderResult?.ok ? renderResult.manifests : [],
     helmRejections: hasRenderingFailed ? [renderResult] : rejections,
-    deploymentMode: resolveDeploymentMode(config) ?? undefined,
+    deploymentMode: resolveHostlessMode(config) ?? undefined,
     firstInstalledMinor: null,
     isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }
@@ -133,7 +133,7 @@ function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): Rend
 function renderRunningRelease(
   config: Config,
   loadedChart: LoadedChart,
-  fastEncodings?: FastEncodings,
+  fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease | null {
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
@@ -176,12 +176,12 @@ function buildUpgradeCharts(
   config: Config,
   loadedChart: LoadedChart,
   { deploymentMode }: RenderedRelease,
-  fastEncodings?: FastEncodings,
+  fastEncodings?: ChartRenderEncoders,
 ): UpgradeCharts {
   return {
-    chart: loadedChart,
+    targetChart: loadedChart,
     render: (intermediateChart, overrides) => ({
-      ...renderReleaseWithExactChart(config, intermediateChart, overrides, fastEncodings),
+      ...renderReleaseWithGivenPatchVersion(config, intermediateChart, overrides, fastEncodings),
       deploymentMode,
     }),
   }
@@ -198,7 +198,7 @@ function listStepwiseUpgradeEffects(
   const upgrades =
     cached?.key === key ? cached.upgrades : planIntermediateUpgrades(runningRelease, newRelease, charts)
   upgradeCache.set(runningRelease, { key, upgrades })
-  return sumEffectsOfUpgradePath(runningRelease, upgrades, newRelease)
+  return combineEffectsOfUpgradePath(runningRelease, upgrades, newRelease)
 }
 
 /**

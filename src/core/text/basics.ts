@@ -16,7 +16,10 @@ export const measureIndent = (line: string): number => line.length - line.trimSt
  * match. It uses binary search, so no item after that one may match. For `[1, 3, 8]` and
  * `(item) => item < 5`, the result is 2.
  */
-export function countLeading<Item>(sortedItems: readonly Item[], isMatch: (item: Item) => boolean): number {
+export function countLeadingMatches<Item>(
+  sortedItems: readonly Item[],
+  isMatch: (item: Item) => boolean,
+): number {
   let low = 0
   let high = sortedItems.length
   while (low < high) {

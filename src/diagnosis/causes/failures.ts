@@ -1,6 +1,6 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
-import { isLineSettled } from './match-persistence.ts'
+import { isResolvedByLaterLine } from './match-persistence.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
 // Finds the lines of pasted output that report a failure which no known symptom explains, and extracts the
@@ -8,9 +8,9 @@ import type { SymptomMatch } from './match-collector.ts'
 
 /** Each index is null if there is no such line. */
 export interface UnexplainedFailures {
-  readonly fatal: number | null
+  readonly lastFatalLineIndex: number | null
   /** The last fatal failure, or else the last failure of any kind. */
-  readonly last: number | null
+  readonly mostRelevantLineIndex: number | null
 }
 
 /** The vCluster CLI prints the whole output of Helm. The real error follows the line that ends like this. */
@@ -65,9 +65,10 @@ export function findUnexplainedFailures(
     (line, lineIndex) =>
       isFatalLine(line) && !helmOutputStartPattern.test(line) && isUnexplainedFailure(line, lineIndex),
   )
-  if (fatalLineIndex >= 0) return { fatal: fatalLineIndex, last: fatalLineIndex }
+  if (fatalLineIndex >= 0)
+    return { lastFatalLineIndex: fatalLineIndex, mostRelevantLineIndex: fatalLineIndex }
   const failureLineIndex = lines.findLastIndex(isUnexplainedFailure)
-  return { fatal: null, last: failureLineIndex < 0 ? null : failureLineIndex }
+  return { lastFatalLineIndex: null, mostRelevantLineIndex: failureLineIndex < 0 ? null : failureLineIndex }
 }
 
 /**
@@ -97,7 +98,7 @@ function createUnexplainedFailureTest(
   return (line, lineIndex) => {
     if (explainedLineIndexes.has(lineIndex) || line.length < minLineLength) return false
     if (!reportsFailure(line, lineIndex, evidence) || isSectionTitle(lineIndex, evidence)) return false
-    if (isLineSettled(lineIndex, symptomMatches, evidence)) return false
+    if (isResolvedByLaterLine(lineIndex, symptomMatches, evidence)) return false
     return !harmlessPatterns.some((pattern) => pattern.test(line))
   }
 }
@@ -111,7 +112,8 @@ function reportsFailure(line: string, lineIndex: number, evidence: ParsedOutput)
 /** Checks whether a line is a command, the heading of a table, or the first line of `kubectl describe`. */
 function isSectionTitle(lineIndex: number, evidence: ParsedOutput): boolean {
   const section = evidence.findSection(lineIndex)
-  const hasTitle = section.command !== null || section.table !== null || section.object !== null
+  const hasTitle =
+    section.command !== null || section.tableHeading !== null || section.describedObject !== null
   return hasTitle && section.start === lineIndex
 }
 

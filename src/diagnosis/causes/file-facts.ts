@@ -12,23 +12,23 @@ import type { ProblemDetails } from './problem-details.ts'
 // the error can be checked against it.
 
 /** Each fact is null or empty if the values file does not tell. */
-export interface FileFacts {
+export interface ValuesFileFacts {
   /** The overrides, without the chart defaults. */
   readonly values: JsonObject | null
-  readonly effective: JsonObject | null
-  readonly version: string | null
+  readonly effectiveValues: JsonObject | null
+  readonly chartVersion: string | null
   /** Whether the rendered RBAC roles have the permission that the error message denies. */
-  readonly isGranted: boolean | null
+  readonly isDeniedPermissionRendered: boolean | null
   /** The lint rules of the possible causes that have a finding at the setting in the error message. */
-  readonly rulesAtSetting: readonly string[]
+  readonly violatedRuleIds: readonly string[]
   /**
    * Turns a dotted path from the symptom tables into that of the faulty component, such as etcd. It returns
    * null if the component has no such setting.
    */
-  readonly adaptPath: (path: string) => string | null
+  readonly adaptPathToComponent: (path: string) => string | null
 }
 
-type ValuesAnalysis = NonNullable<DiagnosisInput['derived']>
+type ValuesAnalysis = NonNullable<DiagnosisInput['valuesAnalysis']>
 
 const objectKindsByPolicy = { limitRange: 'LimitRange', resourceQuota: 'ResourceQuota' } as const
 
@@ -37,25 +37,26 @@ const chartVersionPattern = /^v?0\.\d+(?:\.\d+)?(?:-|$)/
 /** Matches `team-a-etcd` and `team-a-etcd-0`. */
 const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
 
-export function collectFileFacts(investigation: ProblemInvestigation): FileFacts {
+export function collectValuesFileFacts(investigation: ProblemInvestigation): ValuesFileFacts {
   const { input, problemDetails, diagnosedCluster, parsedOutput, referenceData } = investigation
   const { subject, lineIndex } = problemDetails.problem
-  const isAboutSomethingElse = diagnosedCluster.isConflict || diagnosedCluster.isOther
+  const isAboutSomethingElse =
+    diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster
   const values = isAboutSomethingElse ? null : input.values
   // Without a host cluster, the chart is not used, so neither its defaults nor its manifests apply.
-  const analysis = values && !parsedOutput.deploymentMode ? input.derived : undefined
+  const analysis = values && !parsedOutput.deploymentMode ? input.valuesAnalysis : undefined
   const errorLine = parsedOutput.evidence.faultCandidateLines[lineIndex] ?? ''
   return {
     values,
-    effective: analysis ? resolveAutoPolicies(analysis) : null,
-    version: findChartVersion(investigation),
-    isGranted: isDeniedPermissionRendered(analysis?.manifests ?? [], errorLine),
-    rulesAtSetting: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
-    adaptPath: (path) =>
+    effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
+    chartVersion: findChartVersion(investigation),
+    isDeniedPermissionRendered: isDeniedPermissionRendered(analysis?.manifests ?? [], errorLine),
+    violatedRuleIds: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
+    adaptPathToComponent: (path) =>
       adaptSettingPath(
         path,
         guessComponent(subject),
-        diagnosedCluster.isEmbedded,
+        diagnosedCluster.hasEmbeddedEtcd,
         referenceData.findSettingVersions,
       ),
   }
@@ -95,9 +96,9 @@ export function adaptConditionPaths(
  * Returns the effective values, in which each policy with `enabled: auto` has true or false instead,
  * depending on whether the chart renders its object.
  */
-function resolveAutoPolicies({ effective, manifests }: ValuesAnalysis): JsonObject {
-  if (manifests.length === 0) return effective
-  let resolvedValues = effective
+function resolveAutoPolicies({ effectiveValues, manifests }: ValuesAnalysis): JsonObject {
+  if (manifests.length === 0) return effectiveValues
+  let resolvedValues = effectiveValues
   for (const [policy, objectKind] of Object.entries(objectKindsByPolicy)) {
     const path = ['policies', policy, 'enabled']
     if (getAtPath(resolvedValues, path) !== 'auto') continue
@@ -109,7 +110,7 @@ function resolveAutoPolicies({ effective, manifests }: ValuesAnalysis): JsonObje
 
 function findChartVersion({ input, diagnosedCluster }: ProblemInvestigation): string | null {
   const { chartVersion = '' } = input
-  if (diagnosedCluster.isConflict) return null
+  if (diagnosedCluster.isDifferentFromRequested) return null
   return chartVersionPattern.test(chartVersion) ? chartVersion : null
 }
 

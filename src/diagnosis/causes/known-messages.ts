@@ -11,14 +11,14 @@ type MessageOrigin = 'start-check' | 'cli' | 'syncer' | 'control-plane'
 
 /** An error message in vCluster's source code. */
 export interface KnownMessage {
-  readonly from: MessageOrigin
+  readonly origin: MessageOrigin
   /**
    * Narrows the origin down: the command of the CLI, the resources that the syncer syncs, or a feature of the
    * control plane.
    */
-  readonly about: string | undefined
+  readonly originDetail: string | undefined
   /** The dotted path of the setting for the synced resources. */
-  readonly setting: string | undefined
+  readonly settingPath: string | undefined
   /** The text, in which `{}` stands for anything that varies: `cannot find namespace {} in {}`. */
   readonly template: string
 }
@@ -55,9 +55,9 @@ export async function loadMessages(): Promise<readonly KnownMessage[]> {
   const { default: groups } = await import('../../core/chart/facts/vcluster-messages.json')
   return (groups as readonly MessageGroup[]).flatMap((group) =>
     group.parts.map((template): KnownMessage => ({
-      from: group.from,
-      about: group.about,
-      setting: group.setting,
+      origin: group.from,
+      originDetail: group.about,
+      settingPath: group.setting,
       template,
     })),
   )
@@ -78,8 +78,8 @@ export function findVclusterMessage(text: string, messages: readonly KnownMessag
 
 /** Names the piece of vCluster that wrote a message, for the user. */
 export function describeOrigin(message: KnownMessage): string {
-  const detail = message.about
-  switch (message.from) {
+  const detail = message.originDetail
+  switch (message.origin) {
     case 'start-check':
       return t`vCluster, which checks its settings at the start`
     case 'cli':
@@ -107,8 +107,8 @@ function containsAllInOrder(text: string, fixedTexts: readonly string[]): boolea
 
 /** Sorts the messages of the start check first, then those that come later in the text, then longer ones. */
 function compareMatches(first: MessageMatch, second: MessageMatch, text: string): number {
-  const isFirstFromStartCheck = first.message.from === 'start-check'
-  const isSecondFromStartCheck = second.message.from === 'start-check'
+  const isFirstFromStartCheck = first.message.origin === 'start-check'
+  const isSecondFromStartCheck = second.message.origin === 'start-check'
   if (isFirstFromStartCheck !== isSecondFromStartCheck) return isFirstFromStartCheck ? -1 : 1
   // Go wraps errors as "outer: inner", so the last message in the text is the closest to the fault.
   const indexDifference = text.lastIndexOf(second.longestFixedText) - text.lastIndexOf(first.longestFixedText)

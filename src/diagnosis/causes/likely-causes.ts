@@ -1,7 +1,7 @@
 import type { Cause, Symptom } from '../symptoms/symptom.ts'
-import { isAboutVcluster } from '../vcluster-assumptions.ts'
+import { doesCauseAssumeVcluster } from '../vcluster-assumptions.ts'
 import { meetsSettingConditions } from './conditions.ts'
-import { adaptConditionPaths, type FileFacts, listValueConditions } from './file-facts.ts'
+import { adaptConditionPaths, type ValuesFileFacts, listValueConditions } from './file-facts.ts'
 import type { ProblemDetails } from './problem-details.ts'
 import { isRefuted } from './refute.ts'
 
@@ -13,12 +13,12 @@ import { isRefuted } from './refute.ts'
 
 export interface LikelyCause {
   readonly cause: Cause
-  readonly index: number
+  readonly indexInTable: number
   /**
    * Something besides the error message speaks for the cause: other lines, the values or the role of the
    * object.
    */
-  readonly isShown: boolean
+  readonly hasSupportingEvidence: boolean
   /** Nothing speaks for the cause, and the error message allows other causes just as well. */
   readonly isGuess: boolean
 }
@@ -54,9 +54,9 @@ type Clue = keyof typeof scoresByClue
  * first. The result is null if the values file rules out a cause, and the text lacks the signs of every
  * remaining one.
  */
-export function findLikelyCauses(
+export function rankPossibleCauses(
   details: ProblemDetails,
-  fileFacts: FileFacts,
+  fileFacts: ValuesFileFacts,
 ): readonly LikelyCause[] | null {
   const { causes = [] } = details.problem.symptom
   const remainingCauses: ScoredCause[] = []
@@ -78,7 +78,12 @@ export function findLikelyCauses(
  * read-only command.
  */
 export function createFallbackCause({ meaning, causes = [] }: Symptom, checkCommand: string): LikelyCause {
-  return { cause: { title: meaning, checkCommand }, index: causes.length, isShown: false, isGuess: false }
+  return {
+    cause: { title: meaning, checkCommand },
+    indexInTable: causes.length,
+    hasSupportingEvidence: false,
+    isGuess: false,
+  }
 }
 
 /** Checks whether the pasted text allows the cause at all. */
@@ -108,7 +113,7 @@ function scoreCause(
   cause: Cause,
   indexInTable: number,
   details: ProblemDetails,
-  fileFacts: FileFacts,
+  fileFacts: ValuesFileFacts,
 ): ScoredCause {
   const textClues = listCluesInText(cause, details)
   const isMissingItsSigns = textClues.includes('signsMissingInText')
@@ -124,17 +129,18 @@ function scoreCause(
   const needsEvidence = isMissingItsSigns || details.problem.symptom.needsEvidenceToPickCause === true
   const likelyCause: LikelyCause = {
     cause,
-    index: indexInTable,
-    isShown: isSupported,
+    indexInTable,
+    hasSupportingEvidence: isSupported,
     isGuess: needsEvidence && !isSupported,
   }
   return { likelyCause, score, isMissingItsSigns }
 }
 
-function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: FileFacts): boolean {
+function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: ValuesFileFacts): boolean {
   // `fitsFailedDnsLookup` has already picked such a cause by where the lookup came from.
   if (cause.dnsLookupOrigin !== undefined) return true
-  const isPermissionUnknown = cause.requiredPermissionState !== undefined && fileFacts.isGranted === null
+  const isPermissionUnknown =
+    cause.requiredPermissionState !== undefined && fileFacts.isDeniedPermissionRendered === null
   if (isPermissionUnknown) return false
   return clues.some((clue) => scoresByClue[clue] > 0 && clue !== 'causeFitsAnyCluster')
 }
@@ -176,7 +182,7 @@ function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!isAlsoForObjectsOutsideVcluster) return null
   const couldBeAnyCluster = symptom.occursInAnyCluster && !details.involvesVirtualCluster
   if (couldBeAnyCluster) {
-    const fitsAnyCluster = !areSignsMissing(cause, details) && !isAboutVcluster(cause)
+    const fitsAnyCluster = !areSignsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
     return fitsAnyCluster ? 'causeFitsAnyCluster' : null
   }
   return appliesToRoles.length === 1 ? 'causeOnlyOutsideVcluster' : null
@@ -186,20 +192,20 @@ function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
  * Lists the clues for a cause that the values file does not refute. So a known chart version has the defect,
  * and a known permission is as expected.
  */
-function listCluesInFile(cause: Cause, fileFacts: FileFacts): readonly Clue[] {
+function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clue[] {
   const clues: Clue[] = []
   const valuesClue = findValuesClue(cause, fileFacts)
   if (valuesClue !== null) clues.push(valuesClue)
-  if (cause.requiredChartDefect && fileFacts.version !== null) clues.push('chartVersionHasDefect')
+  if (cause.requiredChartDefect && fileFacts.chartVersion !== null) clues.push('chartVersionHasDefect')
   if (cause.requiredPermissionState) {
-    clues.push(fileFacts.isGranted === null ? 'permissionUnknown' : 'permissionAsExpected')
+    clues.push(fileFacts.isDeniedPermissionRendered === null ? 'permissionUnknown' : 'permissionAsExpected')
   }
   return clues
 }
 
 /** Only the user's own values count, because every installation has the chart defaults. */
-function findValuesClue(cause: Cause, fileFacts: FileFacts): Clue | null {
-  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPath)
+function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
+  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
   if (!fileFacts.values || conditions.length === 0) return null
   if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
   const { supportingValues = [] } = cause

@@ -93,7 +93,7 @@ function createLineFilter(
     match.lineIndices.filter((lineIndex) => {
       // A line that shows a fault of a backup counts for no other kind of symptom.
       if (backupLineIndices.has(lineIndex) && !isBackupFault(match)) return false
-      if (isLineSettled(lineIndex, matches, output)) return false
+      if (isResolvedByLaterLine(lineIndex, matches, output)) return false
       const line = output.faultCandidateLines[lineIndex] ?? ''
       return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
     })
@@ -107,7 +107,7 @@ function isBackupFault({ symptom }: SymptomMatch): boolean {
  * Checks whether a later line of the same section shows that the program went on after this one. For example,
  * an error of rclone is resolved if the backup job then reports a stored backup.
  */
-export function isLineSettled(
+export function isResolvedByLaterLine(
   lineIndex: number,
   matches: readonly SymptomMatch[],
   output: ParsedOutput,

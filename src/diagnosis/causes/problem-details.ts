@@ -5,7 +5,7 @@ import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObservedProblem, OutputWithClusters } from './problems.ts'
 import { findPathOfUnknownField, findSettingInMessage, describeVersionsWithSetting } from '../setting.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
-import { isEarlierStage } from '../symptoms/stages.ts'
+import { isRankedBefore } from '../symptoms/stages.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
 // help to choose between them.
@@ -126,7 +126,7 @@ function completeSubject(
     return { ...subject, name, namespace: namespace ?? owner.cluster?.namespace, ...owner }
   }
   // Only a symptom that appears after admission can be about a pod that exists.
-  const isAfterAdmission = isEarlierStage('admission', symptom.precedenceGroup)
+  const isAfterAdmission = isRankedBefore('admission', symptom.precedenceGroup)
   const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
   const canOccurInAnyCluster = symptom.occursInAnyCluster

@@ -4,10 +4,10 @@ import { symptoms } from '../symptoms/index.ts'
 import type { Symptom } from '../symptoms/symptom.ts'
 import type { VirtualCluster, VirtualClusters } from '../evidence/clusters.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { listObjectsWithOwners } from '../evidence/owned-objects.ts'
+import { listObjectsWithClusters } from '../evidence/owned-objects.ts'
 import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-patterns.ts'
-import { compareStages, isEarlierStage } from '../symptoms/stages.ts'
+import { comparePrecedenceGroups, isRankedBefore } from '../symptoms/stages.ts'
 import type { PastedObject } from '../evidence/seen-object.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
@@ -115,7 +115,7 @@ export function findProblems(
 function compareProblems(a: RankedProblem, b: RankedProblem, newestRunStart: number): number {
   const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
   const newestRunFirst = Number(b.lastLineIndex >= newestRunStart) - Number(a.lastLineIndex >= newestRunStart)
-  const earlierStageFirst = compareStages(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
+  const earlierStageFirst = comparePrecedenceGroups(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
   const order = relevantFirst || newestRunFirst || earlierStageFirst || closerFirst || longerMatchFirst
@@ -165,7 +165,7 @@ function measureDistance(
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return 'foreign'
   // From the stage `consequence` on, symptoms name no fault of their own: a pod waits, for example.
-  const isUnspecificSymptom = !isEarlierStage(precedenceGroup, 'consequence')
+  const isUnspecificSymptom = !isRankedBefore(precedenceGroup, 'consequence')
   const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
   if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
   return role === 'workload' ? 'workload' : 'own'
@@ -177,7 +177,7 @@ function measureDistance(
  */
 function findRelevantNodes({ evidence, knownClusters }: OutputWithClusters): ReadonlySet<string> | null {
   const nodeNames = new Set<string>()
-  for (const { object, role } of listObjectsWithOwners(evidence, knownClusters)) {
+  for (const { object, role } of listObjectsWithClusters(evidence, knownClusters)) {
     if (object.kind !== 'pod' || !object.node) continue
     const isControlPlaneOrEtcd = role === 'control-plane' || role === 'etcd'
     if (!object.isReady || isControlPlaneOrEtcd) nodeNames.add(object.node)

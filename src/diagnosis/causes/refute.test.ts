@@ -6,16 +6,16 @@ import { splitDottedPath, setAtPath } from '../../core/text/values/tree.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { Cause, SettingCondition, Symptom } from '../symptoms/symptom.ts'
 import type { ProblemDetails } from './problem-details.ts'
-import { findLikelyCauses } from './likely-causes.ts'
-import type { FileFacts } from './file-facts.ts'
+import { rankPossibleCauses } from './likely-causes.ts'
+import type { ValuesFileFacts } from './file-facts.ts'
 
-const noFile: FileFacts = {
+const noFile: ValuesFileFacts = {
   values: null,
-  effective: null,
-  version: null,
-  isGranted: null,
-  rulesAtSetting: [],
-  adaptPath: (path) => path,
+  effectiveValues: null,
+  chartVersion: null,
+  isDeniedPermissionRendered: null,
+  violatedRuleIds: [],
+  adaptPathToComponent: (path) => path,
 }
 
 /** A value that meets a condition, and one that does not. */
@@ -32,7 +32,10 @@ function valuesFor([, is, expected = null]: SettingCondition): readonly [Json, J
   return all[is]
 }
 
-const withValues = (effective: JsonObject): Partial<FileFacts> => ({ values: effective, effective })
+const withValues = (effective: JsonObject): Partial<ValuesFileFacts> => ({
+  values: effective,
+  effectiveValues: effective,
+})
 
 /** A file that fits a cause, and changes of which each one contradicts it. */
 function filesFor({
@@ -53,21 +56,22 @@ function filesFor({
     : { fixedIn: fixedInVersions.filter((text) => text.startsWith('0.')) }
   const ruledOut: Partial<Defect> | undefined = excludingChartDefect && defects[excludingChartDefect]
   const fixes = fault.fixedIn ?? []
-  const fitting: FileFacts = {
+  const fitting: ValuesFileFacts = {
     ...noFile,
     ...withValues(values),
-    version: fixes.length > 0 ? (fault.since ?? firstAffectedVersion ?? '0.20.0') : '0.99.0',
-    isGranted: requiredPermissionState === 'rendered',
-    rulesAtSetting: lintRuleId === undefined ? [] : [lintRuleId],
+    chartVersion: fixes.length > 0 ? (fault.since ?? firstAffectedVersion ?? '0.20.0') : '0.99.0',
+    isDeniedPermissionRendered: requiredPermissionState === 'rendered',
+    violatedRuleIds: lintRuleId === undefined ? [] : [lintRuleId],
   }
   const contradictions = requiredValues.map((condition) =>
     withValues(setAtPath(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
   )
-  for (const fixedVersion of fixes) contradictions.push({ version: fixedVersion })
-  if (fixes.length > 0) contradictions.push({ version: '0.99.0' })
-  if (ruledOut) contradictions.push({ version: ruledOut.since ?? '0.20.0' })
-  if (requiredPermissionState) contradictions.push({ isGranted: requiredPermissionState !== 'rendered' })
-  if (lintRuleId !== undefined) contradictions.push({ rulesAtSetting: ['another-rule'] })
+  for (const fixedVersion of fixes) contradictions.push({ chartVersion: fixedVersion })
+  if (fixes.length > 0) contradictions.push({ chartVersion: '0.99.0' })
+  if (ruledOut) contradictions.push({ chartVersion: ruledOut.since ?? '0.20.0' })
+  if (requiredPermissionState)
+    contradictions.push({ isDeniedPermissionRendered: requiredPermissionState !== 'rendered' })
+  if (lintRuleId !== undefined) contradictions.push({ violatedRuleIds: ['another-rule'] })
   return { fitting, contradictions }
 }
 
@@ -105,11 +109,11 @@ describe.each(symptoms.filter(({ causes }) => causes).map((symptom) => [symptom.
       for (const [index, cause] of (symptom.causes ?? []).entries()) {
         const details = shownBy(symptom, index)
         const { fitting, contradictions } = filesFor(cause)
-        const isFound = (file: FileFacts, others: JsonObject): boolean => {
-          const effective = file.effective && { ...others, ...file.effective }
+        const isFound = (file: ValuesFileFacts, others: JsonObject): boolean => {
+          const effective = file.effectiveValues && { ...others, ...file.effectiveValues }
           return (
-            findLikelyCauses(details, { ...file, effective })?.some(
-              (likelyCause) => likelyCause.index === index,
+            rankPossibleCauses(details, { ...file, effectiveValues: effective })?.some(
+              (likelyCause) => likelyCause.indexInTable === index,
             ) ?? false
           )
         }

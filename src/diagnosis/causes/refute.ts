@@ -1,36 +1,36 @@
-import { isAffected, hasDefect } from '../../core/chart/facts/defects.ts'
+import { isInVersionRange, hasDefect } from '../../core/chart/facts/defects.ts'
 import type { Cause } from '../symptoms/symptom.ts'
 import { contradictsValues } from './conditions.ts'
-import { adaptConditionPaths, type FileFacts, listSettingsOfCause } from './file-facts.ts'
+import { adaptConditionPaths, type ValuesFileFacts, listSettingsOfCause } from './file-facts.ts'
 
 // Uses the user's values file to rule out possible causes of an error. For example, a defect cannot be the
 // cause if the chart version has its fix.
 
-export function isRefuted(cause: Cause, fileFacts: FileFacts): boolean {
+export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   return (
     isOnlyAboutOtherComponents(cause, fileFacts) ||
     isRefutedByValues(cause, fileFacts) ||
-    isRefutedByChartVersion(cause, fileFacts.version) ||
+    isRefutedByChartVersion(cause, fileFacts.chartVersion) ||
     isRefutedByPermissions(cause, fileFacts) ||
-    isRefutedByLintRules(cause, fileFacts.rulesAtSetting)
+    isRefutedByLintRules(cause, fileFacts.violatedRuleIds)
   )
 }
 
 /** For example, a cause in the settings of the control plane explains nothing about a workload. */
-function isOnlyAboutOtherComponents(cause: Cause, fileFacts: FileFacts): boolean {
+function isOnlyAboutOtherComponents(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   // A cause that lists its components itself is exempt, and so is a defect of vCluster, which can hit any
   // component.
   if (cause.appliesToRoles || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const isOfOtherComponent = (path: string): boolean => fileFacts.adaptPath(path) === null
+  const isOfOtherComponent = (path: string): boolean => fileFacts.adaptPathToComponent(path) === null
   return paths.length > 0 && paths.every(isOfOtherComponent)
 }
 
-function isRefutedByValues({ requiredValues = [] }: Cause, fileFacts: FileFacts): boolean {
+function isRefutedByValues({ requiredValues = [] }: Cause, fileFacts: ValuesFileFacts): boolean {
   const overrides = fileFacts.values
   if (overrides === null) return false
-  const conditions = adaptConditionPaths(requiredValues, fileFacts.adaptPath)
-  return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effective))
+  const conditions = adaptConditionPaths(requiredValues, fileFacts.adaptPathToComponent)
+  return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
 }
 
 function isRefutedByChartVersion(cause: Cause, chartVersion: string | null): boolean {
@@ -52,16 +52,16 @@ function isOutsideAffectedVersions(
   if (fixedIn.length === 0) return false
   const affectedVersions =
     firstAffectedVersion === undefined ? { fixedIn } : { fixedIn, since: firstAffectedVersion }
-  return !isAffected(affectedVersions, chartVersion)
+  return !isInVersionRange(affectedVersions, chartVersion)
 }
 
 /**
  * For an error that denies a permission, a cause assumes either that the chart's RBAC roles have the
  * permission, or that they lack it.
  */
-function isRefutedByPermissions({ requiredPermissionState }: Cause, fileFacts: FileFacts): boolean {
-  if (requiredPermissionState === undefined || fileFacts.isGranted === null) return false
-  const actualState = fileFacts.isGranted ? 'rendered' : 'missing'
+function isRefutedByPermissions({ requiredPermissionState }: Cause, fileFacts: ValuesFileFacts): boolean {
+  if (requiredPermissionState === undefined || fileFacts.isDeniedPermissionRendered === null) return false
+  const actualState = fileFacts.isDeniedPermissionRendered ? 'rendered' : 'missing'
   return actualState !== requiredPermissionState
 }
 

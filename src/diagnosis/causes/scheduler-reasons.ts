@@ -36,7 +36,7 @@ const lackOfRoomPattern = /Insufficient |Too many pods|free ports/
  * Turns the example above into "0/5 nodes are available: 4 Insufficient cpu", and removes the part about
  * preemption. Other lines stay as they are.
  */
-export function keepDecisiveSchedulerReasons(line: string): string {
+export function shortenSchedulerMessage(line: string): string {
   const introductionIndex = line.indexOf(reasonsIntroduction)
   if (introductionIndex < 0) return line
   const textBeforeReasons = line.slice(0, introductionIndex + reasonsIntroduction.length)

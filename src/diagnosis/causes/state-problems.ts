@@ -1,6 +1,6 @@
 import type { PastedObject } from '../evidence/evidence.ts'
 import { type OutputWithClusters, type ObservedProblem, createProblem } from './problems.ts'
-import { type OwnedObject, listObjectsWithOwners } from '../evidence/owned-objects.ts'
+import { type ObjectWithCluster, listObjectsWithClusters } from '../evidence/owned-objects.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'
@@ -35,7 +35,7 @@ export function findStateProblems(
   symptomMatches: readonly SymptomMatch[],
   { evidence, knownClusters }: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  const objects = listObjectsWithOwners(evidence, knownClusters)
+  const objects = listObjectsWithClusters(evidence, knownClusters)
   const problems: ObservedProblem[] = []
   const stoppedController = objects
     .filter(isControlPlaneController)
@@ -56,7 +56,7 @@ export function findStateProblems(
 export function findMissingControlPlane(parsedOutput: OutputWithClusters): ObservedProblem | null {
   // Standalone and the Docker driver run the control plane without a pod.
   if (parsedOutput.deploymentMode) return null
-  const objects = listObjectsWithOwners(parsedOutput.evidence, parsedOutput.knownClusters)
+  const objects = listObjectsWithClusters(parsedOutput.evidence, parsedOutput.knownClusters)
   const isInOutput = createPodPresenceTest(objects)
   const expectedPods = [
     ...listPodsExpectedFromTables(objects, parsedOutput),
@@ -70,11 +70,14 @@ export function findMissingControlPlane(parsedOutput: OutputWithClusters): Obser
  * Checks for the StatefulSet or Deployment of a control plane. ReplicaSets are left out, because a Deployment
  * keeps its old ones without replicas.
  */
-function isControlPlaneController({ object, role }: OwnedObject): boolean {
+function isControlPlaneController({ object, role }: ObjectWithCluster): boolean {
   return role === 'control-plane' && (object.kind === 'statefulset' || object.kind === 'deployment')
 }
 
-function createControlPlaneProblem(symptomId: string, { object, cluster }: OwnedObject): ObservedProblem {
+function createControlPlaneProblem(
+  symptomId: string,
+  { object, cluster }: ObjectWithCluster,
+): ObservedProblem {
   return createProblem(symptomId, object.lineIndex, createControlPlaneSubject(cluster, object.namespace))
 }
 
@@ -96,7 +99,7 @@ function createControlPlaneSubject(
  * Returns a test for whether the output shows an expected pod. It compares the name of the virtual cluster,
  * or else the namespace.
  */
-function createPodPresenceTest(objects: readonly OwnedObject[]): (expectedPod: ExpectedPod) => boolean {
+function createPodPresenceTest(objects: readonly ObjectWithCluster[]): (expectedPod: ExpectedPod) => boolean {
   const controlPlanesWithPod = objects.filter(
     ({ object, role }) => role === 'control-plane' && showsPod(object),
   )
@@ -118,11 +121,13 @@ function showsPod({ kind, replicas }: PastedObject): boolean {
 }
 
 function listPodsExpectedFromTables(
-  objects: readonly OwnedObject[],
+  objects: readonly ObjectWithCluster[],
   parsedOutput: OutputWithClusters,
 ): readonly ExpectedPod[] {
   const { evidence, requestedCluster } = parsedOutput
-  const tableRows = objects.filter(({ object }) => evidence.findSection(object.lineIndex).table !== null)
+  const tableRows = objects.filter(
+    ({ object }) => evidence.findSection(object.lineIndex).tableHeading !== null,
+  )
   const unreadyControllers = tableRows
     .filter(isControlPlaneController)
     .filter(({ object }) => object.replicas?.ready === 0)
@@ -146,10 +151,12 @@ function listPodsExpectedFromTables(
 
 /** Selects the pods of the host cluster that are in a list from which nothing seems to be left out. */
 function selectPodsInCompleteLists(
-  tableRows: readonly OwnedObject[],
+  tableRows: readonly ObjectWithCluster[],
   { evidence }: OutputWithClusters,
-): readonly OwnedObject[] {
-  const hostPods = tableRows.filter((row) => row.object.kind === 'pod' && row.inside === undefined)
+): readonly ObjectWithCluster[] {
+  const hostPods = tableRows.filter(
+    (row) => row.object.kind === 'pod' && row.listedInsideCluster === undefined,
+  )
   // Users often paste only the broken pod from a list, so no list counts as complete if a pod is broken.
   const areAllReady = hostPods.every(({ object }) => object.isReady === true)
   if (!areAllReady) return []

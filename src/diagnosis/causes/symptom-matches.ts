@@ -2,12 +2,12 @@ import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts
 import type { JsonObject } from '../../core/text/json.ts'
 import { findLineIndex } from '../../core/text/values/positions.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { isEarlierStage } from '../symptoms/stages.ts'
+import { isRankedBefore } from '../symptoms/stages.ts'
 import type { Symptom } from '../symptoms/symptom.ts'
 import { meetsSettingConditions } from './conditions.ts'
 import { MatchCollector, type SymptomMatch } from './match-collector.ts'
 import { addEscalatedSymptoms, keepRelevantMatches } from './match-persistence.ts'
-import { keepDecisiveSchedulerReasons } from './scheduler-reasons.ts'
+import { shortenSchedulerMessage } from './scheduler-reasons.ts'
 import { findCandidatePatterns, type PatternAlternative } from './symptom-patterns.ts'
 
 // Searches pasted output for the patterns of all symptoms (known error messages and states).
@@ -46,7 +46,7 @@ function searchSingleLines(
 ): void {
   for (const [lineIndex, line] of lines.entries()) {
     // A message of the scheduler also lists why irrelevant nodes were rejected, which must not match.
-    const searchedText = keepDecisiveSchedulerReasons(line)
+    const searchedText = shortenSchedulerMessage(line)
     for (const { symptom, pattern } of findCandidatePatterns(searchedText)) {
       if (!fitsValues(symptom, values)) continue
       const match = pattern.exec(searchedText)
@@ -112,7 +112,7 @@ function searchJoinedText(
  * something waits.
  */
 function isSpecificFault({ precedenceGroup }: Symptom): boolean {
-  return isEarlierStage(precedenceGroup, 'consequence')
+  return isRankedBefore(precedenceGroup, 'consequence')
 }
 
 /** Some symptoms count only if the user's values meet the conditions of one of their causes. */

@@ -1,4 +1,7 @@
-import { type DeploymentMode, detectDeploymentMode } from '../../core/cluster/topology/without-host.ts'
+import {
+  type DeploymentMode,
+  detectDeploymentModeFromValues,
+} from '../../core/cluster/topology/without-host.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 import type { VirtualClusters } from './clusters.ts'
@@ -52,7 +55,7 @@ export function findDeploymentMode(
 
   // Docker comes first, because its containers run Standalone, and so show the signs of both modes.
   if (output.allLines.some((line) => dockerDriverPattern.test(line))) return 'docker'
-  const modeInValues = detectDeploymentMode(values ?? {})
+  const modeInValues = detectDeploymentModeFromValues(values ?? {})
   if (modeInValues !== null) return modeInValues
   return output.allLines.some((line) => standalonePattern.test(line)) ? 'standalone' : null
 }

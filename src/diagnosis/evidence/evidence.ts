@@ -100,9 +100,9 @@ function truncateLine(line: string): string {
 /** Returns the namespaces of which a command lists every pod. */
 function findFullyListedNamespaces(sections: readonly OutputSection[]): ReadonlySet<string> {
   const namespaces = new Set<string>()
-  for (const { command, table } of sections) {
+  for (const { command, tableHeading } of sections) {
     // Only a table of pods has the column RESTARTS.
-    if (command?.verb !== 'get' || !table?.titles.includes('RESTARTS')) continue
+    if (command?.verb !== 'get' || !tableHeading?.titles.includes('RESTARTS')) continue
     const namesOnlyKind = command.args.length === 1
     // These are a pipe, a name as in `pod/web`, and a label selector.
     const hasFilter = /[|/]| -l|selector/.test(command.text)
@@ -126,7 +126,7 @@ function createSectionFinder(sections: readonly OutputSection[]): ParsedOutput['
   const starts = sections.map(({ start }) => start)
   return (line) => {
     const sectionIndex = findLineIndex(starts, line)
-    return sections[sectionIndex] ?? { start: 0, command: null, object: null, table: null }
+    return sections[sectionIndex] ?? { start: 0, command: null, describedObject: null, tableHeading: null }
   }
 }
 

@@ -12,20 +12,24 @@ import type { PastedCommand } from './pasted-command.ts'
 // unrelated to the cluster which the user asks about (the requested cluster).
 
 /** An object with the virtual cluster that it belongs to, if any, and its role there. */
-export interface OwnedObject extends ClusterMembership {
+export interface ObjectWithCluster extends ClusterMembership {
   readonly object: PastedObject
   /** The name of the virtual cluster whose API server listed the object. It is unset for the host cluster. */
-  readonly inside?: string | undefined
+  readonly listedInsideCluster?: string | undefined
 }
 
-export function listObjectsWithOwners(
+export function listObjectsWithClusters(
   output: ParsedOutput,
   clusters: VirtualClusters,
-): readonly OwnedObject[] {
+): readonly ObjectWithCluster[] {
   return output.objects.map((object) => attachCluster(object, output, clusters))
 }
 
-function attachCluster(object: PastedObject, output: ParsedOutput, clusters: VirtualClusters): OwnedObject {
+function attachCluster(
+  object: PastedObject,
+  output: ParsedOutput,
+  clusters: VirtualClusters,
+): ObjectWithCluster {
   const { kind, name, namespace, lineIndex } = object
   if (kind === 'node' || kind === 'namespace') return { object, role: 'unknown' }
   const connectedClusterName = findConnectedClusterName(output.findSection(lineIndex).command)
@@ -34,7 +38,7 @@ function attachCluster(object: PastedObject, output: ParsedOutput, clusters: Vir
   }
   return {
     object,
-    inside: connectedClusterName,
+    listedInsideCluster: connectedClusterName,
     role: name.startsWith('coredns-') ? 'coredns' : 'workload',
     cluster: clusters.get(connectedClusterName),
   }
@@ -67,7 +71,7 @@ export function removeOtherClusters(
 }
 
 function findUnrelatedObjects(
-  candidates: readonly OwnedObject[],
+  candidates: readonly ObjectWithCluster[],
   requestedCluster: VirtualCluster,
   output: ParsedOutput,
 ): ReadonlySet<PastedObject> {
@@ -91,7 +95,7 @@ function findUnrelatedObjects(
 }
 
 /** Clusters in different namespaces can have the same name. An unknown namespace fits any other. */
-function belongsToCluster({ cluster, object }: OwnedObject, requestedCluster: VirtualCluster): boolean {
+function belongsToCluster({ cluster, object }: ObjectWithCluster, requestedCluster: VirtualCluster): boolean {
   if (cluster?.name !== requestedCluster.name) return false
   return mayBeInNamespace(requestedCluster, object.namespace ?? cluster.namespace)
 }
@@ -99,7 +103,7 @@ function belongsToCluster({ cluster, object }: OwnedObject, requestedCluster: Vi
 /** Removes the objects, and replaces their lines with empty ones, so that all line indices stay valid. */
 function removeObjects(output: ParsedOutput, removedObjects: ReadonlySet<PastedObject>): ParsedOutput {
   const isLineRemoved = (lineIndex: number): boolean => {
-    const object = output.rowObjectsByLine.get(lineIndex) ?? output.findSection(lineIndex).object
+    const object = output.rowObjectsByLine.get(lineIndex) ?? output.findSection(lineIndex).describedObject
     return object !== null && removedObjects.has(object)
   }
   const clearRemovedLines = (lines: readonly string[]): readonly string[] =>

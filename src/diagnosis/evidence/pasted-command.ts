@@ -1,4 +1,4 @@
-import { toSingularKind } from '../../core/text/tables/kinds.ts'
+import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 
 /**
  * A command line in pasted terminal output, such as `$ kubectl get pods -n dev`. It tells a diagnosis what
@@ -141,5 +141,5 @@ function findKubectlObject(verb: string, args: readonly string[]): PastedCommand
   // kubectl accepts both `pod/web` and `pod web`.
   const kindAndName = firstArgument?.includes('/') ? firstArgument.split('/') : args
   const [kind = '', name] = kindAndName
-  return { kind: toSingularKind(kind), name }
+  return { kind: normalizeObjectKind(kind), name }
 }

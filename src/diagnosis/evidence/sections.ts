@@ -1,5 +1,5 @@
-import { toSingularKind } from '../../core/text/tables/kinds.ts'
-import { type Heading, readTableHeading } from '../../core/text/tables/table.ts'
+import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
+import { type TableHeading, readTableHeading } from '../../core/text/tables/table.ts'
 import { readDescription } from './description.ts'
 import { parseEventLine, type PastedEvent } from './events.ts'
 import type { PastedCommand } from './pasted-command.ts'
@@ -23,8 +23,8 @@ export interface OutputSection {
   /** The last command at or above that line. */
   readonly command: PastedCommand | null
   /** The object of a description, or the release of `helm status`. */
-  readonly object: PastedObject | null
-  readonly table: Heading | null
+  readonly describedObject: PastedObject | null
+  readonly tableHeading: TableHeading | null
 }
 
 /** The sections of a text, and what they contain. */
@@ -57,7 +57,7 @@ export function readSections(lines: readonly string[]): SectionedText {
 class SectionReader {
   readonly #lines: readonly string[]
   readonly #result: SectionedText
-  #section: OutputSection = { start: 0, command: null, object: null, table: null }
+  #section: OutputSection = { start: 0, command: null, describedObject: null, tableHeading: null }
   /** The release whose objects `helm status` is listing. */
   #helmRelease: PastedObject | null = null
   /** The kind in the title of its current table; empty outside of `helm status`. */
@@ -106,9 +106,15 @@ class SectionReader {
 
   /** Starts a new section, which keeps the command of the current one unless `content` has another. */
   #startSection(start: number, content: Partial<OutputSection> = {}): void {
-    this.#section = { start, command: this.#section.command, object: null, table: null, ...content }
+    this.#section = {
+      start,
+      command: this.#section.command,
+      describedObject: null,
+      tableHeading: null,
+      ...content,
+    }
     this.#result.sections.push(this.#section)
-    if (this.#section.object) this.#result.objects.push(this.#section.object)
+    if (this.#section.describedObject) this.#result.objects.push(this.#section.describedObject)
   }
 
   #readDescription(start: number, end: number): void {
@@ -117,7 +123,7 @@ class SectionReader {
       { start, lines },
       getRequestedKind(this.#section.command),
     )
-    this.#startSection(start, { object })
+    this.#startSection(start, { describedObject: object })
     for (const block of ignoredBlocks) this.#clearLines(block.start, block.start + block.lines.length)
     for (const [offset, line] of lines.entries()) {
       const eventDetails = parseEventLine(line)
@@ -129,20 +135,20 @@ class SectionReader {
     const helmRelease = findHelmReleaseAtLine(this.#lines, lineIndex)
     const kindInHelmTitle = helmTableTitlePattern.exec(line)?.groups?.['kind']
     if (isTableHeading(line)) {
-      this.#startSection(lineIndex, { table: readTableHeading(line) })
+      this.#startSection(lineIndex, { tableHeading: readTableHeading(line) })
     } else if (helmRelease) {
       this.#helmRelease = helmRelease
-      this.#startSection(lineIndex, { object: helmRelease })
+      this.#startSection(lineIndex, { describedObject: helmRelease })
     } else if (kindInHelmTitle !== undefined) {
-      this.#helmTableKind = toSingularKind(kindInHelmTitle)
-    } else if (this.#section.table) {
-      this.#readTableLine(line, lineIndex, this.#section.table)
+      this.#helmTableKind = normalizeObjectKind(kindInHelmTitle)
+    } else if (this.#section.tableHeading) {
+      this.#readTableLine(line, lineIndex, this.#section.tableHeading)
     } else {
       this.#readLoneLine(line, lineIndex)
     }
   }
 
-  #readTableLine(line: string, lineIndex: number, heading: Heading): void {
+  #readTableLine(line: string, lineIndex: number, heading: TableHeading): void {
     const isEndOfTable = line.trim() === ''
     if (isEndOfTable) {
       this.#startSection(lineIndex)

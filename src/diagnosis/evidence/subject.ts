@@ -26,7 +26,7 @@ interface LineInContext {
   /** The object that the line shows, if it is a row of a table. */
   readonly rowObject: PastedObject | undefined
   /** The object whose `kubectl describe` output contains the line. */
-  readonly describedObject: OutputSection['object']
+  readonly describedObject: OutputSection['describedObject']
   /** The command that printed the line. */
   readonly command: OutputSection['command']
 }
@@ -45,7 +45,7 @@ export function findObjectOfLine(
 ): ObjectOfLine {
   if (isSchemaErrorOfOtherChart(lineIndex, output))
     return { kind: 'release', role: 'other', isInsideVirtualCluster: false }
-  const { object: describedObject, command } = output.findSection(lineIndex)
+  const { describedObject, command } = output.findSection(lineIndex)
   const rowObject = output.rowObjectsByLine.get(lineIndex)
   const context = {
     line: output.faultCandidateLines[lineIndex] ?? '',

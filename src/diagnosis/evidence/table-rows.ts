@@ -1,5 +1,5 @@
-import { identifyTableRow, toSingularKind } from '../../core/text/tables/kinds.ts'
-import { detectTableLayout, type Heading, readTableCells } from '../../core/text/tables/table.ts'
+import { identifyTableRow, normalizeObjectKind } from '../../core/text/tables/kinds.ts'
+import { detectCellSeparation, type TableHeading, readTableCells } from '../../core/text/tables/table.ts'
 import { readRowHealth } from './row-health.ts'
 import { createPastedObject, type PastedObject, type PrintedRow } from './seen-object.ts'
 
@@ -10,7 +10,7 @@ import { createPastedObject, type PastedObject, type PrintedRow } from './seen-o
 export interface TableLine {
   readonly line: string
   readonly lineIndex: number
-  readonly heading: Heading
+  readonly heading: TableHeading
   /** The kind of object that the table should list; empty if unknown. */
   readonly expectedKind: string
 }
@@ -96,8 +96,8 @@ export function parseTableRow(tableLine: TableLine, fallbackName = ''): PastedOb
   }
 }
 
-function parseCells(line: string, heading: Heading): PrintedRow {
-  const cells = readTableCells(line, heading, detectTableLayout([line], heading))
+function parseCells(line: string, heading: TableHeading): PrintedRow {
+  const cells = readTableCells(line, heading, detectCellSeparation([line], heading))
   return Object.fromEntries(
     heading.titles.map((title, columnIndex) => [title, (cells[columnIndex] ?? '').trim()]),
   )
@@ -111,7 +111,7 @@ function createEventObject(row: PrintedRow, lineIndex: number): PastedObject {
   const [involvedKind = '', involvedName = ''] = (row['OBJECT'] ?? '').split('/')
   return {
     ...createPastedObject('event', involvedName, lineIndex),
-    involvedKind: toSingularKind(involvedKind),
+    involvedKind: normalizeObjectKind(involvedKind),
     cellsByColumn: row,
     namespace: row['NAMESPACE'] || undefined,
     isReady: row['TYPE'] !== 'Warning',

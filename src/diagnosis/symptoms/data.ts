@@ -23,7 +23,7 @@ const lostDataComplaintPatterns = [
  * Source: the source code and issues of vCluster.
  * @checked 2026-12-23
  */
-export const dataSymptoms: readonly Symptom[] = [
+export const storedDataSymptoms: readonly Symptom[] = [
   // Source: vcluster chart, persistence.
   {
     id: 'data-lost-with-pod',

@@ -9,7 +9,7 @@ import type { Symptom } from './symptom.ts'
  * On Standalone, a restore can invalidate the token of CoreDNS. For messages that do not mention a rejected
  * token, this cause is likely only if the text mentions a restore.
  */
-const oldTokensAfterRestoreCause = markLikelyAfterRestore(standaloneCauses.oldTokens)
+const oldTokensAfterRestoreCause = markLikelyAfterRestore(standaloneCauses.invalidTokensAfterRestore)
 
 /**
  * Matches `failed to list *v1.Service: Get "https://10.96.0.1:443/…": dial tcp 10.96.0.1:443: i/o timeout`.
@@ -205,7 +205,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         steps: [{ text: 'Restore the old value of networking.advanced.clusterDomain.', changesValues: true }],
       },
       // This message shows a rejected token, so the text need not mention a restore.
-      standaloneCauses.oldTokens,
+      standaloneCauses.invalidTokensAfterRestore,
     ],
   },
   {

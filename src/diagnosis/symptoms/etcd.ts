@@ -128,7 +128,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete the volumes of the other members: they hold the only copy.',
         steps: replaceMemberSteps,
       },
-      markLikelyAfterRestore(standaloneCauses.oldMembers),
+      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
     ],
   },
   // Source: etcd rafthttp.
@@ -180,7 +180,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'controlPlane.backingStore.etcd.external has the endpoint of another cluster.',
         steps: [{ text: 'Use a separate etcd for each virtual cluster.' }],
       },
-      standaloneCauses.oldMembers,
+      standaloneCauses.staleEtcdMembersAfterRestore,
     ],
   },
   // Source: etcd.
@@ -310,7 +310,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete volume claims of etcd.',
         steps: [{ text: 'Set the number of etcd members back to the old value.', changesValues: true }],
       },
-      markLikelyAfterRestore(standaloneCauses.oldMembers),
+      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
     ],
   },
   // Source: etcd.
@@ -351,7 +351,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Delete nothing before a majority is healthy.',
         steps: replaceMemberSteps,
       },
-      markLikelyAfterRestore(standaloneCauses.oldMembers),
+      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
     ],
   },
   // Source: vcluster-docs, corporate-proxy.
@@ -419,7 +419,7 @@ export const etcdSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      standaloneCauses.machineMissing,
+      standaloneCauses.etcdMachineUnreachable,
     ],
   },
   // Source: etcd server/etcdserver; vcluster-docs troubleshoot/etcd-compaction.
@@ -579,7 +579,7 @@ export const etcdSymptoms: readonly Symptom[] = [
           'All members are Running, and a policy selects the pods of etcd without port 2380.',
         steps: [{ text: 'Allow ports 2379 and 2380 between the members.' }],
       },
-      standaloneCauses.machineMissing,
+      standaloneCauses.etcdMachineUnreachable,
     ],
   },
   // Source: etcd.

@@ -7,7 +7,7 @@ import { componentSymptoms } from './components.ts'
 import { connectionSymptoms } from './connections.ts'
 import { containerSymptoms } from './containers.ts'
 import { controlPlaneSymptoms } from './control-plane.ts'
-import { dataSymptoms } from './data.ts'
+import { storedDataSymptoms } from './data.ts'
 import { databaseSymptoms } from './database.ts'
 import { dnsSymptoms } from './dns.ts'
 import { dockerSymptoms } from './docker.ts'
@@ -19,15 +19,15 @@ import { imageSymptoms } from './images.ts'
 import { installerSymptoms } from './installers.ts'
 import { invalidObjectSymptoms } from './invalid-objects.ts'
 import { nodeSymptoms } from './nodes.ts'
-import { operationSymptoms } from './operation.ts'
+import { runningClusterSymptoms } from './operation.ts'
 import { schedulingSymptoms } from './scheduling.ts'
-import { settingSymptoms } from './settings.ts'
+import { startupValidationSymptoms } from './settings.ts'
 import { standaloneSymptoms } from './standalone.ts'
-import { stateSymptoms } from './state.ts'
+import { clusterStateSymptoms } from './state.ts'
 import type { Symptom } from './symptom.ts'
 import { syncedObjectSymptoms } from './synced-objects.ts'
 import { syncerSymptoms } from './syncer.ts'
-import { valuesSymptoms } from './values.ts'
+import { helmRejectsValuesSymptoms } from './values.ts'
 import { volumeClaimSymptoms } from './volume-claims.ts'
 import { volumeSymptoms } from './volumes.ts'
 import { webhookSymptoms } from './webhooks.ts'
@@ -37,7 +37,7 @@ import { webhookSymptoms } from './webhooks.ts'
  * `precedenceGroup` and the length of the match decide between them. The order of this list only breaks ties.
  */
 export const symptoms: readonly Symptom[] = [
-  ...valuesSymptoms,
+  ...helmRejectsValuesSymptoms,
   ...cliSymptoms,
   ...helmSymptoms,
   ...forbiddenObjectSymptoms,
@@ -51,8 +51,8 @@ export const symptoms: readonly Symptom[] = [
   ...imageSymptoms,
   ...containerSymptoms,
   ...componentSymptoms,
-  ...settingSymptoms,
-  ...dataSymptoms,
+  ...startupValidationSymptoms,
+  ...storedDataSymptoms,
   ...databaseSymptoms,
   ...controlPlaneSymptoms,
   ...syncerSymptoms,
@@ -62,11 +62,11 @@ export const symptoms: readonly Symptom[] = [
   ...dnsSymptoms,
   ...authenticationSymptoms,
   ...connectionSymptoms,
-  ...operationSymptoms,
+  ...runningClusterSymptoms,
   ...backupToolSymptoms,
   ...backupStorageSymptoms,
   ...installerSymptoms,
   ...standaloneSymptoms,
   ...dockerSymptoms,
-  ...stateSymptoms,
+  ...clusterStateSymptoms,
 ]

@@ -49,7 +49,7 @@ export const nodeSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      standaloneCauses.nodeGone,
+      standaloneCauses.nodeOffOrReplaced,
     ],
   },
   {
@@ -166,7 +166,7 @@ export const nodeSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      standaloneCauses.fewWatchers,
+      standaloneCauses.inotifyLimitsTooLow,
     ],
   },
   // Source: the code of the kubelet.

@@ -27,7 +27,7 @@ const unavailableApiServicePattern = /ServiceNotFound|MissingEndpoints|FailedDis
  * Source: the code, issue trackers and manuals of vCluster and Kubernetes.
  * @checked 2026-12-23
  */
-export const operationSymptoms: readonly Symptom[] = [
+export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: kubeadm; vcluster-docs, private nodes.
   {
     id: 'node-cannot-join',

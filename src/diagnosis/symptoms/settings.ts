@@ -11,7 +11,7 @@ const writtenByControlPlanePattern = /parsing config bytes|"component": "vcluste
  * Source: the code of vCluster.
  * @checked 2026-12-23
  */
-export const settingSymptoms: readonly Symptom[] = [
+export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/config.
   {
     id: 'config-refused',

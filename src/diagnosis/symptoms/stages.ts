@@ -54,13 +54,13 @@ const precedenceGroups = [
   'harmless',
 ] as const
 
-export type SymptomStage = (typeof precedenceGroups)[number]
+export type PrecedenceGroup = (typeof precedenceGroups)[number]
 
 /** Returns a negative number if the first group ranks before the second, and 0 if they are the same. */
-export function compareStages(firstGroup: SymptomStage, secondGroup: SymptomStage): number {
+export function comparePrecedenceGroups(firstGroup: PrecedenceGroup, secondGroup: PrecedenceGroup): number {
   return precedenceGroups.indexOf(firstGroup) - precedenceGroups.indexOf(secondGroup)
 }
 
-export function isEarlierStage(firstGroup: SymptomStage, secondGroup: SymptomStage): boolean {
-  return compareStages(firstGroup, secondGroup) < 0
+export function isRankedBefore(firstGroup: PrecedenceGroup, secondGroup: PrecedenceGroup): boolean {
+  return comparePrecedenceGroups(firstGroup, secondGroup) < 0
 }

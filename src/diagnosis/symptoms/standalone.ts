@@ -159,7 +159,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
  * @checked 2026-12-25
  */
 export const standaloneCauses = {
-  fewWatchers: {
+  inotifyLimitsTooLow: {
     title: 'The inotify limits of the machine are too low',
     onlyInDeploymentModes: ['standalone', 'docker'],
     checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances /proc/sys/fs/inotify/max_user_watches',
@@ -171,7 +171,7 @@ export const standaloneCauses = {
       },
     ],
   },
-  machineMissing: {
+  etcdMachineUnreachable: {
     title: 'A control-plane machine is off, or the ports 2379 and 2380 are blocked',
     onlyInDeploymentModes: ['standalone'],
     checkCommand: hostlessLogCommandMarker,
@@ -182,7 +182,7 @@ export const standaloneCauses = {
       },
     ],
   },
-  nodeGone: {
+  nodeOffOrReplaced: {
     title: 'The machine is off, or a backup was restored on another one',
     onlyInDeploymentModes: ['standalone'],
     checkCommand: 'kubectl get nodes',
@@ -194,7 +194,7 @@ export const standaloneCauses = {
       },
     ],
   },
-  oldMembers: {
+  staleEtcdMembersAfterRestore: {
     title: 'A backup was restored while other control-plane machines kept their data',
     onlyInDeploymentModes: ['standalone'],
     checkCommand: hostlessLogCommandMarker,
@@ -208,7 +208,7 @@ export const standaloneCauses = {
       },
     ],
   },
-  oldTokens: {
+  invalidTokensAfterRestore: {
     title: 'After a restore with embedded etcd, old tokens are invalid',
     onlyInDeploymentModes: ['standalone'],
     checkCommand: hostlessLogCommandMarker,

@@ -19,7 +19,7 @@ const workloadDescriptionPattern = /^(?:Update Strategy|StrategyType):/
 const describeWorkloadCommand =
   'kubectl describe statefulsets,deployments --selector=app=vcluster,release=$VC --namespace=$NS'
 
-export const stateSymptoms: readonly Symptom[] = [
+export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
   {
     id: 'no-control-plane-pod',

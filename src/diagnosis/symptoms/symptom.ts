@@ -1,7 +1,7 @@
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { Json } from '../../core/text/json.ts'
 import type { DefectId } from '../../core/chart/facts/defects.ts'
-import type { SymptomStage } from './stages.ts'
+import type { PrecedenceGroup } from './stages.ts'
 
 // The format of the tables with which the diagnosis explains logs and command output. A symptom is a known
 // error message or state. It has possible causes, and each cause has a command to confirm it and steps to
@@ -43,7 +43,7 @@ export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | '
 export interface Symptom {
   readonly id: string
   /** If a log shows several symptoms, the one in the earliest group is taken as the cause of the others. */
-  readonly precedenceGroup: SymptomStage
+  readonly precedenceGroup: PrecedenceGroup
   /**
    * The symptom counts only in lines from these programs. For example, the same timeout has another cause in
    * a log of the control plane than in the vCluster CLI.

@@ -39,7 +39,7 @@ const invalidTemplateOutputPattern = /YAML parse error on \S+\/templates\//
  * Source: the code of Helm and of the chart.
  * @checked 2026-12-23
  */
-export const valuesSymptoms: readonly Symptom[] = [
+export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1179.
   {
     id: 'manifest-invalid',

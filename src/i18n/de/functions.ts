@@ -36,7 +36,7 @@ const formatGermanDate = (date: MessageArgument | undefined): string =>
   String(date).split('-').toReversed().join('.')
 
 /** These are loaded before the first paint, together with the fixed texts in `page.json`. */
-export const pageFunctions: Translations = {
+export const firstPaintInflectedTranslations: Translations = {
   'The {0} pods of {1} need {2} nodes: {3}.': (replicas, name, count, reason) =>
     `${formatPodsNeed(replicas, name)} ${count} ${count === 1 ? 'Node' : 'Nodes'}: ${reason}.`,
   'The {0} pods of {1} need {2} zones: {3}.': (replicas, name, count, reason) =>
@@ -59,7 +59,7 @@ export const pageFunctions: Translations = {
 }
 
 /** These are loaded after the first paint, together with the fixed texts in `rest.json`. */
-export const restFunctions: Translations = {
+export const remainingInflectedTranslations: Translations = {
   'A Service of type {0} needs {1} node port{2}, and the quota allows {3}.': (
     type,
     needed,

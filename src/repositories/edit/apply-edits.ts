@@ -36,7 +36,7 @@ export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): str
   const lines = file.text.split('\n')
   for (const edit of edits) {
     const isLineEdit = 'line' in edit
-    if (isLineEdit) lines[edit.line - 1] = edit.text
+    if (isLineEdit) lines[edit.line - 1] = edit.newLineText
   }
 
   // Literal blocks are edited before the documents that contain them.
@@ -89,10 +89,10 @@ function isLiteralBlock(block: KeyEdit['block']): boolean {
  * Returns a document with one edit applied. The key at `valuesPath`, such as `values`, stays even if it
  * becomes empty, because a template may need it.
  */
-function applyKeyEdit(document: JsonObject, { valuesPath, path, value }: KeyEdit): JsonObject {
+function applyKeyEdit(document: JsonObject, { keysAboveValues, path, value }: KeyEdit): JsonObject {
   const values = applyEditToValues(
-    read.object(document, valuesPath),
+    read.object(document, keysAboveValues),
     toSetOrUnsetEdit({ path, after: value }),
   )
-  return valuesPath.length === 0 ? values : setAtPath(document, valuesPath, values)
+  return keysAboveValues.length === 0 ? values : setAtPath(document, keysAboveValues, values)
 }

@@ -2,7 +2,7 @@ import { assert, describe, expect, test } from 'vitest'
 import { type JsonObject, loadCatalog } from '../../core/index.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { application, filesOf, helmCommand, logs, release, type Texts, twoTeams } from './files.fixture.ts'
-import { isUnsafePath } from './places.ts'
+import { isUnsafeFileName } from './places.ts'
 import { mergeKeepingWrittenDefaults, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
 type Wanted = Omit<DesiredClusterState, 'label'>
@@ -17,7 +17,7 @@ async function outcome(texts: Texts, red: Wanted, blue?: Wanted): Promise<string
   })
   const blocked = blockedClusterEdits.map(
     ({ cluster, obstacles }) =>
-      `${cluster.uniqueLabel}: ${obstacles.map(({ obstacle }) => obstacle).join() || 'wrong result'}`,
+      `${cluster.uniqueLabel}: ${obstacles.map(({ reason }) => reason).join() || 'wrong result'}`,
   )
   return [...added, ...blocked].join('; ')
 }
@@ -260,5 +260,5 @@ test('lines that repeat a default stay, unless the form has changed them', async
 
 test('a path is unsafe if it leaves the folder, enters .git or looks like an option', () => {
   const unsafe = ['/a', ':a', '-a', '../a', 'a/../b', '.git/a', 'a/.GIT/b', 'a\\b', 'a\tb']
-  expect([...unsafe, 'a-b/c:d', 'a../b', '.github/a'].filter(isUnsafePath)).toEqual(unsafe)
+  expect([...unsafe, 'a-b/c:d', 'a../b', '.github/a'].filter(isUnsafeFileName)).toEqual(unsafe)
 })

@@ -1,5 +1,5 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
-import { isPrivateFile } from '../../core/exchange/installers/index.ts'
+import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import {
   isSameJson,
   getAtPath,
@@ -12,23 +12,23 @@ import {
 } from '../../core/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import { PathSet } from '../../core/text/values/path-set.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { listClusterFiles, type TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { FileEdit } from './apply-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import type { FileSharing } from './file-sharing.ts'
-import { createBooleanWordEdit, createParameterEdit } from './line-edits.ts'
+import { createTextToBooleanEdit, createParameterEdit } from './line-edits.ts'
 import {
   parseBlockContent,
-  isBelowWrapperKey,
+  passesAllSettingsToVcluster,
   isWritableFile,
   formatPlaceKey,
   listValuesFiles,
   listWritablePlaces,
-  findValueBlock,
+  findPlaceOfSetting,
   type ValuesPlace,
 } from './places.ts'
-import { repairSubstitutedJob } from './substituted-job.ts'
+import { restoreVariablesInBackupJob } from './substituted-job.ts'
 
 // Decides in which of the user's files a changed setting is written. A "place" is a block of YAML from which
 // a virtual cluster takes values. Several virtual clusters can read the same place, such as a Kustomize base,
@@ -64,7 +64,9 @@ interface EditRequest {
  */
 export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: PathChange): boolean {
   const unreadableSettings = listUnreadableSettings(cluster.importedRelease, listClusterFiles(cluster))
-  return change.before === undefined && new PathSet(unreadableSettings).overlaps(change.path)
+  return (
+    change.before === undefined && new PathSet(unreadableSettings).hasPathAncestorOrDescendant(change.path)
+  )
 }
 
 /**
@@ -72,13 +74,13 @@ export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: Pa
  * value is set in another file, which would then have no effect.
  */
 export const replacesVariable = ({ path, before, after }: PathChange): boolean =>
-  after !== undefined && isPlaceholder(before, path) && !isPlaceholder(after, path)
+  after !== undefined && hasExternalPlaceholder(before, path) && !hasExternalPlaceholder(after, path)
 
 /** Chooses the edit that writes one change, or returns why it cannot be written. */
-export function chooseEdit(request: EditRequest): FileEdit | EditObstacle {
+export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditObstacle {
   const { cluster, change } = request
   if (replacesVariable(change)) return 'indirect'
-  const currentPlace = findValueBlock(cluster, change.path)
+  const currentPlace = findPlaceOfSetting(cluster, change.path)
   const isNewSetting = change.before === undefined
   if (isNewSetting) return chooseKeyEdit(request, currentPlace)
 
@@ -124,7 +126,7 @@ function pickNewPlace(
   currentPlace: ValuesPlace | null,
   { sharing, failedAttemptCount }: EditRequest,
 ): ValuesPlace | undefined {
-  const unsharedPlaces = rankedPlaces.filter((place) => sharing.listReaders(place).length === 1)
+  const unsharedPlaces = rankedPlaces.filter((place) => sharing.listClustersUsingPlace(place).length === 1)
   if (failedAttemptCount > 0) {
     const earlierRetryCount = failedAttemptCount - 1
     return unsharedPlaces[earlierRetryCount]
@@ -132,8 +134,8 @@ function pickNewPlace(
   return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
 }
 
-const readValue = ({ block, valuesPath }: ValuesPlace, path: Path): Json | undefined =>
-  getAtPath(parseBlockContent(block) ?? {}, [...valuesPath, ...path])
+const readValue = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
+  getAtPath(parseBlockContent(block) ?? {}, [...keysAboveValues, ...path])
 
 /**
  * Edits a value that reaches Helm in another form than the file has. Usually the file has a variable, which
@@ -148,10 +150,10 @@ function editTransformedValue(
   // The file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes it to
   // Helm as a string.
   const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
-  if (isBooleanWord) return createBooleanWordEdit(cluster, change)
+  if (isBooleanWord) return createTextToBooleanEdit(cluster, change)
   // The value may be the script of a Job, whose shell variables Flux has substituted. Otherwise, this gives
   // null.
-  const repairedText = repairSubstitutedJob(valueInFile, change)
+  const repairedText = restoreVariablesInBackupJob(valueInFile, change)
   if (repairedText === null || !isWritableFile(place.file)) return null
   return { ...place, path: change.path, value: repairedText }
 }
@@ -167,9 +169,9 @@ function listCandidatePlaces(
   // If vCluster is a dependency of a wrapper chart, it gets only `global` and the values below its own key.
   const isGlobalSetting = path[0] === 'global'
   const places = listWritablePlaces(cluster).filter(
-    (place) => isGlobalSetting || isBelowWrapperKey(cluster, place),
+    (place) => isGlobalSetting || passesAllSettingsToVcluster(cluster, place),
   )
-  const privatePlaces = places.filter(({ file }) => isPrivateFile(file.name))
+  const privatePlaces = places.filter(({ file }) => isInSecretsFolder(file.name))
   if (privatePlaces.length === 0 || after === undefined) return places
   const isSecret = listSecrets(setAtPath({}, path, after)).length > 0
   return isSecret ? privatePlaces : places
@@ -181,14 +183,16 @@ function listSafePlaces(
   change: PathChange,
   sharing: FileSharing,
 ): readonly ValuesPlace[] {
-  const canAvoidSideEffects = places.some((place) => sharing.findReach(place, change).unintended === 'none')
+  const canAvoidSideEffects = places.some(
+    (place) => sharing.predictEditEffect(place, change).sideEffect === 'none',
+  )
   return places.filter((place) => {
-    const reach = sharing.findReach(place, change)
-    if (reach.unintended === 'none') return true
-    if (reach.unintended === 'forbidden') return false
+    const reach = sharing.predictEditEffect(place, change)
+    if (reach.sideEffect === 'none') return true
+    if (reach.sideEffect === 'forbidden') return false
     // The change would also affect releases that have no installer, such as drafts. That is accepted if one
     // edit serves several clusters, or if there is no better place.
-    const servesSeveralClusters = reach.intendedCount > 1
+    const servesSeveralClusters = reach.intendedClusterCount > 1
     return servesSeveralClusters || !canAvoidSideEffects
   })
 }
@@ -199,7 +203,8 @@ function rankPlaces(
   { cluster, change, sharing }: EditRequest,
 ): readonly ValuesPlace[] {
   const valuesFiles = listValuesFiles(cluster)
-  const countServedClusters = (place: ValuesPlace): number => sharing.findReach(place, change).intendedCount
+  const countServedClusters = (place: ValuesPlace): number =>
+    sharing.predictEditEffect(place, change).intendedClusterCount
   const isValuesFile = ({ file }: ValuesPlace): boolean => valuesFiles.includes(file)
   // An example is `birch.yaml` or `values-birch.yaml` for the release `birch`.
   const isNamedAfterCluster = (place: ValuesPlace): boolean =>
@@ -208,7 +213,7 @@ function rankPlaces(
     isInGit,
     countServedClusters,
     // Fewer readers are better.
-    (place) => -sharing.listReaders(place).length,
+    (place) => -sharing.listClustersUsingPlace(place).length,
     isValuesFile,
     isNamedAfterCluster,
     (place) => countExistingKeys(place, change.path),
@@ -237,5 +242,5 @@ const countExistingKeys = (place: ValuesPlace, path: Path): number =>
   path.filter((_, index) => readValue(place, path.slice(0, index + 1)) !== undefined).length
 
 function isInGit({ file }: ValuesPlace): boolean {
-  return !isPrivateFile(file.name)
+  return !isInSecretsFolder(file.name)
 }

@@ -2,7 +2,7 @@ import type { Path, PathChange } from '../../core/index.ts'
 import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
-import { findValueBlock, listValuesFiles } from './places.ts'
+import { findPlaceOfSetting, listValuesFiles } from './places.ts'
 
 // When we cannot write a change ourselves, the user gets an instruction such as "values.yaml:12: Set x to 1".
 // This module finds the location in such an instruction: `FILE:LINE`, only `FILE`, or null if we know none.
@@ -115,7 +115,7 @@ function findSettingPosition(cluster: TracedClusterWithFiles, path: Path): FileL
   const setting = getTracedValue(cluster.values, path)
   if (lastKey === undefined || !setting) return null
   const lineText = readLineText(cluster, setting.location)
-  const yamlBlockWithKey = findValueBlock(cluster, path)
+  const yamlBlockWithKey = findPlaceOfSetting(cluster, path)
   const showsKey = yamlBlockWithKey !== null || lineText.includes(lastKey)
   const showsValue = setting.kind === 'scalar' && lineText.includes(String(setting.value))
   return showsKey || showsValue ? setting.location : null

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../core/index.ts'
+import { applyPatch } from '../../core/index.ts'
 import { blocksOfStep } from '../../core/operate/plan/plan-between.fixture.ts'
 import { commandsIn, wordsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { application, filesOf, helmCommand, release, type Texts } from './files.fixture.ts'
 
 const upgrade = (texts: Texts, label = 'red') =>
-  changeInFiles(filesOf(texts), label, (config) => apply(config, { chart: '0.36' }))
+  changeInFiles(filesOf(texts), label, (config) => applyPatch(config, { chart: '0.36' }))
 
 /** The words and commands of a step, on one line. */
 async function readStep(texts: Texts, step: string): Promise<string> {

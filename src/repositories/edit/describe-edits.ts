@@ -94,12 +94,12 @@ function occursOnce(text: string, lines: Hunk['lines'], sign: '+' | '-'): boolea
  * setting. Each starts with the file and line to edit, or says that we found none.
  */
 export function listManualInstructions(task: BlockedEditTask): readonly string[] {
-  const { cluster, changes, version, obstacles } = task
+  const { cluster, changes, newChartVersion, obstacles } = task
   const settingInstructions = changes.map((change) => formatLocatedInstruction(task, change))
-  if (version === null) return settingInstructions
+  if (newChartVersion === null) return settingInstructions
   // The entry without a path is about the chart version.
-  const versionObstacle = obstacles.find(({ path }) => path === null)?.obstacle
-  return [formatVersionInstruction(cluster, version, versionObstacle), ...settingInstructions]
+  const versionObstacle = obstacles.find(({ path }) => path === null)?.reason
+  return [formatVersionInstruction(cluster, newChartVersion, versionObstacle), ...settingInstructions]
 }
 
 /** Formats the instruction for one setting, with its location and the reason why we could not write it. */
@@ -109,7 +109,7 @@ function formatLocatedInstruction(
 ): string {
   const pathPrefix =
     cluster.tracedCluster?.wrapperChart?.key ?? toPathPrefix(cluster.importedRelease.wrapperKey)
-  const obstacle = obstacles.find(({ path }) => isSameJson(path, change.path))?.obstacle
+  const obstacle = obstacles.find(({ path }) => isSameJson(path, change.path))?.reason
   if (obstacle === 'secret') return formatSecretInstruction(formatPath([...pathPrefix, ...change.path]))
 
   const suggestedFile = suggestedFiles.find(({ path }) => isSameJson(path, change.path))?.file
@@ -169,7 +169,7 @@ function formatVersionInstruction(
 }
 
 /** Warns that a patch also changes releases for which we found no installer. */
-export const describeChangedBystanders = (labels: readonly string[]): string =>
+export const describeOtherChangedReleases = (labels: readonly string[]): string =>
   t`This patch also changes ${labels.join(', ')}, for which we found no installer. These steps do not cover that.`
 
 /**

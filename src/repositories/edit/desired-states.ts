@@ -1,5 +1,5 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { listCurrentMarks } from '../../core/exchange/share/index.ts'
+import { listValidNotSecretMarks } from '../../core/exchange/share/index.ts'
 import { isSameJson, type JsonObject } from '../../core/index.ts'
 import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
@@ -11,11 +11,14 @@ import { type DesiredClusterState, listClustersInFiles, mergeKeepingWrittenDefau
 /** A virtual cluster that gets the change, with its plan. */
 export interface ClusterUpgradePlan {
   readonly cluster: ImportedCluster
-  readonly input: PlanInput
+  readonly planInput: PlanInput
   readonly plan: Plan
 }
 
-/** Lists the values and chart version that each virtual cluster should have after an upgrade. Clusters whose plan lacks that upgrade are left out. */
+/**
+ * Lists the values and chart version that each virtual cluster should have after an upgrade. Clusters whose
+ * plan lacks that upgrade are left out.
+ */
 export async function listDesiredStates(
   upgradeId: string,
   files: readonly NamedFile[],
@@ -27,7 +30,7 @@ export async function listDesiredStates(
   )
   const desiredStates: DesiredClusterState[] = []
   for (const clusterPlan of clusterPlans) {
-    const { cluster, input: planInput, plan } = clusterPlan
+    const { cluster, planInput, plan } = clusterPlan
     const upgradedRelease = plan.upgrades.find((upgrade) => upgrade.id === upgradeId)?.to
     if (!upgradedRelease) continue
     const valuesInFiles = valuesByLabel.get(cluster.uniqueLabel) ?? {}
@@ -41,7 +44,11 @@ export async function listDesiredStates(
   return desiredStates
 }
 
-/** Returns all values that the files must have after an upgrade. Plans omit settings that equal a chart default. If the user has typed such a value into the form, its line gets that value instead of being removed. */
+/**
+ * Returns all values that the files must have after an upgrade. Plans omit settings that equal a chart
+ * default. If the user has typed such a value into the form, its line gets that value instead of being
+ * removed.
+ */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,
   { config, newRelease: finalRelease }: PlanInput,
@@ -50,21 +57,30 @@ export function computeValuesToWrite(
   const reachesFinalRelease =
     upgradedRelease.catalog.minor === finalRelease.catalog.minor &&
     isSameJson(upgradedRelease.overrides, finalRelease.overrides)
-  const releaseToWrite = reachesFinalRelease ? { ...upgradedRelease, overrides: config.overrides } : upgradedRelease
+  const releaseToWrite = reachesFinalRelease
+    ? { ...upgradedRelease, overrides: config.overrides }
+    : upgradedRelease
   return mergeKeepingWrittenDefaults(valuesInFiles, releaseToWrite)
 }
 
 /** Returns `upgradedVersion`, or undefined if the files need no new chart version. */
-function findVersionToWrite({ cluster, input: planInput }: ClusterUpgradePlan, upgradedVersion: string): string | undefined {
+function findVersionToWrite(
+  { cluster, planInput }: ClusterUpgradePlan,
+  upgradedVersion: string,
+): string | undefined {
   const isInstalledFromValuesFiles = Boolean(planInput.installer.valuesFiles)
-  const isVersionOnlyInHelmCommand = isInstalledFromValuesFiles && cluster.importedRelease.declaredChart === null
+  const isVersionOnlyInHelmCommand =
+    isInstalledFromValuesFiles && cluster.importedRelease.declaredChart === null
   if (isVersionOnlyInHelmCommand) return undefined
   const runningVersion = planInput.runningRelease.catalog.chartVersion
   return upgradedVersion === runningVersion ? undefined : upgradedVersion
 }
 
-/** Lists the texts that look like secrets, but that the user has marked "Not a secret". Each is a part of a value, or a whole value. */
+/**
+ * Lists the texts that look like secrets, but that the user has marked "Not a secret". Each is a part of a
+ * value, or a whole value.
+ */
 function listTextsMarkedNotSecret({ config }: PlanInput): readonly string[] {
-  const notSecretMarks = listCurrentMarks(config)
+  const notSecretMarks = listValidNotSecretMarks(config)
   return notSecretMarks.map(({ part, value }) => part ?? String(value))
 }

@@ -1,4 +1,4 @@
-import { readInput, rewriteFile } from '../../core/exchange/import/index.ts'
+import { importFileText, updateInstallerFile } from '../../core/exchange/import/index.ts'
 import {
   isSameJson,
   patchValuesText,
@@ -8,7 +8,12 @@ import {
 } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { applyFileEdits, type FileEdit } from './apply-edits.ts'
-import { chooseEdit, type EditObstacle, mayBeInUnreadableValues, replacesVariable } from './choose-edits.ts'
+import {
+  chooseEditInTracedFiles,
+  type EditObstacle,
+  mayBeInUnreadableValues,
+  replacesVariable,
+} from './choose-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findExposedSettings } from './exposed-secrets.ts'
 import type { FileSharing } from './file-sharing.ts'
@@ -23,11 +28,11 @@ import { isWritableFile } from './places.ts'
 export interface SettingObstacle {
   /** Null for the chart version. */
   readonly path: Path | null
-  readonly obstacle: EditObstacle
+  readonly reason: EditObstacle
 }
 
 /** The file into which we would write one setting. */
-export interface ChosenFile {
+export interface SuggestedSettingFile {
   readonly path: Path
   readonly file: NamedFile
 }
@@ -42,7 +47,7 @@ interface Draft {
 /** What can and cannot be written of one task. */
 interface TaskEdits {
   readonly edits: FileEdit[]
-  readonly settingFiles: ChosenFile[]
+  readonly settingFiles: SuggestedSettingFile[]
   readonly obstacles: SettingObstacle[]
 }
 
@@ -67,7 +72,10 @@ export async function draftEdits(
 }
 
 /** Lists the file into which we would write each setting of a task, where there is one. */
-export function listChosenFiles(task: ClusterEditTask, sharing: FileSharing): readonly ChosenFile[] {
+export function suggestFilesForSettings(
+  task: ClusterEditTask,
+  sharing: FileSharing,
+): readonly SuggestedSettingFile[] {
   const failedAttemptCount = 0
   return chooseTaskEdits(task, sharing, failedAttemptCount).settingFiles
 }
@@ -104,15 +112,15 @@ function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, failedAtte
   for (const change of task.changes) {
     const outcome = chooseSettingEdit(task, change, sharing, failedAttemptCount)
     if (isObstacle(outcome)) {
-      taskEdits.obstacles.push({ path: change.path, obstacle: outcome })
+      taskEdits.obstacles.push({ path: change.path, reason: outcome })
     } else {
       taskEdits.edits.push(outcome)
       taskEdits.settingFiles.push({ path: change.path, file: outcome.file })
     }
   }
-  if (task.version !== null) {
-    const outcome = chooseVersionEdit(task, task.version, sharing)
-    if (isObstacle(outcome)) taskEdits.obstacles.push({ path: null, obstacle: outcome })
+  if (task.newChartVersion !== null) {
+    const outcome = chooseVersionEdit(task, task.newChartVersion, sharing)
+    if (isObstacle(outcome)) taskEdits.obstacles.push({ path: null, reason: outcome })
     else taskEdits.edits.push(outcome)
   }
   return taskEdits
@@ -136,10 +144,10 @@ function chooseSettingEdit(
   const { tracedCluster } = task.cluster
   // For a file that was read on its own, we do not know which line sets which value.
   if (!tracedCluster) return 'indirect'
-  return chooseEdit({
+  return chooseEditInTracedFiles({
     cluster: tracedCluster,
     change,
-    chartDefaults: task.defaults,
+    chartDefaults: task.newChartDefaults,
     sharing,
     failedAttemptCount,
   })
@@ -154,7 +162,7 @@ function chooseVersionEdit(
   if (!tracedCluster) return 'indirect'
   const edit = createVersionEdit(tracedCluster, version)
   if (!edit) return 'indirect'
-  return sharing.allWantVersion(tracedCluster, version) ? edit : 'shared'
+  return sharing.canChangeVersionLine(tracedCluster, version) ? edit : 'shared'
 }
 
 /**
@@ -175,7 +183,7 @@ async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: D
 
 function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
   const hasOnlyIndirectObstacles =
-    obstacles.length > 0 && obstacles.every(({ obstacle: reason }) => reason === 'indirect')
+    obstacles.length > 0 && obstacles.every(({ reason }) => reason === 'indirect')
   return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
 }
 
@@ -186,22 +194,23 @@ function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly Settin
 async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<string | null> {
   const { importedRelease, releaseIdInFile, uniqueLabel } = task.cluster
   if (importedRelease.isValuesFile) {
-    const textWithVersion = task.version === null ? text : setHeaderVersion(text, task.version)
-    return patchValuesText(textWithVersion, task.values)
+    const textWithVersion =
+      task.newChartVersion === null ? text : setHeaderVersion(text, task.newChartVersion)
+    return patchValuesText(textWithVersion, task.newOverrides)
   }
   // The file may install several releases. We select ours by the most exact identifier that it has.
   const releaseId = releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel
   const readOptions = { release: releaseId, objectsFromOtherFiles: importedRelease.usedObjects }
-  const releaseInFile = await readInput(text, readOptions)
+  const releaseInFile = await importFileText(text, readOptions)
   // If the file alone gives other values, some come from variables or other files, and rewriting would copy
   // them into this one.
   const hasAllValuesInFile = releaseInFile.ok && isSameJson(releaseInFile.values, importedRelease.values)
   if (!hasAllValuesInFile) return null
 
-  const rewrittenFile = await rewriteFile(text, {
+  const rewrittenFile = await updateInstallerFile(text, {
     ...readOptions,
-    values: task.values,
-    version: task.version,
+    values: task.newOverrides,
+    version: task.newChartVersion,
   })
   if (!rewrittenFile) return null
   const { unwrittenParts } = rewrittenFile
@@ -216,7 +225,7 @@ function blockTasksThatExposeSecrets(
   for (const task of tasks) {
     if (obstaclesByBlockedTask.has(task)) continue
     const exposedPaths = findExposedSettings(task, textByFile)
-    const obstacles = exposedPaths.map((path): SettingObstacle => ({ path, obstacle: 'secret' }))
+    const obstacles = exposedPaths.map((path): SettingObstacle => ({ path, reason: 'secret' }))
     if (obstacles.length > 0) obstaclesByBlockedTask.set(task, obstacles)
   }
 }

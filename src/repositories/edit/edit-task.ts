@@ -5,11 +5,11 @@ import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 export interface ClusterEditTask {
   readonly cluster: ImportedCluster
   readonly changes: readonly PathChange[]
-/** All values that the files set after these changes, without the chart defaults. */
-  readonly values: JsonObject
-/** Null if the version does not change. */
-  readonly version: string | null
-  readonly defaults: JsonObject
+  /** All values that the files set after these changes, without the chart defaults. */
+  readonly newOverrides: JsonObject
+  /** Null if the version does not change. */
+  readonly newChartVersion: string | null
+  readonly newChartDefaults: JsonObject
   /** Texts that look like secrets, but that the user has marked "Not a secret", so they may go into Git. */
   readonly allowedSecrets: readonly string[]
 }

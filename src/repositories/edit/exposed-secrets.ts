@@ -8,7 +8,7 @@ import {
   type TracedClusterWithFiles,
 } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
-import { exposesSecret } from './exposes-secret.ts'
+import { addsSecretToCommittableFile } from './exposes-secret.ts'
 
 // Keeps secrets out of Git when a change is written to the user's files.
 
@@ -21,7 +21,7 @@ export function findExposedSettings(
   const exposingChanges = task.changes.filter((change) =>
     editedFiles.some((file) => {
       const changedFile = { name: file.name, before: file.text, after: editedTextByFile.get(file) ?? '' }
-      return exposesSecret(changedFile, listForbiddenSecrets(task, change, file))
+      return addsSecretToCommittableFile(changedFile, listForbiddenSecrets(task, change, file))
     }),
   )
   return exposingChanges.map(({ path }) => path)

@@ -2,14 +2,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { execFileSync } from '../../testing/child-process.setup.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
+import { applyPatch, defaultConfig, emptyStartingPoint, type Config } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { planFileChange } from './file-change.ts'
 import { listClustersInFiles } from './write-back.ts'
-import type { Config } from '../../core/config.ts'
 /**
  * Test helper: opens a virtual cluster from `files` as the page does, applies `change`, and returns what the
  * Apply step shows.
@@ -28,7 +27,7 @@ export async function changeInFiles(
   const release = { ...defaultConfig.release, ...imported.release, isUpgrade: true }
   const previous = buildPreviousRelease(imported, minor, release)
   const config = change(
-    apply(defaultConfig, {
+    applyPatch(defaultConfig, {
       chart: minor,
       release,
       overrides: imported.values,
@@ -36,7 +35,7 @@ export async function changeInFiles(
       cluster: { previous },
     }),
   )
-  const version = await loadVersion(config.chart, minor)
+  const version = await loadChartOfMinor(config.chart, minor)
   const changes = version && derive(config, version, { followsUpgradePlan: true }).runningChanges
   if (!changes) throw new Error(`no chart ${config.chart}`)
   const input = { ...changes, config, installer: previous.installer }

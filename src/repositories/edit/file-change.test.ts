@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../core/index.ts'
+import { applyPatch, type Config } from '../../core/index.ts'
 import { changeInFiles } from './file-change.setup.ts'
 import { application, filesOf, helmCommand, release, type Texts } from './files.fixture.ts'
-import type { Config } from '../../core/config.ts'
 
 const logText = (config: Config): Config =>
-  apply(config, { edits: [{ op: 'set', path: ['logging', 'encoding'], value: 'text' }] })
-const upgrade = (config: Config): Config => apply(config, { chart: '0.36' })
+  applyPatch(config, { edits: [{ op: 'set', path: ['logging', 'encoding'], value: 'text' }] })
+const upgrade = (config: Config): Config => applyPatch(config, { chart: '0.36' })
 
 const changeRed = (texts: Texts, change = logText, isForAll = false) =>
   changeInFiles(filesOf(texts), 'red', change, isForAll)
@@ -45,8 +44,8 @@ test("a wrapper chart's values go below its key, also in instructions", async ()
   expect(files[0]?.after).toBe(`${comment}inner:\n  logging:\n    encoding: text\n`)
   const withGlobal = await changeRed({ 'red/Chart.yaml': chart, 'red/values.yaml': 'global: {team: a}\n' })
   expect(withGlobal.files[0]?.after).toContain('inner:')
-  const { instructions } = await changeRed({ 'red/Chart.yaml': chart })
-  expect(instructions).toEqual(['red/values.yaml: Set inner.logging.encoding to "text".'])
+  const { manualInstructions } = await changeRed({ 'red/Chart.yaml': chart })
+  expect(manualInstructions).toEqual(['red/values.yaml: Set inner.logging.encoding to "text".'])
 })
 
 test('a release without an installer does not block a patch, which warns about it', async () => {
@@ -66,7 +65,7 @@ test('all can change although their namespaces are unknown, and no command guess
   const texts = {
     'i.sh': `for name in red blue; do\n${helmCommand('$name').replace('-n $name', '-n "$(pick)"')}done\n`,
   }
-  expect((await changeRed(texts, upgrade)).instructions.at(-1)).toContain('choose All')
+  expect((await changeRed(texts, upgrade)).manualInstructions.at(-1)).toContain('choose All')
   const { files, steps, config } = await changeRed(texts, upgrade, true)
   expect(files[0]?.after).toContain('--version 0.36')
   const stepsText = JSON.stringify(steps)
@@ -80,9 +79,9 @@ test('instructions name the line that decides the version, or say that we know n
     'red.yaml': asJson,
   })
   const computed = await changeRed(helmfile('    version: {{ .Values.wanted }}\n'), upgrade)
-  expect(computed.instructions[0]).toMatch(/^helmfile.yaml.gotmpl:4: Set the chart version/)
+  expect(computed.manualInstructions[0]).toMatch(/^helmfile.yaml.gotmpl:4: Set the chart version/)
   const absent = await changeRed(helmfile(''), upgrade)
-  expect(absent.instructions[0]).toMatch(/^Set the chart version .* We did not find the line/)
+  expect(absent.manualInstructions[0]).toMatch(/^Set the chart version .* We did not find the line/)
 })
 
 test('a file with `yes` gets a patch, whose command works in a subfolder of a repository', async () => {

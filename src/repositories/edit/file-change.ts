@@ -1,24 +1,29 @@
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import { getCatalogOfExactVersion, diffValues, isLaterPatch, type JsonObject } from '../../core/index.ts'
+import {
+  getCatalogOfExactVersion,
+  diffValues,
+  isLaterPatchOfSameMinor,
+  type JsonObject,
+} from '../../core/index.ts'
 import {
   type PlanInput,
   buildPlan,
   type PlanStep,
-  renderReleaseWithExactChart,
+  renderReleaseWithGivenPatchVersion,
 } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import { deriveInstallerFields } from '../upgrades/command-files.ts'
+import { deriveInstallerDetailsFromFiles } from '../upgrades/command-files.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type ClusterUpgradePlan, computeValuesToWrite } from './desired-states.ts'
 import type { ClusterSource } from './find-source.ts'
 import { type ClusterSteps, mergeSteps } from './merge-steps.ts'
-import { applyChangesToRelative, type Relative, listClusterAndRelatives } from './relatives.ts'
+import { applyChangesToRelative, type ClusterWithRelease, listClusterAndRelatives } from './relatives.ts'
 import { listClustersInFiles } from './write-back.ts'
 import { writeUpgrades, type WrittenUpgrades } from './write-upgrades.ts'
 
-export { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
+export { findRunningClusterInFiles, findFilesToEdit } from './find-source.ts'
 
 // Turns a change that the user has made in the form into patches for the files that they opened, and into the
 // steps that apply those patches. There are three stages:
@@ -69,7 +74,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
 
   const draftPlans = await planEachCluster(request, clustersToChange)
   const canSwitchToAll = canChangeAll && clustersToChange.length < clusterAndRelatives.length
-  const { editByUpgradeId, patches, instructions, files } = await writeUpgrades(request, draftPlans, {
+  const { editByUpgradeId, patches, manualInstructions, files } = await writeUpgrades(request, draftPlans, {
     canIncludeRelatives: canSwitchToAll,
   })
 
@@ -78,13 +83,13 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
     await request.yieldToPage?.()
     clusterPlans.push({
       ...draftPlan,
-      plan: buildPlan({ ...draftPlan.input, patchesByUpgradeId: editByUpgradeId }),
+      plan: buildPlan({ ...draftPlan.planInput, patchesByUpgradeId: editByUpgradeId }),
     })
   }
   const steps = mergeSteps(clusterPlans.map(getClusterSteps))
   return {
     patches,
-    instructions,
+    manualInstructions,
     files,
     isPasted: request.isPasted === true,
     clusterPlans,
@@ -94,15 +99,15 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   }
 }
 
-function getClusterSteps({ cluster, input, plan }: ClusterUpgradePlan): ClusterSteps {
-  const { name, namespace } = input.config.release
+function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
+  const { name, namespace } = planInput.config.release
   // If the files lack the release's name or namespace, we have only assumed it, so no script may list it.
-  const isReleaseFullyKnown = (input.assumedReleaseFields ?? []).length === 0
-  const hasAddress = !input.runningRelease.deploymentMode && isReleaseFullyKnown
+  const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
+  const hasAddress = !planInput.runningRelease.deploymentMode && isReleaseFullyKnown
   return {
     label: cluster.uniqueLabel,
-    address: hasAddress ? { name, namespace, app: input.installer.name } : null,
-    host: cluster.tracedCluster?.hostCluster,
+    names: hasAddress ? { name, namespace, app: planInput.installer.name } : null,
+    argoDestination: cluster.tracedCluster?.hostCluster,
     steps: plan.steps,
   }
 }
@@ -158,9 +163,9 @@ async function planEachCluster(
     const input = {
       ...clusterInput,
       hasInstallerFile: true,
-      installer: { ...clusterInput.installer, ...deriveInstallerFields(cluster, filesOnDisk) },
+      installer: { ...clusterInput.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) },
     }
-    clusterPlans.push({ cluster, input, plan: buildPlan(input) })
+    clusterPlans.push({ cluster, planInput: input, plan: buildPlan(input) })
   }
   return clusterPlans
 }
@@ -170,12 +175,12 @@ async function planEachCluster(
  * version and the relative does not already run a later patch release.
  */
 async function buildRelativeInput(
-  { cluster: { importedRelease }, release }: Relative,
+  { cluster: { importedRelease }, release }: ClusterWithRelease,
   newValues: JsonObject,
   formInput: PlanInput,
 ): Promise<PlanInput> {
   const minor = importedRelease.declaredChart?.minor ?? formInput.runningRelease.catalog.minor
-  const chartOfMinor = (await loadVersion(minor)) ?? formInput.chart
+  const chartOfMinor = (await loadChartOfMinor(minor)) ?? formInput.chart
   const runningChart = {
     ...chartOfMinor,
     catalog: getCatalogOfExactVersion(chartOfMinor.catalog, importedRelease.exactChartVersion ?? undefined),
@@ -183,7 +188,7 @@ async function buildRelativeInput(
   const targetVersion = formInput.newRelease.catalog.chartVersion
   const keepsVersion =
     formInput.runningRelease.catalog.chartVersion === targetVersion ||
-    isLaterPatch(runningChart.catalog.chartVersion, targetVersion)
+    isLaterPatchOfSameMinor(runningChart.catalog.chartVersion, targetVersion)
   const chart = keepsVersion ? runningChart : { ...formInput.chart, catalog: formInput.newRelease.catalog }
   const overrides = keepsVersion ? newValues : migrateValues(newValues, chart.catalog).values
 
@@ -195,8 +200,8 @@ async function buildRelativeInput(
     text: '',
     cluster: { ...formInput.config.cluster, previous },
   }
-  const from = renderReleaseWithExactChart(config, runningChart, importedRelease.values)
-  const to = renderReleaseWithExactChart(config, chart, overrides)
+  const from = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
+  const to = renderReleaseWithGivenPatchVersion(config, chart, overrides)
   // If the relative's files lack its name or namespace, commands must have a placeholder for it, because
   // `release` then has that of the edited cluster.
   const unknown = (['name', 'namespace'] as const).filter((part) => !importedRelease.release[part])

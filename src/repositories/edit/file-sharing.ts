@@ -3,25 +3,32 @@ import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
-import { findValueBlock, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './places.ts'
+import { findPlaceOfSetting, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './places.ts'
 
-// Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. This module tells whether an edit of such a place would also change clusters that should not get it.
+// Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. This module
+// tells whether an edit of such a place would also change clusters that should not get it.
 
 /** Answers questions about the files that virtual clusters have in common, for one set of edit tasks. */
 export interface FileSharing {
   /** Lists the virtual clusters that take values from a place. */
-  readonly listReaders: (place: ValuesPlace) => readonly TracedClusterWithFiles[]
-  readonly findReach: (place: ValuesPlace, change: PathChange) => Reach
-  /** Checks whether all virtual clusters that take their chart version from the same line as `cluster` may get `version`. */
-  readonly allWantVersion: (cluster: TracedClusterWithFiles, version: string) => boolean
+  readonly listClustersUsingPlace: (place: ValuesPlace) => readonly TracedClusterWithFiles[]
+  readonly predictEditEffect: (place: ValuesPlace, change: PathChange) => SharedEditEffect
+  /**
+   * Checks whether all virtual clusters that take their chart version from the same line as `cluster` may get
+   * `version`.
+   */
+  readonly canChangeVersionLine: (cluster: TracedClusterWithFiles, version: string) => boolean
 }
 
 /** What a change in one place would do to the virtual clusters that take values from it. */
-export interface Reach {
+export interface SharedEditEffect {
   /** How many of them are meant to get this change. */
-  readonly intendedCount: number
-  /** Whether others would get it too. That is `tolerable` if they all come from `listUneditedClustersWithoutInstaller`. */
-  readonly unintended: 'none' | 'tolerable' | 'forbidden'
+  readonly intendedClusterCount: number
+  /**
+   * Whether others would get it too. That is `tolerable` if they all come from
+   * `listUneditedClustersWithoutInstaller`.
+   */
+  readonly sideEffect: 'none' | 'tolerable' | 'forbidden'
 }
 
 /** The lookup tables behind `FileSharing`. They contain only clusters whose values we can trace to files. */
@@ -33,28 +40,37 @@ interface SharingIndex {
 }
 
 /** Finds out which virtual clusters share their values or their chart version. */
-export function analyseFileSharing(importedClusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]): FileSharing {
+export function analyseFileSharing(
+  importedClusters: readonly ImportedCluster[],
+  tasks: readonly ClusterEditTask[],
+): FileSharing {
   const index = buildSharingIndex(importedClusters, tasks)
-  const effectCache = new Map<string, Reach>()
+  const effectCache = new Map<string, SharedEditEffect>()
   return {
-    listReaders: (place) => lookUpClustersOfPlace(index, place),
-    findReach: (place, change) => {
+    listClustersUsingPlace: (place) => lookUpClustersOfPlace(index, place),
+    predictEditEffect: (place, change) => {
       const cacheKey = JSON.stringify([formatPlaceKey(place), change.path, change.after])
       const effect = effectCache.get(cacheKey) ?? computeEditEffect(index, place, change)
       effectCache.set(cacheKey, effect)
       return effect
     },
-    allWantVersion: (cluster, version) => {
+    canChangeVersionLine: (cluster, version) => {
       const clustersOnSameLine = index.clustersByVersionLine.get(formatVersionLineKey(cluster)) ?? []
       return clustersOnSameLine.every(
-        (other) => index.clustersWithoutInstaller.has(other) || index.taskByCluster.get(other)?.version === version,
+        (other) =>
+          index.clustersWithoutInstaller.has(other) ||
+          index.taskByCluster.get(other)?.newChartVersion === version,
       )
     },
   }
 }
 
-/** Lists the virtual clusters that have no task, and for which we found no installer, such as a draft. They probably do not run, so an edit for another cluster may change them too. The list is empty if the edited clusters lack an installer as well, because all are then equally likely to run. */
-export function listBystanders(
+/**
+ * Lists the virtual clusters that have no task, and for which we found no installer, such as a draft. They
+ * probably do not run, so an edit for another cluster may change them too. The list is empty if the edited
+ * clusters lack an installer as well, because all are then equally likely to run.
+ */
+export function listUneditedClustersWithoutInstaller(
   importedClusters: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
@@ -68,10 +84,17 @@ function lacksInstaller(cluster: ImportedCluster): boolean {
   return cluster.isInstallerFound === false
 }
 
-function buildSharingIndex(importedClusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]): SharingIndex {
-  const tracedClusters = importedClusters.map(({ tracedCluster }) => tracedCluster).filter((cluster) => cluster !== null)
-  const placeUses = tracedClusters.flatMap((cluster) => listWritablePlaces(cluster).map((place) => ({ cluster, place })))
-  const clustersWithoutInstaller = listBystanders(importedClusters, tasks)
+function buildSharingIndex(
+  importedClusters: readonly ImportedCluster[],
+  tasks: readonly ClusterEditTask[],
+): SharingIndex {
+  const tracedClusters = importedClusters
+    .map(({ tracedCluster }) => tracedCluster)
+    .filter((cluster) => cluster !== null)
+  const placeUses = tracedClusters.flatMap((cluster) =>
+    listWritablePlaces(cluster).map((place) => ({ cluster, place })),
+  )
+  const clustersWithoutInstaller = listUneditedClustersWithoutInstaller(importedClusters, tasks)
   return {
     taskByCluster: new Map(tasks.map((task) => [task.cluster.tracedCluster, task])),
     clustersWithoutInstaller: new Set(clustersWithoutInstaller.map(({ tracedCluster }) => tracedCluster)),
@@ -80,7 +103,10 @@ function buildSharingIndex(importedClusters: readonly ImportedCluster[], tasks: 
   }
 }
 
-/** Identifies the line with the chart version. All clusters without such a line get the same key, but there is nothing to edit for them. */
+/**
+ * Identifies the line with the chart version. All clusters without such a line get the same key, but there is
+ * nothing to edit for them.
+ */
 function formatVersionLineKey(cluster: TracedClusterWithFiles): string {
   return JSON.stringify(findVersionLine(cluster))
 }
@@ -90,24 +116,26 @@ function lookUpClustersOfPlace(index: SharingIndex, place: ValuesPlace): readonl
   return uses.map(({ cluster }) => cluster)
 }
 
-function computeEditEffect(index: SharingIndex, place: ValuesPlace, change: PathChange): Reach {
+function computeEditEffect(index: SharingIndex, place: ValuesPlace, change: PathChange): SharedEditEffect {
   const shouldGetChange = (cluster: TracedClusterWithFiles): boolean => {
     const wantedChanges = index.taskByCluster.get(cluster)?.changes ?? []
-    return wantedChanges.some(({ path, after }) => isSameJson(path, change.path) && isSameJson(after, change.after))
+    return wantedChanges.some(
+      ({ path, after }) => isSameJson(path, change.path) && isSameJson(after, change.after),
+    )
   }
   const clusters = lookUpClustersOfPlace(index, place)
   const intendedClusterCount = clusters.filter(shouldGetChange).length
   const unintendedClusters = clusters.filter(
     (cluster) => !shouldGetChange(cluster) && !isSetInOtherPlace(cluster, change.path, place),
   )
-  if (unintendedClusters.length === 0) return { intendedCount: intendedClusterCount, unintended: 'none' }
+  if (unintendedClusters.length === 0) return { intendedClusterCount, sideEffect: 'none' }
   const isTolerable = unintendedClusters.every((cluster) => index.clustersWithoutInstaller.has(cluster))
-  return { intendedCount: intendedClusterCount, unintended: isTolerable ? 'tolerable' : 'forbidden' }
+  return { intendedClusterCount, sideEffect: isTolerable ? 'tolerable' : 'forbidden' }
 }
 
 /** Checks whether a cluster has the setting at `path`, but takes it from somewhere other than `place`. */
 function isSetInOtherPlace(cluster: TracedClusterWithFiles, path: Path, place: ValuesPlace): boolean {
-  const settingPlace = findValueBlock(cluster, path)
+  const settingPlace = findPlaceOfSetting(cluster, path)
   const isSetHere = settingPlace !== null && formatPlaceKey(settingPlace) === formatPlaceKey(place)
   const hasSetting = getTracedValue(cluster.values, path) !== undefined
   return hasSetting && !isSetHere

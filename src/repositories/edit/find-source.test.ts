@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig } from '../../core/index.ts'
-import { getUsualFileName } from '../../core/operate/plan/plan.ts'
+import { applyPatch, defaultConfig, type RunningReleaseState } from '../../core/index.ts'
+import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import { application, filesOf, logs, release, type Texts } from './files.fixture.ts'
-import { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
+import { findRunningClusterInFiles, findFilesToEdit } from './find-source.ts'
 import { listClustersInFiles } from './write-back.ts'
-import type { RunningReleaseState } from '../../core/config.ts'
 
 const running = (previous: Partial<RunningReleaseState> = {}) =>
-  apply(defaultConfig, {
+  applyPatch(defaultConfig, {
     release: { name: 'red', namespace: 'red' },
     cluster: {
       previous: {
@@ -61,8 +60,8 @@ test('a new cluster has no source', async () =>
 test('of two equal clusters, only the label tells which was opened', async () => {
   const files = filesOf({ 'one/a.yaml': red, 'two/a.yaml': red })
   const [, second] = await listClustersInFiles(files)
-  expect(await findConfiguredCluster(files, running())).toBeNull()
-  expect(await findConfiguredCluster(files, running({ label: second?.uniqueLabel }))).toBe(second)
+  expect(await findRunningClusterInFiles(files, running())).toBeNull()
+  expect(await findRunningClusterInFiles(files, running({ label: second?.uniqueLabel }))).toBe(second)
 })
 
 test('a link finds its cluster, but cannot edit it without the password', async () => {
@@ -70,7 +69,7 @@ test('a link finds its cluster, but cannot edit it without the password', async 
     'a.yaml': release('red', '  values: {plugins: {a: {config: {password: Xk93jfQp2Lw8}}}}\n'),
   })
   const linked = running({ values: { plugins: { a: { config: { password: 'REPLACE-ME' } } } } })
-  expect(await findConfiguredCluster(files, linked)).toMatchObject({ uniqueLabel: 'red' })
+  expect(await findRunningClusterInFiles(files, linked)).toMatchObject({ uniqueLabel: 'red' })
   expect(await findFilesToEdit(files, linked)).toBeNull()
 })
 
@@ -93,7 +92,7 @@ test.each<[string, Partial<RunningReleaseState>, boolean]>([
   expect(await findFilesToEdit([], running(previous))).toEqual(
     isSource
       ? {
-          files: [{ name: getUsualFileName('flux'), text: previous.file }],
+          files: [{ name: getDefaultInstallerFileName('flux'), text: previous.file }],
           label: 'red',
           isPasted: true,
         }

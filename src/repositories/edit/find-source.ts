@@ -1,15 +1,22 @@
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { dropHeaderVersion, type ImportedRelease } from '../../core/exchange/import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import { isSameJson, type JsonObject, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
-import { getUsualFileName } from '../../core/operate/plan/plan.ts'
+import {
+  isSameJson,
+  type JsonObject,
+  resolveInstaller,
+  memoizeRecent,
+  readValues,
+  type Config,
+} from '../../core/index.ts'
+import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { listClustersInFiles } from './write-back.ts'
-import type { Config } from '../../core/config.ts'
 
-// Finds the files that define the virtual cluster of the form, so that a change can be written back to them. We take the release that the user imported (`config.cluster.previous`) to be the running one.
+// Finds the files that define the virtual cluster of the form, so that a change can be written back to them.
+// We take the release that the user imported (`config.cluster.previous`) to be the running one.
 
 /** The user's files, and the label of one virtual cluster in them. */
 export interface ClusterSource {
@@ -21,7 +28,9 @@ export interface ClusterSource {
 
 type RunningRelease = NonNullable<Config['cluster']['previous']>
 
-/** These kinds of input are the saved output of Helm or kubectl. Editing such a file would change no cluster. */
+/**
+ * These kinds of input are the saved output of Helm or kubectl. Editing such a file would change no cluster.
+ */
 const commandOutputKinds: readonly string[] = ['helm-output', 'helm-release', 'config-secret']
 
 /** Matches the fields with which Argo CD and Flux say where a chart comes from. */
@@ -30,20 +39,32 @@ const chartSourceFieldPattern = /repoURL|sourceRef|chartRef/
 /** Returns the same list for the same text, because evaluations are cached by the identity of the list. */
 const wrapPastedFile = memoizeRecent((name: string, text: string): readonly NamedFile[] => [{ name, text }])
 
-/** Returns the files to edit: the opened ones, or else the pasted one. Returns null unless they give exactly the running values. */
-export async function findFilesToEdit(openedFiles: readonly NamedFile[], config: Config): Promise<ClusterSource | null> {
+/**
+ * Returns the files to edit: the opened ones, or else the pasted one. Returns null unless they give exactly
+ * the running values.
+ */
+export async function findFilesToEdit(
+  openedFiles: readonly NamedFile[],
+  config: Config,
+): Promise<ClusterSource | null> {
   const openedSource = await findSourceWithExactValues(openedFiles, config)
   if (openedSource) return openedSource
 
   const pastedText = findEditablePastedText(config)
   if (pastedText === null) return null
-  const fileName = getUsualFileName(resolveInstaller(config).tool)
+  const fileName = getDefaultInstallerFileName(resolveInstaller(config).tool)
   const pastedSource = await findSourceWithExactValues(wrapPastedFile(fileName, pastedText), config)
   return pastedSource && { ...pastedSource, isPasted: true }
 }
 
-/** Finds the virtual cluster in `files` with the name, namespace, installer, version and values of the running one. Links and drafts have placeholders instead of secrets, which match any secret. */
-export async function findConfiguredCluster(files: readonly NamedFile[], config: Config): Promise<ImportedCluster | null> {
+/**
+ * Finds the virtual cluster in `files` with the name, namespace, installer, version and values of the running
+ * one. Links and drafts have placeholders instead of secrets, which match any secret.
+ */
+export async function findRunningClusterInFiles(
+  files: readonly NamedFile[],
+  config: Config,
+): Promise<ImportedCluster | null> {
   const runningRelease = config.cluster.previous
   if (!runningRelease) return null
   const notSecretMarks = config.notSecret
@@ -59,20 +80,28 @@ export async function findConfiguredCluster(files: readonly NamedFile[], config:
       !commandOutputKinds.includes(importedRelease.kind) &&
       isSameJson(redactSecrets(importedRelease.values), runningValues),
   )
-  const clusterWithSameLabel = matchingClusters.find(({ uniqueLabel }) => uniqueLabel === runningRelease.label)
+  const clusterWithSameLabel = matchingClusters.find(
+    ({ uniqueLabel }) => uniqueLabel === runningRelease.label,
+  )
   if (clusterWithSameLabel) return clusterWithSameLabel
   return matchingClusters.length === 1 ? (matchingClusters[0] ?? null) : null
 }
 
 /** Unlike `findRunningClusterInFiles`, this also requires the same secrets. */
-async function findSourceWithExactValues(files: readonly NamedFile[], config: Config): Promise<ClusterSource | null> {
-  const cluster = await findConfiguredCluster(files, config)
+async function findSourceWithExactValues(
+  files: readonly NamedFile[],
+  config: Config,
+): Promise<ClusterSource | null> {
+  const cluster = await findRunningClusterInFiles(files, config)
   if (!cluster) return null
   const hasExactValues = isSameJson(cluster.importedRelease.values, config.cluster.previous?.values)
   return hasExactValues ? { files, label: cluster.uniqueLabel } : null
 }
 
-/** Returns the text from which the running release was imported, if the user pasted it and we still have it unchanged. */
+/**
+ * Returns the text from which the running release was imported, if the user pasted it and we still have it
+ * unchanged.
+ */
 function findEditablePastedText(config: Config): string | null {
   const { file: importedText, label } = config.cluster.previous ?? {}
   // The import stores a label only if the user has picked the cluster from opened files.
@@ -83,7 +112,10 @@ function findEditablePastedText(config: Config): string | null {
   return importedText
 }
 
-/** In drafts that version 1.3 of the page has saved, the text may be an object that the page generated to carry the values. It has no chart source, and has exactly our formatting. */
+/**
+ * In drafts that version 1.3 of the page has saved, the text may be an object that the page generated to
+ * carry the values. It has no chart source, and has exactly our formatting.
+ */
 function isGeneratedByWizard(text: string): boolean {
   if (chartSourceFieldPattern.test(text)) return false
   const content = readValues(text)
@@ -91,7 +123,10 @@ function isGeneratedByWizard(text: string): boolean {
 }
 
 function matchesNames({ release: namesInFile }: ImportedRelease, { release: runningNames }: Config): boolean {
-  return isEqualIfKnown(namesInFile.name, runningNames.name) && isEqualIfKnown(namesInFile.namespace, runningNames.namespace)
+  return (
+    isEqualIfKnown(namesInFile.name, runningNames.name) &&
+    isEqualIfKnown(namesInFile.namespace, runningNames.namespace)
+  )
 }
 
 function matchesInstaller(importedRelease: ImportedRelease, config: Config): boolean {
@@ -105,11 +140,17 @@ function matchesChartVersion(importedRelease: ImportedRelease, runningRelease: R
   // A version that is only in the header comment of a file may be outdated.
   const { exactChartVersion, declaredChart } = dropHeaderVersion(importedRelease)
   const runningMinor = runningRelease.chart
-  return isEqualIfKnown(exactChartVersion, runningRelease.version) && isEqualIfKnown(declaredChart?.minor, runningMinor)
+  return (
+    isEqualIfKnown(exactChartVersion, runningRelease.version) &&
+    isEqualIfKnown(declaredChart?.minor, runningMinor)
+  )
 }
 
 /** A fact that one side does not state matches anything. */
-function isEqualIfKnown(factInFile: string | null | undefined, runningFact: string | null | undefined): boolean {
+function isEqualIfKnown(
+  factInFile: string | null | undefined,
+  runningFact: string | null | undefined,
+): boolean {
   const areBothKnown = typeof factInFile === 'string' && typeof runningFact === 'string'
   return !areBothKnown || factInFile === runningFact
 }

@@ -5,14 +5,15 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { isWritableFile } from './places.ts'
 
-// Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version, and parameters such as `--set`. Each field of a traced cluster knows the file and line that set it.
+// Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version,
+// and parameters such as `--set`. Each field of a traced cluster knows the file and line that set it.
 
 /** An edit that replaces one line, for a version, a parameter, or the value of a JSON patch. */
 export interface LineEdit {
   readonly file: NamedFile
   /** The first line is 1. */
   readonly line: number
-  readonly text: string
+  readonly newLineText: string
 }
 
 interface WordReplacement {
@@ -26,7 +27,9 @@ interface WordReplacement {
 /** Matches a key for a chart version, such as `version:`, `"tag":` or `version =`. */
 const versionKeyPattern = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/
 
-/** Matches `~0.34.2`, with the prefix `~` and the patch `.2`. The patch may also be a wildcard, or missing. */
+/**
+ * Matches `~0.34.2`, with the prefix `~` and the patch `.2`. The patch may also be a wildcard, or missing.
+ */
 const minorRangePattern = /^(?<prefix>[~^]?v?)\d+\.\d+(?<patch>\.(?:\d+|[xX*]))?$/
 
 /** Matches each position that has no letter, digit or dot before it. */
@@ -43,7 +46,10 @@ const splitLines = memoizePerObject(({ text }: NamedFile) => text.split('\n'))
 export const findVersionLine = ({ version, versionRange }: TracedCluster): FileLine | null =>
   (version ?? versionRange)?.location ?? null
 
-/** Returns the edit that sets the chart version, or null if its line does not contain the version literally, or cannot be changed. */
+/**
+ * Returns the edit that sets the chart version, or null if its line does not contain the version literally,
+ * or cannot be changed.
+ */
 export function createVersionEdit(cluster: TracedClusterWithFiles, version: string): LineEdit | null {
   const oldVersion = cluster.version ?? cluster.versionRange
   if (!oldVersion) return null
@@ -55,15 +61,28 @@ export function createVersionEdit(cluster: TracedClusterWithFiles, version: stri
   return replaceWord(cluster, { location, keyPattern: versionKeyPattern, oldWord, newWord })
 }
 
-/** Replaces a word such as `yes` by `true` or `false`. Helm would read `yes` as a boolean, but Kustomize passes it on as a string. */
-export function createBooleanWordEdit(cluster: TracedClusterWithFiles, { path, before, after }: PathChange): LineEdit | null {
+/**
+ * Replaces a word such as `yes` by `true` or `false`. Helm would read `yes` as a boolean, but Kustomize
+ * passes it on as a string.
+ */
+export function createTextToBooleanEdit(
+  cluster: TracedClusterWithFiles,
+  { path, before, after }: PathChange,
+): LineEdit | null {
   const location = getTracedValue(cluster.values, path)?.location
   if (!location || typeof before !== 'string' || typeof after !== 'boolean') return null
   return replaceWord(cluster, { location, keyPattern: /:/, oldWord: before, newWord: String(after) })
 }
 
-/** Changes a value that is passed as a parameter, such as `--set volumeClaim.size=5Gi`. The setting's name must be near the value. Otherwise, the value is in a variable that other applications may use too, and the result is null. */
-export function createParameterEdit(cluster: TracedClusterWithFiles, { path, before, after }: PathChange): LineEdit | null {
+/**
+ * Changes a value that is passed as a parameter, such as `--set volumeClaim.size=5Gi`. The setting's name
+ * must be near the value. Otherwise, the value is in a variable that other applications may use too, and the
+ * result is null.
+ */
+export function createParameterEdit(
+  cluster: TracedClusterWithFiles,
+  { path, before, after }: PathChange,
+): LineEdit | null {
   const location = getTracedValue(cluster.values, path)?.location
   const oldWord = toPlainWord(before)
   const newWord = toPlainWord(after)
@@ -77,7 +96,11 @@ export function createParameterEdit(cluster: TracedClusterWithFiles, { path, bef
   return isNameNearValue ? replaceWord(cluster, { location, keyPattern, oldWord, newWord }) : null
 }
 
-/** Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives `0.35.x`, and `~0.34.2` gives `~0.35.1`. Null for other forms, such as `>=0.34`, which a person has to decide. */
+/**
+ * Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives
+ * `0.35.x`, and `~0.34.2` gives `~0.35.1`. Null for other forms, such as `>=0.34`, which a person has to
+ * decide.
+ */
 function moveVersionRange(range: string, version: string): string | null {
   const parts = minorRangePattern.exec(range)?.groups
   if (!parts) return null
@@ -108,7 +131,7 @@ function replaceWord(cluster: TracedClusterWithFiles, replacement: WordReplaceme
   if (wordOffset === undefined || !isWritableFile(file)) return null
   const textBefore = lineText.slice(0, wordOffset)
   const textAfter = lineText.slice(wordOffset + oldWord.length)
-  return { file, line: location.line, text: textBefore + newWord + textAfter }
+  return { file, line: location.line, newLineText: textBefore + newWord + textAfter }
 }
 
 /** Other fields of the line may have the same text, so the first occurrence after the key is preferred. */

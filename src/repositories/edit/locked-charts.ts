@@ -2,11 +2,19 @@ import type { LockedChart } from '../../core/operate/plan/plan.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 
-/** Matches the name of the file with a chart's dependencies. Charts for Helm 2 have them in requirements.yaml. */
+/**
+ * Matches the name of the file with a chart's dependencies. Charts for Helm 2 have them in requirements.yaml.
+ */
 const dependencyFilePattern = /(?<=^|\/)(?<stem>Chart|requirements)\.yaml$/
 
-/** Lists the Helm charts whose lock file, such as Chart.lock, becomes outdated because their dependency file is changed. */
-export function findLockedCharts(changedFileNames: readonly string[], files: readonly NamedFile[]): readonly LockedChart[] {
+/**
+ * Lists the Helm charts whose lock file, such as Chart.lock, becomes outdated because their dependency file
+ * is changed.
+ */
+export function listChartsWithOutdatedLock(
+  changedFileNames: readonly string[],
+  files: readonly NamedFile[],
+): readonly LockedChart[] {
   const charts: LockedChart[] = []
   for (const changedFileName of changedFileNames) {
     if (!dependencyFilePattern.test(changedFileName)) continue
@@ -17,7 +25,9 @@ export function findLockedCharts(changedFileNames: readonly string[], files: rea
     charts.push({
       folder: getFolderPath(changedFileName) || '.',
       lockFile: lockFileName,
-      hasPackedDependencies: files.some(({ name }) => name.startsWith(archiveFolder) && name.endsWith('.tgz')),
+      hasPackedDependencies: files.some(
+        ({ name }) => name.startsWith(archiveFolder) && name.endsWith('.tgz'),
+      ),
     })
   }
   return charts

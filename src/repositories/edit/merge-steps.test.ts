@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { apply } from '../../core/index.ts'
+import { applyPatch } from '../../core/index.ts'
 import type { PlanStep } from '../../core/operate/plan/plan.ts'
 import { spawnSync } from '../../testing/child-process.setup.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
@@ -9,7 +9,7 @@ import { listClustersInFiles } from './write-back.ts'
 async function upgrade(texts: Texts, chart: string) {
   const files = filesOf(texts)
   const label = (await listClustersInFiles(files))[0]?.uniqueLabel ?? ''
-  return { ...(await changeInFiles(files, label, (config) => apply(config, { chart }), true)), files }
+  return { ...(await changeInFiles(files, label, (config) => applyPatch(config, { chart }), true)), files }
 }
 
 const installTeams = (names: readonly string[]): Texts => ({

@@ -5,15 +5,20 @@ import { t } from '../../i18n/index.ts'
 import { type ClusterBlocks, formatClusterLabels, mergeStepBlocks } from './merge-blocks.ts'
 import { areNamesSafeUnquoted, type ClusterNames } from './shared-scripts.ts'
 
-// Merges the plans of several virtual clusters into one list of steps. They share their files, so one commit upgrades all of them. Each step is therefore done for all before the next one: every cluster has its backup before that commit.
+// Merges the plans of several virtual clusters into one list of steps. They share their files, so one commit
+// upgrades all of them. Each step is therefore done for all before the next one: every cluster has its backup
+// before that commit.
 
 /** The steps in the plan of one virtual cluster. */
 export interface ClusterSteps {
   readonly label: string
-  /** The names that its commands contain. Null if there is no host cluster, or if the name or namespace is unknown. */
-  readonly address: Required<ClusterNames> | null
+  /**
+   * The names that its commands contain. Null if there is no host cluster, or if the name or namespace is
+   * unknown.
+   */
+  readonly names: Required<ClusterNames> | null
   /** The host cluster to which its Argo CD Application installs, if it has one. */
-  readonly host: string | undefined
+  readonly argoDestination: string | undefined
   readonly steps: readonly PlanStep[]
 }
 
@@ -64,12 +69,15 @@ export function mergeOrderedLists<Item extends { readonly id: string }>(
 /** Checks whether, as far as the files say, all virtual clusters are in the same host cluster. */
 function mayShareKubeContext(clusters: readonly ClusterSteps[]): boolean {
   // Two releases with the same name and namespace must be in different host clusters.
-  const distinctReleases = new Set(clusters.map(({ address: names }) => `${names?.namespace}/${names?.name}`))
+  const distinctReleases = new Set(clusters.map(({ names }) => `${names?.namespace}/${names?.name}`))
   if (distinctReleases.size < clusters.length) return false
-  return clusters.every((cluster) => localArgoDestinations.has(cluster.host))
+  return clusters.every((cluster) => localArgoDestinations.has(cluster.argoDestination))
 }
 
-/** Checks whether the name of each Application or HelmRelease (`app`) follows in the same way from the name and namespace of its release, as `vcluster-NAME` does. */
+/**
+ * Checks whether the name of each Application or HelmRelease (`app`) follows in the same way from the name
+ * and namespace of its release, as `vcluster-NAME` does.
+ */
 function canDeriveAppNames(clusters: readonly ClusterSteps[]): boolean {
   const allNames = clusters.map(findSafeNames).filter((names) => names !== null)
   const appNames = allNames.map(({ app, namespace, name }) => ({ text: app, values: { namespace, name } }))
@@ -77,7 +85,10 @@ function canDeriveAppNames(clusters: readonly ClusterSteps[]): boolean {
   return commonTemplate !== null
 }
 
-/** Returns the names that become variables in scripts, or null if the cluster cannot take part in a shared script. */
+/**
+ * Returns the names that become variables in scripts, or null if the cluster cannot take part in a shared
+ * script.
+ */
 function pickNamesForScripts(
   cluster: ClusterSteps,
   { needsAppVariable }: { readonly needsAppVariable: boolean },
@@ -87,7 +98,7 @@ function pickNamesForScripts(
   return { name: names.name, namespace: names.namespace }
 }
 
-function findSafeNames({ address: names }: ClusterSteps): Required<ClusterNames> | null {
+function findSafeNames({ names }: ClusterSteps): Required<ClusterNames> | null {
   return names && areNamesSafeUnquoted(names) ? names : null
 }
 

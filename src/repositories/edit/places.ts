@@ -9,7 +9,7 @@ import {
 import { read } from '../../core/text/values/tree.ts'
 import { getTracedValue, type TracedValue } from '../evaluate/traced.ts'
 import {
-  type BlockExtent,
+  type UnparsedYamlBlock,
   listYamlBlocks,
   findBlockOfKey,
   listEntriesOnLine,
@@ -18,19 +18,20 @@ import {
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 
-// Finds the places in the user's files from which a virtual cluster takes its values, and those to which new values can be written.
+// Finds the places in the user's files from which a virtual cluster takes its values, and those to which new
+// values can be written.
 
 /** A spot in a file that holds Helm values, or could hold them. */
 export interface ValuesPlace {
   readonly file: NamedFile
   /** A YAML document of the file, or the YAML in a literal string (`|`) inside one. */
-  readonly block: BlockExtent
+  readonly block: UnparsedYamlBlock
   /** The keys in the block under which the values are, such as `spec.values` in a HelmRelease. */
-  readonly valuesPath: Path
+  readonly keysAboveValues: Path
 }
 
 /** A place that already has values, so that its block has been parsed. */
-export interface ValueBlock extends ValuesPlace {
+export interface PlaceWithValues extends ValuesPlace {
   readonly block: YamlBlock
 }
 
@@ -44,39 +45,50 @@ const parentOrGitFolderPattern = /(?:^|\/)\.(?:\.|git)\//iu
 /** Matches a backslash or a control character, such as a line break. */
 const unsafeCharacterPattern = /[\p{Cc}\\]/u
 
-/** Lists the places to which a virtual cluster's values can be written: first those that already have values, then likely ones, such as an empty values file, or next to its version or name. The latter are guesses, so the caller must evaluate the edited files again. */
-export const listWritablePlaces = memoizePerObject((cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
-  const placesWithValues = listValueBlocks(cluster)
-  const places = [
-    ...placesWithValues,
-    ...listPlacesInUnusedValuesFiles(cluster, placesWithValues),
-    ...guessPlacesNearVersionOrName(cluster),
-  ]
-  const placeByKey = new Map(places.map((place) => [formatPlaceKey(place), place]))
-  return [...placeByKey.values()].filter(({ file, block }) => isWritableFile(file) && parseBlockContent(block) !== null)
-})
+/**
+ * Lists the places to which a virtual cluster's values can be written: first those that already have values,
+ * then likely ones, such as an empty values file, or next to its version or name. The latter are guesses, so
+ * the caller must evaluate the edited files again.
+ */
+export const listWritablePlaces = memoizePerObject(
+  (cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
+    const placesWithValues = listPlacesWithValues(cluster)
+    const places = [
+      ...placesWithValues,
+      ...listPlacesInUnusedValuesFiles(cluster, placesWithValues),
+      ...guessPlacesNearVersionOrName(cluster),
+    ]
+    const placeByKey = new Map(places.map((place) => [formatPlaceKey(place), place]))
+    return [...placeByKey.values()].filter(
+      ({ file, block }) => isWritableFile(file) && parseBlockContent(block) !== null,
+    )
+  },
+)
 
 /** Parses a block, once. Returns null if it is not a map. */
-export const parseBlockContent = memoizePerObject(({ text }: BlockExtent): JsonObject | null => {
+export const parseBlockContent = memoizePerObject(({ text }: UnparsedYamlBlock): JsonObject | null => {
   const content = readValues(text)
   return content.ok ? content.values : null
 })
 
-/** Finds the place that sets the value at `path`. Returns null if the value is not written as a key, as in a parameter or a JSON patch. */
-export function findValueBlock(cluster: TracedClusterWithFiles, path: Path): ValueBlock | null {
+/**
+ * Finds the place that sets the value at `path`. Returns null if the value is not written as a key, as in a
+ * parameter or a JSON patch.
+ */
+export function findPlaceOfSetting(cluster: TracedClusterWithFiles, path: Path): PlaceWithValues | null {
   if (path.length === 0) return null
   const location = getTracedValue(cluster.values, path)?.location
   if (!location) return null
   const file = cluster.getFile(location.file)
   const match = findBlockOfKey(file, location.line, path)
-  return match && { file, block: match.block, valuesPath: match.leadingKeys }
+  return match && { file, block: match.block, keysAboveValues: match.leadingKeys }
 }
 
 /** Lists all places from which a virtual cluster takes values. */
-export function listValueBlocks(cluster: TracedClusterWithFiles): readonly ValueBlock[] {
-  const placeByKey = new Map<string, ValueBlock>()
+export function listPlacesWithValues(cluster: TracedClusterWithFiles): readonly PlaceWithValues[] {
+  const placeByKey = new Map<string, PlaceWithValues>()
   for (const path of walkPaths(cluster.values, [])) {
-    const place = findValueBlock(cluster, path)
+    const place = findPlaceOfSetting(cluster, path)
     if (place) placeByKey.set(formatPlaceKey(place), place)
   }
   return [...placeByKey.values()]
@@ -84,28 +96,43 @@ export function listValueBlocks(cluster: TracedClusterWithFiles): readonly Value
 
 /** Returns a text that identifies a place, for use in maps and comparisons. */
 export function formatPlaceKey(place: ValuesPlace): string {
-  return JSON.stringify([place.file.name, place.block.start, place.valuesPath])
+  return JSON.stringify([place.file.name, place.block.start, place.keysAboveValues])
 }
 
-/** Checks whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other than UTF-8 would be lost. */
+/**
+ * Checks whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other
+ * than UTF-8 would be lost.
+ */
 export function isWritableFile({ name, encoding = 'utf-8', text }: NamedFile): boolean {
   return encoding === 'utf-8' && !name.endsWith('.lock') && !sopsMetadataPattern.test(text)
 }
 
 /** Checks whether a file name is unsafe in a patch or command. Names from a zip file can contain anything. */
-export function isUnsafePath(fileName: string): boolean {
-  return [unsafeStartPattern, parentOrGitFolderPattern, unsafeCharacterPattern].some((pattern) => pattern.test(fileName))
+export function isUnsafeFileName(fileName: string): boolean {
+  return [unsafeStartPattern, parentOrGitFolderPattern, unsafeCharacterPattern].some((pattern) =>
+    pattern.test(fileName),
+  )
 }
 
-/** A wrapper chart, which has vCluster as a dependency, passes on only what is below that dependency's key, and `global`. Without a wrapper chart, every place passes on everything. */
-export function isBelowWrapperKey({ wrapperChart }: TracedClusterWithFiles, place: ValuesPlace): boolean {
+/**
+ * A wrapper chart, which has vCluster as a dependency, passes on only what is below that dependency's key,
+ * and `global`. Without a wrapper chart, every place passes on everything.
+ */
+export function passesAllSettingsToVcluster(
+  { wrapperChart }: TracedClusterWithFiles,
+  place: ValuesPlace,
+): boolean {
   if (!wrapperChart) return true
   const dependencyKey = wrapperChart.key.at(-1)
-  return place.valuesPath.at(-1) === dependencyKey
+  return place.keysAboveValues.at(-1) === dependencyKey
 }
 
 /** Lists the values files that the installer of a virtual cluster names, including those without values. */
-export function listValuesFiles({ commandValuesFiles = [], gitOpsValuesFiles = [], getFile }: TracedClusterWithFiles): readonly NamedFile[] {
+export function listValuesFiles({
+  commandValuesFiles = [],
+  gitOpsValuesFiles = [],
+  getFile,
+}: TracedClusterWithFiles): readonly NamedFile[] {
   return [...commandValuesFiles, ...gitOpsValuesFiles].map(getFile)
 }
 
@@ -129,15 +156,19 @@ function listPlacesInUnusedValuesFiles(
 
   const places: ValuesPlace[] = []
   for (const file of valuesFiles) {
-    const hasValues = placesWithValues.some((place) => place.file === file && isBelowWrapperKey(cluster, place))
+    const hasValues = placesWithValues.some(
+      (place) => place.file === file && passesAllSettingsToVcluster(cluster, place),
+    )
     if (hasValues) continue
     const lastDocument = listYamlBlocks(file).findLast(({ indent }) => indent === 0)
-    if (lastDocument) places.push({ file, block: lastDocument, valuesPath: getWrapperKeys(cluster) })
+    if (lastDocument) places.push({ file, block: lastDocument, keysAboveValues: getWrapperKeys(cluster) })
   }
   return places
 }
 
-/** Returns the keys under which a wrapper chart expects the values of vCluster, or none without such a chart. */
+/**
+ * Returns the keys under which a wrapper chart expects the values of vCluster, or none without such a chart.
+ */
 function getWrapperKeys({ wrapperChart }: TracedClusterWithFiles): Path {
   return wrapperChart?.key ?? []
 }
@@ -151,21 +182,26 @@ function guessPlacesNearVersionOrName(cluster: TracedClusterWithFiles): readonly
     for (const { block, path: fieldPath } of listEntriesOnLine(file, field.location.line)) {
       const document = parseBlockContent(block) ?? {}
       for (const guessedPath of guessValuesPaths(document, fieldPath)) {
-        places.push({ file, block, valuesPath: [...guessedPath, ...getWrapperKeys(cluster)] })
+        places.push({ file, block, keysAboveValues: [...guessedPath, ...getWrapperKeys(cluster)] })
       }
     }
   }
   return places
 }
 
-/** Guesses the paths at which a document accepts values, given that it has a virtual cluster's version or name at `fieldPath`. For example, an Application with `spec.source.targetRevision` accepts them at `spec.source.helm.valuesObject`. */
+/**
+ * Guesses the paths at which a document accepts values, given that it has a virtual cluster's version or name
+ * at `fieldPath`. For example, an Application with `spec.source.targetRevision` accepts them at
+ * `spec.source.helm.valuesObject`.
+ */
 function guessValuesPaths(document: JsonObject, fieldPath: Path): readonly Path[] {
   const parentPath = fieldPath.slice(0, -1)
   if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
   if (fieldPath.at(-1) === 'targetRevision') return guessArgoValuesPaths(document, parentPath)
 
   // The version of a chart in the repository is not in the Application, so only its name leads here.
-  const isApplicationOfLocalChart = document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path'])
+  const isApplicationOfLocalChart =
+    document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path'])
   if (isApplicationOfLocalChart) return guessArgoValuesPaths(document, ['spec', 'source'])
 
   const isKustomizeHelmChartsItem = parentPath[0] === 'helmCharts' && parentPath.length === 2

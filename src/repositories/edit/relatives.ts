@@ -7,17 +7,17 @@ import {
   type JsonObject,
   type PathChange,
   toSetOrUnsetEdit,
+  type Release,
 } from '../../core/index.ts'
 import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
 import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import type { Release } from '../../core/config.ts'
 
 // Applies a change of one virtual cluster to its relatives: the other virtual clusters of the same tool that
 // share a file with it, such as the overlays of one Kustomize base.
 
 /** A virtual cluster, with the name and namespace of its release. */
-export interface Relative {
+export interface ClusterWithRelease {
   readonly cluster: ImportedCluster
   readonly release: Release
 }
@@ -25,9 +25,9 @@ export interface Relative {
 interface RelativeChangeRequest {
   /** The changes that the user has made to the edited cluster. */
   readonly changes: readonly PathChange[]
-  readonly relative: Relative
+  readonly relative: ClusterWithRelease
   /** The edited cluster comes first. The whole list tells which files `relative` shares with others. */
-  readonly editedClusterAndRelatives: readonly Relative[]
+  readonly editedClusterAndRelatives: readonly ClusterWithRelease[]
 }
 
 interface ReleaseRenaming {

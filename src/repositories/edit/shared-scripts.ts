@@ -1,4 +1,4 @@
-import { assertReleaseExists } from '../../core/operate/runbook/host-guard.ts'
+import { buildReleaseExistsGuard } from '../../core/operate/runbook/host-guard.ts'
 import type { RunbookBlock, RunbookCommandBlock } from '../../core/operate/runbook/write.ts'
 import type { PrintedCommand } from '../../core/text/shell/command.ts'
 import {
@@ -10,12 +10,14 @@ import {
 } from '../../core/text/shell/compose.ts'
 import {
   findTemplate,
-  formatProseTemplate,
-  formatShellTemplate,
+  formatTemplateAsProse,
+  formatTemplateAsShellCode,
   type TextTemplate,
 } from '../../core/text/shell/template.ts'
 
-// Turns blocks of a plan that differ only in the names of their virtual clusters into one block with variables. It also builds the scripts that set these variables: for each cluster in turn, or for the one that the reader has chosen.
+// Turns blocks of a plan that differ only in the names of their virtual clusters into one block with
+// variables. It also builds the scripts that set these variables: for each cluster in turn, or for the one
+// that the reader has chosen.
 
 /** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
 export type ClusterNames = {
@@ -31,7 +33,9 @@ const kubernetesNamePattern = /^[a-z\d][a-z\d.-]*$/
 /** Matches the lines at the top of a block that the reader fills in, such as `BACKUP='NAME'`. */
 const fillInLinesPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
 
-/** Matches a use of a variable that the scripts of this file set themselves, such as `$name` or `${cluster`. */
+/**
+ * Matches a use of a variable that the scripts of this file set themselves, such as `$name` or `${cluster`.
+ */
 const reservedVariablePattern = /\$\{?(?:clusters?|namespace|name|app)\b/
 
 /** Splits `$cluster` at its first slash: `team-red/red` gives the namespace `team-red` and the name `red`. */
@@ -40,7 +44,10 @@ const namespaceAndNameAssignments = 'namespace=${cluster%%/*}; name=${cluster#*/
 /** Splits `$name` once more: `red/red-app` gives the app `red-app` and the name `red`. */
 const appAssignments = 'app=${name#*/}; name=${name%/*}'
 
-/** Ends the script if the commands before it failed. `set -e` would miss a failure within `a && b`. Those commands may also be a subshell with its own `set -e`, which a `||` right after it would turn off. */
+/**
+ * Ends the script if the commands before it failed. `set -e` would miss a failure within `a && b`. Those
+ * commands may also be a subshell with its own `set -e`, which a `||` right after it would turn off.
+ */
 const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
 
 /** Formats the names as the scripts list them: `team-red/red`, or `team-red/red/red-app`. */
@@ -59,10 +66,15 @@ export function readFillInLines({ text }: PrintedCommand): string {
 }
 
 /**
- * Returns one block that stands for the block of each cluster, or null if they differ in more than their names. For example, `helm status red` and `helm status blue` give one command that reads `$name`. Such a command needs `buildLoopOverClusters` or `buildScriptForChosenCluster` around it.
+ * Returns one block that stands for the block of each cluster, or null if they differ in more than their
+ * names. For example, `helm status red` and `helm status blue` give one command that reads `$name`. Such a
+ * command needs `buildLoopOverClusters` or `buildScriptForChosenCluster` around it.
  * @param clusterNames the names for each of `blocks`, in the same order
  */
-export function parameterizeBlock(blocks: readonly RunbookBlock[], clusterNames: readonly ClusterNames[]): RunbookBlock | null {
+export function parameterizeBlock(
+  blocks: readonly RunbookBlock[],
+  clusterNames: readonly ClusterNames[],
+): RunbookBlock | null {
   const blockWithoutCode = parameterizeExplanations(blocks, clusterNames)
   if (blockWithoutCode?.kind !== 'command') return blockWithoutCode
   const commands = blocks.filter((block) => block.kind === 'command')
@@ -70,7 +82,11 @@ export function parameterizeBlock(blocks: readonly RunbookBlock[], clusterNames:
   return code && { ...blockWithoutCode, text: code.text, programCalls: code.programCalls }
 }
 
-/** Builds a script that runs the commands for one virtual cluster after the other, and stops at the first failure. The script contains its list of clusters, so a variable that another plan has left in the shell cannot change which ones it touches. */
+/**
+ * Builds a script that runs the commands for one virtual cluster after the other, and stops at the first
+ * failure. The script contains its list of clusters, so a variable that another plan has left in the shell
+ * cannot change which ones it touches.
+ */
 export function buildLoopOverClusters(
   clusterNames: readonly ClusterNames[],
   commands: readonly PrintedCommand[],
@@ -83,7 +99,7 @@ export function buildLoopOverClusters(
     assignShellVariable('clusters', clusterNames.map(formatClusterNames).join(' ')),
   ]
   if (shouldCheckReleasesFirst) {
-    const releaseCheck = assertReleaseExists({ shellText: '"$namespace"' }, { shellText: '"$name"' })
+    const releaseCheck = buildReleaseExistsGuard({ shellText: '"$namespace"' }, { shellText: '"$name"' })
     scriptLines.push(buildLoop(releaseCheck, stopAfterFailure))
   }
   const stoppingCommands = commands.flatMap((command) => [command, stopAfterFailure])
@@ -91,8 +107,15 @@ export function buildLoopOverClusters(
   return shellCode`(${indentCommands(scriptLines)})`
 }
 
-/** Builds a script that runs a block for the virtual cluster that the reader has put into `$CLUSTER`, but only if that is one of `clusterNames`. The script copies the choice to `$cluster`, as if it were one turn of a loop. */
-export function buildScriptForChosenCluster(clusterNames: readonly ClusterNames[], block: RunbookCommandBlock): PrintedCommand {
+/**
+ * Builds a script that runs a block for the virtual cluster that the reader has put into `$CLUSTER`, but only
+ * if that is one of `clusterNames`. The script copies the choice to `$cluster`, as if it were one turn of a
+ * loop.
+ */
+export function buildScriptForChosenCluster(
+  clusterNames: readonly ClusterNames[],
+  block: RunbookCommandBlock,
+): PrintedCommand {
   const fillInLines = readFillInLines(block)
   const remainingCommand = { text: block.text.slice(fillInLines.length), programCalls: block.programCalls }
   const choices = { shellText: [...new Set(clusterNames.map(formatClusterNames))].join('|') }
@@ -110,18 +133,27 @@ export function buildScriptForChosenCluster(clusterNames: readonly ClusterNames[
   return joinCommandLines({ text: fillInLines.trimEnd(), programCalls: [] }, script)
 }
 
-/** Replaces the names by `NAME` and `NAMESPACE` in everything but the shell code, which is left empty. Each block is converted to JSON, so that one template covers all of its fields. */
-function parameterizeExplanations(blocks: readonly RunbookBlock[], clusterNames: readonly ClusterNames[]): RunbookBlock | null {
+/**
+ * Replaces the names by `NAME` and `NAMESPACE` in everything but the shell code, which is left empty. Each
+ * block is converted to JSON, so that one template covers all of its fields.
+ */
+function parameterizeExplanations(
+  blocks: readonly RunbookBlock[],
+  clusterNames: readonly ClusterNames[],
+): RunbookBlock | null {
   const jsonTexts = blocks.map((block) => {
     const blockWithoutCode = block.kind === 'command' ? { ...block, text: '', programCalls: [] } : block
     return JSON.stringify(blockWithoutCode)
   })
   const template = inferCommonTemplate(jsonTexts, clusterNames)
-  return template && (JSON.parse(formatProseTemplate(template)) as RunbookBlock)
+  return template && (JSON.parse(formatTemplateAsProse(template)) as RunbookBlock)
 }
 
 /** Replaces the names by shell variables in the text of a command, and in its list of program calls. */
-function parameterizeCommand(commands: readonly PrintedCommand[], clusterNames: readonly ClusterNames[]): PrintedCommand | null {
+function parameterizeCommand(
+  commands: readonly PrintedCommand[],
+  clusterNames: readonly ClusterNames[],
+): PrintedCommand | null {
   const [firstCommand] = commands
   if (!firstCommand) return null
   const texts = commands.map(({ text }) => text)
@@ -140,13 +172,22 @@ function parameterizeCommand(commands: readonly PrintedCommand[], clusterNames: 
   return { text: commonText, programCalls }
 }
 
-function parameterizeShellText(texts: readonly string[], clusterNames: readonly ClusterNames[]): string | null {
+function parameterizeShellText(
+  texts: readonly string[],
+  clusterNames: readonly ClusterNames[],
+): string | null {
   const template = inferCommonTemplate(texts, clusterNames)
-  return template && formatShellTemplate(template)
+  return template && formatTemplateAsShellCode(template)
 }
 
-/** Returns the template that gives each text when the names at the same position are filled in, or null if there is none. */
-function inferCommonTemplate(texts: readonly string[], clusterNames: readonly ClusterNames[]): TextTemplate | null {
+/**
+ * Returns the template that gives each text when the names at the same position are filled in, or null if
+ * there is none.
+ */
+function inferCommonTemplate(
+  texts: readonly string[],
+  clusterNames: readonly ClusterNames[],
+): TextTemplate | null {
   return findTemplate(texts.map((text, position) => ({ text, values: clusterNames[position] ?? {} })))
 }
 

@@ -1,15 +1,21 @@
-import { isOldFolderLine, type Json, type PathChange } from '../../core/index.ts'
+import { isFaultyS3ScriptLine, type Json, type PathChange } from '../../core/index.ts'
 
-// Writes the repair of an old S3 backup job back to the user's file. The script of that job has a faulty line with shell variables, which Flux substitutes by mistake. We compute changes on the substituted text, so the variables of all other lines must be put back before the new text goes into the file.
+// Writes the repair of an old S3 backup job back to the user's file. The script of that job has a faulty line
+// with shell variables, which Flux substitutes by mistake. We compute changes on the substituted text, so the
+// variables of all other lines must be put back before the new text goes into the file.
 
 /**
- * Returns the new text of a change, in which unchanged lines have their variables again. Returns null if the text is not such a job, or if a line with one of the user's own variables changes.
+ * Returns the new text of a change, in which unchanged lines have their variables again. Returns null if the
+ * text is not such a job, or if a line with one of the user's own variables changes.
  * @param textInFile the value as it is written, which becomes `before` when Flux substitutes the variables
  */
-export function repairSubstitutedJob(textInFile: Json | undefined, { before, after }: PathChange): string | null {
+export function restoreVariablesInBackupJob(
+  textInFile: Json | undefined,
+  { before, after }: PathChange,
+): string | null {
   if (typeof textInFile !== 'string' || typeof before !== 'string' || typeof after !== 'string') return null
   const writtenLines = textInFile.split('\n')
-  const hasFaultyLine = writtenLines.some(isOldFolderLine)
+  const hasFaultyLine = writtenLines.some(isFaultyS3ScriptLine)
   if (!hasFaultyLine) return null
   const writtenBySubstitutedLine = pairLines(before.split('\n'), writtenLines)
   if (!writtenBySubstitutedLine) return null
@@ -19,8 +25,14 @@ export function repairSubstitutedJob(textInFile: Json | undefined, { before, aft
   return newLines.map((line) => writtenBySubstitutedLine.get(line) ?? line).join('\n')
 }
 
-/** Maps each substituted line to the line in the file. Returns null if the numbers of lines differ, or if two different lines have the same result, so that they cannot be told apart. */
-function pairLines(substitutedLines: readonly string[], writtenLines: readonly string[]): ReadonlyMap<string, string> | null {
+/**
+ * Maps each substituted line to the line in the file. Returns null if the numbers of lines differ, or if two
+ * different lines have the same result, so that they cannot be told apart.
+ */
+function pairLines(
+  substitutedLines: readonly string[],
+  writtenLines: readonly string[],
+): ReadonlyMap<string, string> | null {
   if (substitutedLines.length !== writtenLines.length) return null
   const writtenBySubstitutedLine = new Map<string, string>()
   for (const [index, substitutedLine] of substitutedLines.entries()) {
@@ -34,11 +46,14 @@ function pairLines(substitutedLines: readonly string[], writtenLines: readonly s
 }
 
 /** Checks whether the change removes or edits a line with a variable, other than the faulty line. */
-function losesUserVariable(writtenBySubstitutedLine: ReadonlyMap<string, string>, newLines: ReadonlySet<string>): boolean {
+function losesUserVariable(
+  writtenBySubstitutedLine: ReadonlyMap<string, string>,
+  newLines: ReadonlySet<string>,
+): boolean {
   for (const [substitutedLine, writtenLine] of writtenBySubstitutedLine) {
     const hasVariable = substitutedLine !== writtenLine
     const isChanged = !newLines.has(substitutedLine)
-    if (hasVariable && isChanged && !isOldFolderLine(writtenLine)) return true
+    if (hasVariable && isChanged && !isFaultyS3ScriptLine(writtenLine)) return true
   }
   return false
 }

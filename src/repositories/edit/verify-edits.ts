@@ -1,19 +1,25 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { coalesceValues, isSameJson, type JsonObject } from '../../core/index.ts'
+import { computeEffectiveValues, isSameJson, type JsonObject } from '../../core/index.ts'
 import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
-import { listBystanders } from './file-sharing.ts'
+import { listUneditedClustersWithoutInstaller } from './file-sharing.ts'
 
-// Checks the virtual clusters of the edited files. One that has a task must have that task's values and version. All others must be unchanged, except for those without an installer, which probably do not run.
+// Checks the virtual clusters of the edited files. One that has a task must have that task's values and
+// version. All others must be unchanged, except for those without an installer, which probably do not run.
 
-/** Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a wrong result; empty if none is wrong. */
-export function findSuspectTasks(
+/**
+ * Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a
+ * wrong result; empty if none is wrong.
+ */
+export function findTasksBehindWrongResults(
   clustersBefore: readonly ImportedCluster[],
   clustersAfter: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ClusterEditTask[] {
-  const ignoredClusters = new Set(listBystanders(clustersBefore, tasks))
-  const wrongClusters = listWrongClusters(clustersBefore, clustersAfter, tasks).filter((cluster) => !ignoredClusters.has(cluster))
+  const ignoredClusters = new Set(listUneditedClustersWithoutInstaller(clustersBefore, tasks))
+  const wrongClusters = listWrongClusters(clustersBefore, clustersAfter, tasks).filter(
+    (cluster) => !ignoredClusters.has(cluster),
+  )
   const isClusterAddedOrRemoved = clustersAfter.length !== clustersBefore.length
   if (wrongClusters.length === 0 && !isClusterAddedOrRemoved) return []
 
@@ -28,7 +34,9 @@ export function listWrongClusters(
   clustersAfter: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
-  const releaseAfterByLabel = new Map(clustersAfter.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease]))
+  const releaseAfterByLabel = new Map(
+    clustersAfter.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease]),
+  )
   const taskByCluster = new Map(tasks.map((task) => [task.cluster, task]))
   return clustersBefore.filter((cluster) => {
     const releaseAfter = releaseAfterByLabel.get(cluster.uniqueLabel)
@@ -37,8 +45,14 @@ export function listWrongClusters(
   })
 }
 
-/** Checks whether the files already select `version`. A range counts as having every patch release of its minor version. */
-export function hasVersion({ exactChartVersion, declaredChart }: ImportedRelease, version: string): boolean {
+/**
+ * Checks whether the files already select `version`. A range counts as having every patch release of its
+ * minor version.
+ */
+export function isAtChartVersion(
+  { exactChartVersion, declaredChart }: ImportedRelease,
+  version: string,
+): boolean {
   if (exactChartVersion !== null) return exactChartVersion === version
   return declaredChart?.minor === toMinorVersion(version)
 }
@@ -48,33 +62,58 @@ export function toMinorVersion(version: string): string {
   return version.split('.', 2).join('.')
 }
 
-/** Lists the tasks that edit one of `wrongClusters`, or that share a file with one that should not have changed at all. */
-function listTasksTouchingClusters(tasks: readonly ClusterEditTask[], wrongClusters: readonly ImportedCluster[]): readonly ClusterEditTask[] {
+/**
+ * Lists the tasks that edit one of `wrongClusters`, or that share a file with one that should not have
+ * changed at all.
+ */
+function listTasksTouchingClusters(
+  tasks: readonly ClusterEditTask[],
+  wrongClusters: readonly ImportedCluster[],
+): readonly ClusterEditTask[] {
   const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
   const wrongUneditedClusters = wrongClusters.filter((cluster) => !editedClusters.has(cluster))
   const filesOfUneditedClusters = new Set(wrongUneditedClusters.flatMap(listClusterFiles))
   return tasks.filter(
-    ({ cluster }) => wrongClusters.includes(cluster) || listClusterFiles(cluster).some((file) => filesOfUneditedClusters.has(file)),
+    ({ cluster }) =>
+      wrongClusters.includes(cluster) ||
+      listClusterFiles(cluster).some((file) => filesOfUneditedClusters.has(file)),
   )
 }
 
 /** Checks the result for one virtual cluster. Without a task, it must be unchanged. */
-function hasDesiredState(before: ImportedRelease, after: ImportedRelease, task: ClusterEditTask | undefined): boolean {
+function hasDesiredState(
+  before: ImportedRelease,
+  after: ImportedRelease,
+  task: ClusterEditTask | undefined,
+): boolean {
   // The copies only give the name and namespace the type of a JSON object.
   const hasSameNames = isSameJson({ ...after.release }, { ...before.release })
   if (!hasSameNames) return false
   if (!task) return hasSameChartVersion(before, after) && areValuesEquivalent(after.values, before.values, {})
 
-  const isVersionRight = task.version === null ? hasSameChartVersion(before, after) : hasVersion(after, task.version)
-  return isVersionRight && areValuesEquivalent(after.values, task.values, task.defaults)
+  const isVersionRight =
+    task.newChartVersion === null
+      ? hasSameChartVersion(before, after)
+      : isAtChartVersion(after, task.newChartVersion)
+  return isVersionRight && areValuesEquivalent(after.values, task.newOverrides, task.newChartDefaults)
 }
 
 function hasSameChartVersion(before: ImportedRelease, after: ImportedRelease): boolean {
-  return after.exactChartVersion === before.exactChartVersion && after.declaredChart?.minor === before.declaredChart?.minor
+  return (
+    after.exactChartVersion === before.exactChartVersion &&
+    after.declaredChart?.minor === before.declaredChart?.minor
+  )
 }
 
 /** The values may differ in settings that only repeat a chart default. */
-function areValuesEquivalent(actualValues: JsonObject, desiredValues: JsonObject, chartDefaults: JsonObject): boolean {
+function areValuesEquivalent(
+  actualValues: JsonObject,
+  desiredValues: JsonObject,
+  chartDefaults: JsonObject,
+): boolean {
   if (isSameJson(actualValues, desiredValues)) return true
-  return isSameJson(coalesceValues(chartDefaults, actualValues), coalesceValues(chartDefaults, desiredValues))
+  return isSameJson(
+    computeEffectiveValues(chartDefaults, actualValues),
+    computeEffectiveValues(chartDefaults, desiredValues),
+  )
 }

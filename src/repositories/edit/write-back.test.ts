@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../core/index.ts'
+import { applyPatch, type Config } from '../../core/index.ts'
 import { listManualInstructions, formatGitPatch } from './describe-edits.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { filesOf, logs, release } from './files.fixture.ts'
 import { listClustersInFiles, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
-import type { Config } from '../../core/config.ts'
 
 const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
 
@@ -76,7 +75,7 @@ test.each([
   expect(await outcome(texts, { values: logs('json'), version: '0.36.1' })).toEqual(expected)
 })
 
-const toJson = (config: Config) => apply(config, { overrides: logs('json') })
+const toJson = (config: Config) => applyPatch(config, { overrides: logs('json') })
 
 test('Git applies a patch to a file with a byte order mark, an umlaut and a space in its name', async () => {
   const file = {
@@ -93,12 +92,12 @@ test('Git applies a patch to a file with a byte order mark, an umlaut and a spac
 test.each(['a/../../red.yaml', '-red.yaml', 'a\n+++ b/red.yaml'])(
   'there is no patch for the path %j',
   async (name) => {
-    const { patches, instructions } = await changeInFiles(
+    const { patches, manualInstructions } = await changeInFiles(
       [{ name, text: release('red', withLogs) }],
       'red',
       toJson,
     )
-    expect([patches.length, instructions.length]).toEqual([0, 1])
+    expect([patches.length, manualInstructions.length]).toEqual([0, 1])
   },
 )
 
@@ -112,7 +111,7 @@ test('a new password never goes into a script, although there is a private file'
   const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), [
     { label: 'red', values: password('Xk93jfQp2Lw8') },
   ])
-  expect([changedFiles, blockedClusterEdits[0]?.obstacles[0]?.obstacle]).toEqual([[], 'secret'])
+  expect([changedFiles, blockedClusterEdits[0]?.obstacles[0]?.reason]).toEqual([[], 'secret'])
 })
 
 test.each(['last\n', 'last', ''])(
@@ -131,7 +130,7 @@ test('a size that replaces a variable is not taken for a smaller one', async () 
   })
   const text = release('red', `  values: ${JSON.stringify(claim('${SIZE}'))}\n`)
   const { steps } = await changeInFiles([{ name: 'a.yaml', text }], 'red', (config) =>
-    apply(config, { overrides: claim('50Gi') }),
+    applyPatch(config, { overrides: claim('50Gi') }),
   )
   expect(steps.map(({ title }) => title)).toContain('Expand the volumes')
 })

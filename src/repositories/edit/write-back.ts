@@ -14,10 +14,20 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { importClustersInBatches } from '../upgrades/import-clusters.ts'
-import { type ChosenFile, draftEdits, listChosenFiles, type SettingObstacle } from './draft-edits.ts'
+import {
+  type SuggestedSettingFile,
+  draftEdits,
+  suggestFilesForSettings,
+  type SettingObstacle,
+} from './draft-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
-import { analyseFileSharing, listBystanders } from './file-sharing.ts'
-import { findSuspectTasks, hasVersion, listWrongClusters, toMinorVersion } from './verify-edits.ts'
+import { analyseFileSharing, listUneditedClustersWithoutInstaller } from './file-sharing.ts'
+import {
+  findTasksBehindWrongResults,
+  isAtChartVersion,
+  listWrongClusters,
+  toMinorVersion,
+} from './verify-edits.ts'
 
 // Computes the texts of the user's files with new values and chart versions. Choosing the right file for a
 // setting is a guess, so each attempt is verified by evaluating the edited files again.
@@ -37,7 +47,7 @@ export interface BlockedEditTask extends ClusterEditTask {
   /** Empty if all edits were possible, but gave a wrong result. */
   readonly obstacles: readonly SettingObstacle[]
   /** The files that we had chosen for the settings without an obstacle. */
-  readonly suggestedFiles: readonly ChosenFile[]
+  readonly suggestedFiles: readonly SuggestedSettingFile[]
 }
 
 export interface EditedFilesResult {
@@ -83,7 +93,7 @@ export async function computeEditedFiles(
       blockedTasks.push({
         ...task,
         obstacles,
-        suggestedFiles: hadWrongResult ? [] : listChosenFiles(task, sharing),
+        suggestedFiles: hadWrongResult ? [] : suggestFilesForSettings(task, sharing),
       })
     }
     // Draft again without the blocked tasks: a shared edit may now reach a cluster that no longer changes.
@@ -91,9 +101,12 @@ export async function computeEditedFiles(
 
     const editedFiles = files.map((file) => applyNewText(file, textByFile.get(file)))
     const clustersAfter = await listClustersInFiles(editedFiles)
-    const tasksToRetry = findSuspectTasks(clusters, clustersAfter, openTasks)
+    const tasksToRetry = findTasksBehindWrongResults(clusters, clustersAfter, openTasks)
     if (tasksToRetry.length === 0) {
-      const changedBystanders = listChangedLabels(listBystanders(clusters, openTasks), clustersAfter)
+      const changedBystanders = listChangedLabels(
+        listUneditedClustersWithoutInstaller(clusters, openTasks),
+        clustersAfter,
+      )
       return {
         files: editedFiles,
         changedFiles: listChangedFiles(textByFile),
@@ -139,13 +152,20 @@ export async function createEditTasks(
     const cluster = clustersByLabel.get(label)
     if (!cluster) throw new Error(`the files have no virtual cluster ${label}`)
     const { importedRelease } = cluster
-    const keepsVersion = requestedVersion === undefined || hasVersion(importedRelease, requestedVersion)
+    const keepsVersion = requestedVersion === undefined || isAtChartVersion(importedRelease, requestedVersion)
     const version = keepsVersion ? null : requestedVersion
     const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : importedRelease.targetMinor
     const defaults = (await loadCatalog(chartMinor))?.defaults ?? {}
     const changes = diffValues(importedRelease.values, desiredValues)
     if (changes.length > 0 || version !== null)
-      tasks.push({ cluster, changes, values: desiredValues, version, defaults, allowedSecrets })
+      tasks.push({
+        cluster,
+        changes,
+        newOverrides: desiredValues,
+        newChartVersion: version,
+        newChartDefaults: defaults,
+        allowedSecrets,
+      })
   }
   return tasks
 }

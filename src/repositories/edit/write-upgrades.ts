@@ -3,18 +3,18 @@ import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
 import {
-  describeChangedBystanders,
+  describeOtherChangedReleases,
   restoreByteOrderMark,
   listManualInstructions,
   formatGitPatch,
 } from './describe-edits.ts'
 import { type ClusterUpgradePlan, listDesiredStates } from './desired-states.ts'
-import { listChosenFiles } from './draft-edits.ts'
+import { suggestFilesForSettings } from './draft-edits.ts'
 import { analyseFileSharing } from './file-sharing.ts'
 import type { ClusterSource } from './find-source.ts'
-import { findLockedCharts } from './locked-charts.ts'
+import { listChartsWithOutdatedLock } from './locked-charts.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
-import { isUnsafePath } from './places.ts'
+import { isUnsafeFileName } from './places.ts'
 import {
   listClustersInFiles,
   createEditTasks,
@@ -23,15 +23,20 @@ import {
   computeEditedFiles,
 } from './write-back.ts'
 
-// The plan of a change consists of upgrades, which are applied in turn, and each of which may change the chart version, the values or both. This module writes each upgrade to a copy of the user's files. That gives a patch to download, or else instructions for an edit by hand.
+// The plan of a change consists of upgrades, which are applied in turn, and each of which may change the
+// chart version, the values or both. This module writes each upgrade to a copy of the user's files. That
+// gives a patch to download, or else instructions for an edit by hand.
 
 export interface WrittenUpgrades {
   /** One patch per upgrade that could be written. */
   readonly patches: readonly DownloadablePatch[]
-  /** Each changed file before the first and after the last required upgrade. Empty if there are `manualInstructions`. */
+  /**
+   * Each changed file before the first and after the last required upgrade. Empty if there are
+   * `manualInstructions`.
+   */
   readonly files: readonly ChangedFile[]
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
-  readonly instructions: readonly string[]
+  readonly manualInstructions: readonly string[]
   /** Tells the plan how the user applies each upgrade: with a patch, or by following instructions. */
   readonly editByUpgradeId: ReadonlyMap<string, FilePatch>
 }
@@ -48,7 +53,9 @@ type Upgrade = Plan['upgrades'][number]
 type WriteRequest = ClusterSource & { readonly planInput: PlanInput }
 
 interface WriteOptions {
-  /** Whether other virtual clusters share a file with this one, and the user could choose to change them too. */
+  /**
+   * Whether other virtual clusters share a file with this one, and the user could choose to change them too.
+   */
   readonly canIncludeRelatives: boolean
 }
 
@@ -94,7 +101,10 @@ const commentLinePattern = /^\s*#.*\r?\n?/gm
 /** Matches the position before an extension such as `.yaml`. */
 const beforeExtensionPattern = /(?=\.\w+$)/
 
-/** Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get instructions too, because their patches would not apply to a hand-edited file. */
+/**
+ * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get
+ * instructions too, because their patches would not apply to a hand-edited file.
+ */
 export async function writeUpgrades(
   request: WriteRequest,
   clusterPlans: readonly ClusterUpgradePlan[],
@@ -119,7 +129,7 @@ export async function writeUpgrades(
 
   const { editByUpgradeId, patches, requiredInstructions, requiredChangeByFileName } = progress
   const requiredChanges = requiredInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
-  return { editByUpgradeId, patches, instructions: requiredInstructions, files: requiredChanges }
+  return { editByUpgradeId, patches, manualInstructions: requiredInstructions, files: requiredChanges }
 }
 
 async function draftUpgrade(
@@ -141,10 +151,14 @@ async function draftUpgrade(
 }
 
 function canBecomePatch({ blockedTasks, changedFiles }: UpgradeDraft): boolean {
-  return blockedTasks.length === 0 && !changedFiles.some(({ name }) => isUnsafePath(name))
+  return blockedTasks.length === 0 && !changedFiles.some(({ name }) => isUnsafeFileName(name))
 }
 
-async function addManualInstructions(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
+async function addManualInstructions(
+  progress: WriteProgress,
+  draft: UpgradeDraft,
+  context: WriteContext,
+): Promise<void> {
   const instructions = await listUpgradeInstructions(draft)
   if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
@@ -153,21 +167,32 @@ async function addManualInstructions(progress: WriteProgress, draft: UpgradeDraf
   if (!draft.upgrade.isOptional) progress.requiredInstructions = instructions
 }
 
-/** Lists the instructions for making one whole upgrade by hand, including the edits that we could have written. */
-async function listUpgradeInstructions({ allFilesBefore, desiredStates, blockedTasks }: UpgradeDraft): Promise<string[]> {
+/**
+ * Lists the instructions for making one whole upgrade by hand, including the edits that we could have
+ * written.
+ */
+async function listUpgradeInstructions({
+  allFilesBefore,
+  desiredStates,
+  blockedTasks,
+}: UpgradeDraft): Promise<string[]> {
   const clusters = await listClustersInFiles(allFilesBefore)
   const tasks = await createEditTasks(clusters, desiredStates)
   const sharing = analyseFileSharing(clusters, tasks)
   const instructions = tasks.flatMap((task) => {
     const blockedTask = blockedTasks.find(({ cluster }) => cluster === task.cluster)
     if (blockedTask) return listManualInstructions(blockedTask)
-    return listManualInstructions({ ...task, obstacles: [], suggestedFiles: listChosenFiles(task, sharing) })
+    return listManualInstructions({
+      ...task,
+      obstacles: [],
+      suggestedFiles: suggestFilesForSettings(task, sharing),
+    })
   })
   return [...new Set(instructions)]
 }
 
 function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
-  return obstacles.some(({ obstacle: reason }) => reason === 'shared')
+  return obstacles.some(({ reason }) => reason === 'shared')
 }
 
 function createEditWithoutPatch(instructions: readonly string[]): FilePatch {
@@ -177,7 +202,9 @@ function createEditWithoutPatch(instructions: readonly string[]): FilePatch {
 async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
   const { upgrade, changedFiles, otherChangedReleases } = draft
   if (changedFiles.length === 0) return
-  // If only the version in a header comment changes, that is not worth a patch, and a later patch includes it. After the last required upgrade the comment must be right, because we read the running version from it.
+  // If only the version in a header comment changes, that is not worth a patch, and a later patch includes
+  // it. After the last required upgrade the comment must be right, because we read the running version from
+  // it.
   const isCommentOnly = await changesOnlyComments(draft)
   const lastRequiredUpgrade = context.upgrades.findLast(({ isOptional }) => !isOptional)
   if (isCommentOnly && upgrade !== lastRequiredUpgrade) return
@@ -187,16 +214,26 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
   const download = context.request.isPasted
     ? createReplacementDownload(changedFiles, nameSuffix)
     : createPatchDownload(changedFiles, nameSuffix, context)
-  const warning = otherChangedReleases.length > 0 ? describeChangedBystanders(otherChangedReleases) : undefined
+  const warning =
+    otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
   progress.editByUpgradeId.set(upgrade.id, { ...download.planEdit, warning, isCommentOnly })
   progress.patches.push({ name: download.name, text: download.text, files: changedFiles })
   if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
 }
 
-/** Checks whether an upgrade changes nothing but comments. The values are compared too, because a line that begins with # may be part of a text, such as a Corefile. */
-async function changesOnlyComments({ allFilesBefore, desiredStates, changedFiles }: UpgradeDraft): Promise<boolean> {
-  const changesOtherLines = changedFiles.some(({ before, after }) => removeCommentLines(before) !== removeCommentLines(after))
+/**
+ * Checks whether an upgrade changes nothing but comments. The values are compared too, because a line that
+ * begins with # may be part of a text, such as a Corefile.
+ */
+async function changesOnlyComments({
+  allFilesBefore,
+  desiredStates,
+  changedFiles,
+}: UpgradeDraft): Promise<boolean> {
+  const changesOtherLines = changedFiles.some(
+    ({ before, after }) => removeCommentLines(before) !== removeCommentLines(after),
+  )
   if (changesOtherLines) return false
   const clusters = await listClustersInFiles(allFilesBefore)
   const tasks = await createEditTasks(clusters, desiredStates)
@@ -213,11 +250,15 @@ function formatNameSuffix(patchNumber: number, upgrade: Upgrade): string {
   return numberAndLabel.replaceAll(' ', '-')
 }
 
-function createPatchDownload(changedFiles: readonly ChangedFile[], nameSuffix: string, { request, clusterPlans }: WriteContext): Download {
+function createPatchDownload(
+  changedFiles: readonly ChangedFile[],
+  nameSuffix: string,
+  { request, clusterPlans }: WriteContext,
+): Download {
   const namePrefix = clusterPlans.length > 1 ? 'vclusters' : request.planInput.config.release.name
   const name = `${namePrefix}${nameSuffix}.patch`
   const changedFileNames = changedFiles.map((file) => file.name)
-  const lockedCharts = findLockedCharts(changedFileNames, request.files)
+  const lockedCharts = listChartsWithOutdatedLock(changedFileNames, request.files)
   return {
     name,
     text: formatGitPatch(changedFiles),
@@ -233,7 +274,10 @@ function createReplacementDownload([pastedFile]: readonly ChangedFile[], nameSuf
 }
 
 /** Records the newest text of each changed file, and keeps the text that it had before its first change. */
-function accumulateChanges(changeByFileName: Map<string, ChangedFile>, changedFiles: readonly ChangedFile[]): void {
+function accumulateChanges(
+  changeByFileName: Map<string, ChangedFile>,
+  changedFiles: readonly ChangedFile[],
+): void {
   for (const file of changedFiles) {
     const originalText = changeByFileName.get(file.name)?.before ?? file.before
     changeByFileName.set(file.name, { ...file, before: originalText })

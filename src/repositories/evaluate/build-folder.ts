@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { HelmError } from '../../core/text/go/helm-error.ts'
-import { requireKnownFields } from './kustomize/known-fields.ts'
+import { rejectUnknownKustomizationFields } from './kustomize/known-fields.ts'
 import { buildKustomization, findKustomizationFile, extendKustomization } from './kustomize/kustomize.ts'
 import { BuildError } from './kustomize/resource.ts'
 import { isKind, type Repository } from './repository.ts'
@@ -10,41 +10,62 @@ import { getFolderPath } from '../../core/text/basics.ts'
 // Builds a folder of a repository into Kubernetes objects, as Kustomize or Flux does.
 
 interface BuildOptions {
-  /** Fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches` and `namePrefix`. */
+  /**
+   * Fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches` and
+   * `namePrefix`.
+   */
   readonly addedFields?: TracedMap | undefined
-  /** Kustomize rejects unknown fields in the folder's kustomization.yaml. Flux rewrites that file first, and so drops them. */
+  /**
+   * Kustomize rejects unknown fields in the folder's kustomization.yaml. Flux rewrites that file first, and
+   * so drops them.
+   */
   readonly isBuiltByFlux?: boolean
 }
 
-/** Matches the hidden files and folders that Flux leaves out of a source by default, such as `.github/` and `.sops.yaml`. */
+/**
+ * Matches the hidden files and folders that Flux leaves out of a source by default, such as `.github/` and
+ * `.sops.yaml`.
+ */
 const ignoredByFluxPattern =
   /(?:^|\/)\.(?:(?:github|circleci)\/|(?:travis|gitlab-ci|drone|goreleaser)\.yml|(?:sops|flux)\.yaml)$/
 
-/** Returns the Kubernetes objects of a folder, each value with its file and line. A chart in `helmCharts` is not rendered, but becomes one placeholder object. If Kustomize would reject the folder, this is reported, and the folder has no objects. */
+/**
+ * Returns the Kubernetes objects of a folder, each value with its file and line. A chart in `helmCharts` is
+ * not rendered, but becomes one placeholder object. If Kustomize would reject the folder, this is reported,
+ * and the folder has no objects.
+ */
 export function buildFolder(
   repository: Repository,
   folder: string,
   { addedFields, isBuiltByFlux = false }: BuildOptions = {},
 ): readonly TracedMap[] {
   const file = findKustomizationFile(repository, folder)
-  const kustomization = file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
+  const kustomization =
+    file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
   if (kustomization?.kind !== 'map') return []
 
   const buildContext = { repository, folder, file: file ?? `${folder}/` }
-  // Flux's own Kustomization object is often saved as kustomization.yaml, and is then not meant for Kustomize.
+  // Flux's own Kustomization object is often saved as kustomization.yaml, and is then not meant for
+  // Kustomize.
   const isFluxObject = isKind(kustomization, 'kustomize.toolkit.fluxcd.io', 'Kustomization')
   try {
-    if (!isBuiltByFlux && !isFluxObject) requireKnownFields(kustomization)
+    if (!isBuiltByFlux && !isFluxObject) rejectUnknownKustomizationFields(kustomization)
     const fullKustomization = addedFields ? extendKustomization(kustomization, addedFields) : kustomization
     return buildKustomization(buildContext, fullKustomization)
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof HelmError)) throw error
-    repository.reportGap({ file: buildContext.file, reason: t`Kustomize rejects this folder: ${error.message}.` })
+    repository.reportGap({
+      file: buildContext.file,
+      reason: t`Kustomize rejects this folder: ${error.message}.`,
+    })
     return []
   }
 }
 
-/** Lists the files that make up a folder: its kustomization.yaml or, as Flux does without one, all YAML files and the kustomizations of subfolders. */
+/**
+ * Lists the files that make up a folder: its kustomization.yaml or, as Flux does without one, all YAML files
+ * and the kustomizations of subfolders.
+ */
 export function listFilesToBuild(repository: Repository, folder: string): readonly string[] {
   const file = findKustomizationFile(repository, folder)
   if (file !== null) return [file]

@@ -1,9 +1,11 @@
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { listPatchFiles } from './kustomization-includes.ts'
-import { isChartYamlFilePath, isKustomizationFile, tryMatchPaths } from './named-paths.ts'
+import { isChartYamlFilePath, isKustomizationFile, listMatchingFilesOrFolders } from './named-paths.ts'
 import { isTemplateFile, toNormalizedPath, type Repository } from './repository.ts'
 
-// After a repository has been evaluated as a whole, its remaining files are read one by one. This module decides which files the evaluation has already covered. Read on its own, a patch or the parameter file of an ApplicationSet would look like a separate virtual cluster.
+// After a repository has been evaluated as a whole, its remaining files are read one by one. This module
+// decides which files the evaluation has already covered. Read on its own, a patch or the parameter file of
+// an ApplicationSet would look like a separate virtual cluster.
 
 /** The paths of the files, grouped by what the evaluation did with them. */
 interface FileUse {
@@ -23,8 +25,11 @@ interface CoverageIndex extends FileUse {
   readonly wordsInContributingFiles: ReadonlySet<string>
 }
 
-/** Matches the objects with which vCluster Platform, Cluster API or k3s install a virtual cluster. The evaluation of a whole repository does not understand them, so their files are read on their own. */
-export const singleFileKindsPattern =
+/**
+ * Matches the objects with which vCluster Platform, Cluster API or k3s install a virtual cluster. The
+ * evaluation of a whole repository does not understand them, so their files are read on their own.
+ */
+export const platformClusterApiOrK3sPattern =
   /^kind:[ \t]*["']?(?:VirtualCluster\w*|VCluster|Release|HelmChartProxy)\b|\bhelm\.cattle\.io\//m
 
 /** Matches a top-level key that shows a file to be vCluster values or a Kubernetes object. */
@@ -45,12 +50,17 @@ const filePathFieldPattern = /\bpath["']?:[ \t]*["']?(?<pathPattern>[\w*?./ -]*(
 export function createCoverageCheck(repository: Repository, fileUse: FileUse): (path: string) => boolean {
   const { files } = repository
   const kustomizationFiles = [...files.keys()].filter(isKustomizationFile)
-  const listWords = (filePath: string): readonly string[] => files.get(filePath)?.match(fileNameWordPattern) ?? []
+  const listWords = (filePath: string): readonly string[] =>
+    files.get(filePath)?.match(fileNameWordPattern) ?? []
   const index: CoverageIndex = {
     ...fileUse,
     repository,
-    filesMatchingGenerators: new Set([...files.values()].flatMap((text) => listFilesMatchingGenerators(text, repository))),
-    kustomizePatchFiles: new Set(kustomizationFiles.flatMap((filePath) => listPatchFiles(repository, filePath))),
+    filesMatchingGenerators: new Set(
+      [...files.values()].flatMap((text) => listFilesMatchingGenerators(text, repository)),
+    ),
+    kustomizePatchFiles: new Set(
+      kustomizationFiles.flatMap((filePath) => listPatchFiles(repository, filePath)),
+    ),
     wordsInContributingFiles: new Set([...fileUse.contributingFiles].flatMap(listWords)),
   }
   return (filePath) => isFileCovered(filePath, index)
@@ -68,7 +78,8 @@ function isFileCovered(filePath: string, index: CoverageIndex): boolean {
   // The pattern of a generator may match more than its parameter files.
   const isParameterFile = index.filesMatchingGenerators.has(filePath) && !valuesOrObjectKeyPattern.test(text)
   if (isParameterFile) return true
-  const needsSeparateReading = index.unevaluatedFiles.has(filePath) || singleFileKindsPattern.test(text)
+  const needsSeparateReading =
+    index.unevaluatedFiles.has(filePath) || platformClusterApiOrK3sPattern.test(text)
   if (needsSeparateReading) return false
 
   const wasEvaluated =
@@ -79,8 +90,14 @@ function isFileCovered(filePath: string, index: CoverageIndex): boolean {
   return wasEvaluated && repository.isValidYaml(filePath)
 }
 
-/** Detects a values file that the evaluation has read, but that contributes nothing because later files replace all of its values. */
-function isOverriddenValuesFile(filePath: string, { repository, contributingFiles, wordsInContributingFiles }: CoverageIndex): boolean {
+/**
+ * Detects a values file that the evaluation has read, but that contributes nothing because later files
+ * replace all of its values.
+ */
+function isOverriddenValuesFile(
+  filePath: string,
+  { repository, contributingFiles, wordsInContributingFiles }: CoverageIndex,
+): boolean {
   const isKubernetesObject = kindKeyPattern.test(repository.files.get(filePath) ?? '')
   if (!repository.wereDocumentsRead(filePath) || isKubernetesObject) return false
   const isNamedByContributingFile = wordsInContributingFiles.has(getBaseName(filePath))
@@ -88,12 +105,15 @@ function isOverriddenValuesFile(filePath: string, { repository, contributingFile
   return isNamedByContributingFile || isInContributingChart
 }
 
-/** Lists the files that the git generators of ApplicationSets in a text match, including those that they exclude. The text may be a template, whose `{{…}}` can stand for anything. */
+/**
+ * Lists the files that the git generators of ApplicationSets in a text match, including those that they
+ * exclude. The text may be a template, whose `{{…}}` can stand for anything.
+ */
 function listFilesMatchingGenerators(text: string, repository: Repository): readonly string[] {
   if (!text.includes('ApplicationSet')) return []
   const textWithWildcards = text.replaceAll(templateExpressionPattern, '*')
   return [...textWithWildcards.matchAll(filePathFieldPattern)].flatMap(({ groups }) => {
     const pathPattern = toNormalizedPath(groups?.['pathPattern'] ?? '')
-    return tryMatchPaths(repository, pathPattern, 'files')
+    return listMatchingFilesOrFolders(repository, pathPattern, 'files')
   })
 }

@@ -1,6 +1,8 @@
 import { mapScalarsAndKeys, type FileLine, type TracedMap, type TracedString } from './traced.ts'
 
-// We cannot read encrypted values, so they are replaced by placeholders such as `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text, so that a change of it can still be noticed.
+// We cannot read encrypted values, so they are replaced by placeholders such as
+// `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text, so that a change of it can still
+// be noticed.
 
 /** Matches one value that SOPS has encrypted, such as `ENC[AES256_GCM,data:…]`. */
 const sopsValuePattern = /^ENC\[.+\]$/
@@ -21,7 +23,11 @@ export function isEncryptedText(text: string): boolean {
  * Creates the placeholder `${name}` for a text that is encrypted, or that the repository does not have.
  * @param encryptedText empty if the repository does not have the text
  */
-export function createEncryptedPlaceholder(name: string, encryptedText: string, location: FileLine): TracedString {
+export function createUnreadableTextPlaceholder(
+  name: string,
+  encryptedText: string,
+  location: FileLine,
+): TracedString {
   return { kind: 'scalar', value: `\${${name}}`, location, encryptedText }
 }
 
@@ -30,13 +36,15 @@ export const hasEncryptedPlaceholder = (text: string): boolean => /\$\{(?:Secret
 
 /**
  * Replaces each value that SOPS has encrypted by a placeholder.
- * @param encryptedTextOfSource if the values were parsed from a text with placeholders, the encrypted text that it carried. Each value with such a placeholder gets it again.
+ * @param encryptedTextOfSource if the values were parsed from a text with placeholders, the encrypted text
+ *   that it carried. Each value with such a placeholder gets it again.
  */
 export function replaceEncryptedValues(values: TracedMap, encryptedTextOfSource?: string): TracedMap {
   return mapScalarsAndKeys(values, (scalar) => {
     const { value, location } = scalar
     if (typeof value !== 'string') return scalar
-    if (sopsValuePattern.test(value)) return createEncryptedPlaceholder(`Secret in ${location.file}`, value, location)
+    if (sopsValuePattern.test(value))
+      return createUnreadableTextPlaceholder(`Secret in ${location.file}`, value, location)
     if (encryptedTextOfSource === undefined || !hasEncryptedPlaceholder(value)) return scalar
     return { ...scalar, encryptedText: encryptedTextOfSource }
   })

@@ -4,16 +4,33 @@ import { isArgoObject } from './argo/index.ts'
 import { findRootCharts, renderRootChart } from './argo/root-charts.ts'
 import { buildFolder } from './build-folder.ts'
 import { findAppliedFolder, isFluxKustomization, getKustomizationPath } from './flux/sources.ts'
-import { type FallbackObjectFinder, createNearestObjectFinder } from './flux/object-store.ts'
+import { type ClosestFolderObjectFinder, createClosestFolderObjectFinder } from './flux/object-store.ts'
 import { isInstallerObject } from './install.ts'
-import { indexKustomizationIncludes, type KustomizationIncludes, listRootKustomizationFiles } from './kustomization-includes.ts'
+import {
+  indexKustomizationIncludes,
+  type KustomizationIncludes,
+  listRootKustomizationFiles,
+} from './kustomization-includes.ts'
 import { isKind, isTemplateFile, metadataNamePath, readFileObjects, type Repository } from './repository.ts'
 import { parseEmbeddedYaml, type YamlDialect } from './read-traced.ts'
-import { getTracedValue, isTracedMap, getTracedItems, formatFileLine, getStringOrEmpty, getTracedString, type TracedMap } from './traced.ts'
+import {
+  getTracedValue,
+  isTracedMap,
+  getTracedItems,
+  formatFileLine,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedMap,
+} from './traced.ts'
 
-// Finds the places in a repository at which an installation may start. The repository does not say which objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops those that another one installs.
+// Finds the places in a repository at which an installation may start. The repository does not say which
+// objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops those that
+// another one installs.
 
-/** Objects that are applied together, by hand or by a program outside of the repository, unless another entry point installs them. */
+/**
+ * Objects that are applied together, by hand or by a program outside of the repository, unless another entry
+ * point installs them.
+ */
 export interface EntryPoint {
   /**
    * - `flux-bootstrap`: the Flux Kustomization that Flux writes for itself.
@@ -22,11 +39,14 @@ export interface EntryPoint {
    * - `plain-objects`: the objects in some files, in a ConfigMap, or from a chart.
    */
   readonly kind: 'flux-bootstrap' | 'flux-self-applying' | 'kustomize-folder' | 'plain-objects'
-  /** Where its objects come from. Each ID is the path of a file, the folder of a chart, or the `FILE:LINE` of one object. */
+  /**
+   * Where its objects come from. Each ID is the path of a file, the folder of a chart, or the `FILE:LINE` of
+   * one object.
+   */
   readonly sourceIds: readonly string[]
   readonly readObjects: (sourceId: string) => readonly TracedMap[]
   /** Finds objects that it refers to, but does not contain. */
-  readonly findOutsideObject?: FallbackObjectFinder
+  readonly findOutsideObject?: ClosestFolderObjectFinder
 }
 
 /** Matches the kinds that install other objects, and those that releases refer to. */
@@ -54,21 +74,32 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const fluxRoots = listSelfApplyingKustomizations(objects, repository)
 
   // Of several objects with the same name, these functions find the one in the nearest folder.
-  const findFluxSource = createNearestObjectFinder(fluxSources)
-  const findSourceOrPlainObject = createNearestObjectFinder([...fluxSources, ...objectsOutsideKustomize])
-  const withFinder = (entryPoints: readonly EntryPoint[], findOutsideObject: FallbackObjectFinder): EntryPoint[] =>
-    entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
+  const findFluxSource = createClosestFolderObjectFinder(fluxSources)
+  const findSourceOrPlainObject = createClosestFolderObjectFinder([
+    ...fluxSources,
+    ...objectsOutsideKustomize,
+  ])
+  const withFinder = (
+    entryPoints: readonly EntryPoint[],
+    findOutsideObject: ClosestFolderObjectFinder,
+  ): EntryPoint[] => entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
 
   return [
     ...fluxRoots.map(createFluxEntryPoint),
-    ...withFinder(listFileEntryPoints(objectsOutsideKustomize, fluxRoots, repository), findSourceOrPlainObject),
+    ...withFinder(
+      listFileEntryPoints(objectsOutsideKustomize, fluxRoots, repository),
+      findSourceOrPlainObject,
+    ),
     ...withFinder(listClusterApiEntryPoints(objects), findSourceOrPlainObject),
     ...withFinder(listKustomizeEntryPoints(includes, fluxRoots, repository), findFluxSource),
     ...withFinder(listChartEntryPoints(repository), findSourceOrPlainObject),
   ]
 }
 
-/** Reads the objects as they are written, without building anything, from the files that may have a relevant kind. */
+/**
+ * Reads the objects as they are written, without building anything, from the files that may have a relevant
+ * kind.
+ */
 function readRelevantObjects(repository: Repository, filePaths: readonly string[]): readonly TracedMap[] {
   const relevantFiles = filePaths.filter(
     (file) =>
@@ -83,16 +114,27 @@ function isFluxSource(object: TracedMap): boolean {
   return getTracedString(object, ['apiVersion'])?.value.startsWith('source.toolkit.fluxcd.io/') === true
 }
 
-/** Lists the Flux Kustomizations that apply the folder which contains them: first that of Flux itself, then the outermost. */
-function listSelfApplyingKustomizations(objects: readonly TracedMap[], repository: Repository): readonly TracedMap[] {
+/**
+ * Lists the Flux Kustomizations that apply the folder which contains them: first that of Flux itself, then
+ * the outermost.
+ */
+function listSelfApplyingKustomizations(
+  objects: readonly TracedMap[],
+  repository: Repository,
+): readonly TracedMap[] {
   const appliesOwnFolder = (object: TracedMap): boolean => {
     const folder = findAppliedFolder(object, repository)
     if (folder === null) return false
     return folder === '' || object.location.file.startsWith(`${folder}/`)
   }
   const kustomizations = objects.filter(isFluxKustomization).filter(appliesOwnFolder)
-  const outermostFirst = kustomizations.toSorted((a, b) => getKustomizationPath(a).length - getKustomizationPath(b).length)
-  return [...outermostFirst.filter(isFluxBootstrap), ...outermostFirst.filter((object) => !isFluxBootstrap(object))]
+  const outermostFirst = kustomizations.toSorted(
+    (a, b) => getKustomizationPath(a).length - getKustomizationPath(b).length,
+  )
+  return [
+    ...outermostFirst.filter(isFluxBootstrap),
+    ...outermostFirst.filter((object) => !isFluxBootstrap(object)),
+  ]
 }
 
 function isFluxBootstrap(kustomization: TracedMap): boolean {
@@ -108,9 +150,15 @@ function createFluxEntryPoint(kustomization: TracedMap): EntryPoint {
 }
 
 /** Lists the files with installers that someone would apply with kubectl. */
-function listFileEntryPoints(objects: readonly TracedMap[], fluxRoots: readonly TracedMap[], repository: Repository): readonly EntryPoint[] {
+function listFileEntryPoints(
+  objects: readonly TracedMap[],
+  fluxRoots: readonly TracedMap[],
+  repository: Repository,
+): readonly EntryPoint[] {
   const fluxRootLines = new Set(fluxRoots.map(({ location }) => formatFileLine(location)))
-  const installers = objects.filter(isInstallerObject).filter(({ location }) => !fluxRootLines.has(formatFileLine(location)))
+  const installers = objects
+    .filter(isInstallerObject)
+    .filter(({ location }) => !fluxRootLines.has(formatFileLine(location)))
   return groupInstallerFiles(installers).map((files) => ({
     kind: 'plain-objects',
     sourceIds: files,
@@ -119,7 +167,10 @@ function listFileEntryPoints(objects: readonly TracedMap[], fluxRoots: readonly 
   }))
 }
 
-/** Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster. All other files are applied alone. */
+/**
+ * Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster.
+ * All other files are applied alone.
+ */
 function groupInstallerFiles(installers: readonly TracedMap[]): readonly (readonly string[])[] {
   const fluxFiles = new Set(installers.filter(isFluxKustomization).map(({ location }) => location.file))
   const getRank = (object: TracedMap): number => {
@@ -139,14 +190,19 @@ function listClusterApiEntryPoints(objects: readonly TracedMap[]): readonly Entr
     .flatMap((resourceSet) => getTracedItems(resourceSet, ['spec', 'resources']))
   const appliedNames = new Set(appliedResources.map((resource) => getTracedString(resource, ['name'])?.value))
   const appliedConfigMaps = objects.filter(
-    (object) => isKind(object, 'v1', 'ConfigMap') && appliedNames.has(getStringOrEmpty(object, metadataNamePath)),
+    (object) =>
+      isKind(object, 'v1', 'ConfigMap') && appliedNames.has(getStringOrEmpty(object, metadataNamePath)),
   )
 
   const entryPoints: EntryPoint[] = []
   for (const configMap of new Set(appliedConfigMaps)) {
     const argoObjects = readEmbeddedArgoObjects(configMap)
     if (argoObjects.length === 0) continue
-    entryPoints.push({ kind: 'plain-objects', sourceIds: [formatFileLine(configMap.location)], readObjects: () => argoObjects })
+    entryPoints.push({
+      kind: 'plain-objects',
+      sourceIds: [formatFileLine(configMap.location)],
+      readObjects: () => argoObjects,
+    })
   }
   return entryPoints
 }
@@ -161,8 +217,15 @@ function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
   })
 }
 
-/** Lists the Kustomize folders that no other one includes. A self-applying Flux Kustomization is an entry point of its own, so it is removed from their objects. */
-function listKustomizeEntryPoints(includes: KustomizationIncludes, fluxRoots: readonly TracedMap[], repository: Repository): readonly EntryPoint[] {
+/**
+ * Lists the Kustomize folders that no other one includes. A self-applying Flux Kustomization is an entry
+ * point of its own, so it is removed from their objects.
+ */
+function listKustomizeEntryPoints(
+  includes: KustomizationIncludes,
+  fluxRoots: readonly TracedMap[],
+  repository: Repository,
+): readonly EntryPoint[] {
   const fluxRootKeys = new Set(fluxRoots.map(formatFluxRootKey))
   const buildWithoutFluxRoots = (file: string): readonly TracedMap[] => {
     const objects = buildFolder(repository, getFolderPath(file))
@@ -177,7 +240,10 @@ function listKustomizeEntryPoints(includes: KustomizationIncludes, fluxRoots: re
     .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutFluxRoots }))
 }
 
-/** Identifies a self-applying Flux Kustomization. If an overlay gives it another path, it counts as a different one. */
+/**
+ * Identifies a self-applying Flux Kustomization. If an overlay gives it another path, it counts as a
+ * different one.
+ */
 function formatFluxRootKey(object: TracedMap): string {
   return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
 }

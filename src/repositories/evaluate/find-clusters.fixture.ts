@@ -48,7 +48,7 @@ export const wrapper = (folder: string, name = 'team'): string =>
 /** The virtual clusters of the files, and the files that are reported or that nothing installs. */
 export function evaluate(...parts: readonly string[]) {
   const repository = repositoryOf(parts.join('\n'))
-  const { clusters, spare } = findRepositoryClusters(repository)
+  const { clusters, unreferencedClusters } = findRepositoryClusters(repository)
   return {
     clusters,
     names: clusters.map(({ name }) => name.value).toSorted(),
@@ -59,7 +59,7 @@ export function evaluate(...parts: readonly string[]) {
     named: [
       ...new Set([
         ...repository.gaps.map(({ file }) => file),
-        ...spare.map((cluster) => cluster.comparisonKey ?? cluster.file),
+        ...unreferencedClusters.map((cluster) => cluster.comparisonKey ?? cluster.file),
       ]),
     ].toSorted(),
   }

@@ -1,21 +1,26 @@
 import { isApplicationSet, isArgoObject } from './argo/index.ts'
-import { findWrapperCharts } from './argo/wrapper-charts.ts'
+import { findClustersOfAllWrapperCharts } from './argo/wrapper-charts.ts'
 import { type EntryPointRun, runIndependentEntryPoints } from './entry-point-runs.ts'
 import { type ClusterInstallation, isInstallerObject } from './install.ts'
 import type { Repository } from './repository.ts'
 import type { TracedCluster } from './traced-cluster.ts'
 import { toPlainJson, type TracedMap } from './traced.ts'
 
-// Decides which virtual clusters a repository really installs. It looks at one simulated run for each entry point: a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo CD Application.
+// Decides which virtual clusters a repository really installs. It looks at one simulated run for each entry
+// point: a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo
+// CD Application.
 
 export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
-  /** If one entry point installs the others, these are the clusters that it does not reach: commented out, excluded or applied by hand. */
-  readonly spare: readonly TracedCluster[]
+  /**
+   * If one entry point installs the others, these are the clusters that it does not reach: commented out,
+   * excluded or applied by hand.
+   */
+  readonly unreferencedClusters: readonly TracedCluster[]
   /** The files whose releases and Applications were followed. */
-  readonly applied: ReadonlySet<string>
+  readonly appliedFiles: ReadonlySet<string>
   /** False if the repository is only a set of unrelated files. */
-  readonly hasStructure: boolean
+  readonly definesWhatIsInstalled: boolean
 }
 
 /** What the repository has that would be expected to install other parts of it. */
@@ -35,18 +40,21 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
   }
   // These come from charts that have vCluster as a dependency, and that no run installs.
   const installedSourceIds = new Set(runs.flatMap((run) => [...run.installedSourceIds]))
-  const wrapperChartClusters = findWrapperCharts(repository, installedSourceIds)
+  const wrapperChartClusters = findClustersOfAllWrapperCharts(repository, installedSourceIds)
 
   const { installedClusters, otherClusters } = splitInstalledClusters(runs, wrapperChartClusters)
   return {
     clusters: installedClusters,
-    spare: omitInstalledApplications(otherClusters, installedClusters),
-    applied: listAppliedFiles(runs),
-    hasStructure: wrapperChartClusters.length > 0 || runs.some(isMoreThanUnrelatedFiles),
+    unreferencedClusters: omitInstalledApplications(otherClusters, installedClusters),
+    appliedFiles: listAppliedFiles(runs),
+    definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(isMoreThanUnrelatedFiles),
   }
 }
 
-function splitInstalledClusters(runs: readonly EntryPointRun[], wrapperChartClusters: readonly TracedCluster[]) {
+function splitInstalledClusters(
+  runs: readonly EntryPointRun[],
+  wrapperChartClusters: readonly TracedCluster[],
+) {
   const layout = detectLayout(runs)
   const installedClusters = collectClusters(runs.filter((run) => isProbablyInstalled(run, layout)))
   const otherClusters = collectClusters(runs.filter((run) => !isProbablyInstalled(run, layout)))
@@ -65,7 +73,10 @@ function detectLayout(runs: readonly EntryPointRun[]): RepositoryLayout {
   }
 }
 
-/** Checks whether a run is meant to install the rest of the repository: it starts at a Flux Kustomization that applies its own folder, is an app of apps, or installs its own source along with other installers. */
+/**
+ * Checks whether a run is meant to install the rest of the repository: it starts at a Flux Kustomization that
+ * applies its own folder, is an app of apps, or installs its own source along with other installers.
+ */
 function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: EntryPointRun): boolean {
   const isFluxRoot = entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying'
   if (isFluxRoot || nestedInstallers.some(isArgoObject)) return true
@@ -74,7 +85,11 @@ function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: Entr
 }
 
 /** Checks whether a run is an Argo CD object that installs virtual clusters from files of this repository. */
-function isArgoInstallFromFolder({ initialObjects, installedSourceIds, installations }: EntryPointRun): boolean {
+function isArgoInstallFromFolder({
+  initialObjects,
+  installedSourceIds,
+  installations,
+}: EntryPointRun): boolean {
   return initialObjects.some(isArgoObject) && installedSourceIds.size > 0 && installations.length > 0
 }
 
@@ -87,7 +102,10 @@ function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): bool
   return !layout.installsOwnFolders
 }
 
-/** Lists the virtual clusters of some runs. With Flux, each entry point stands for its own host cluster, so the same release may be listed several times. */
+/**
+ * Lists the virtual clusters of some runs. With Flux, each entry point stands for its own host cluster, so
+ * the same release may be listed several times.
+ */
 function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster[] {
   const clusters: TracedCluster[] = []
   const firstRunByApplication = new Map<TracedMap, EntryPointRun>()
@@ -105,20 +123,38 @@ function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster
   return clusters
 }
 
-/** Checks whether an installation both starts and ends with an Argo CD object, and starts at no Flux or Kustomize entry point. */
-function isInstalledByArgoOnly({ rootInstaller, directInstaller }: ClusterInstallation, { entryPoint }: EntryPointRun): boolean {
+/**
+ * Checks whether an installation both starts and ends with an Argo CD object, and starts at no Flux or
+ * Kustomize entry point.
+ */
+function isInstalledByArgoOnly(
+  { rootInstaller, directInstaller }: ClusterInstallation,
+  { entryPoint }: EntryPointRun,
+): boolean {
   return entryPoint.kind === 'plain-objects' && isArgoObject(rootInstaller) && isArgoObject(directInstaller)
 }
 
-/** Joins the file in which an installation starts, and its host cluster. The ID of the latter is empty or begins with a space. */
-function formatComparisonKey({ rootInstaller, hostClusterId }: ClusterInstallation, { entryPoint }: EntryPointRun): string {
+/**
+ * Joins the file in which an installation starts, and its host cluster. The ID of the latter is empty or
+ * begins with a space.
+ */
+function formatComparisonKey(
+  { rootInstaller, hostClusterId }: ClusterInstallation,
+  { entryPoint }: EntryPointRun,
+): string {
   const [firstSourceId = ''] = entryPoint.sourceIds
   const startFile = entryPoint.kind === 'kustomize-folder' ? firstSourceId : rootInstaller.location.file
   return `${startFile}${hostClusterId}`
 }
 
-/** An unused kustomization may list an Application that is installed in another way. Its cluster must not be listed twice. */
-function omitInstalledApplications(clusters: readonly TracedCluster[], installedClusters: readonly TracedCluster[]): readonly TracedCluster[] {
+/**
+ * An unused kustomization may list an Application that is installed in another way. Its cluster must not be
+ * listed twice.
+ */
+function omitInstalledApplications(
+  clusters: readonly TracedCluster[],
+  installedClusters: readonly TracedCluster[],
+): readonly TracedCluster[] {
   const installedArgoClusters = installedClusters.filter(({ tool }) => tool === 'argo-cd')
   const installedKeys = new Set(installedArgoClusters.map(formatClusterKey))
   return clusters.filter((cluster) => !installedKeys.has(formatClusterKey(cluster)))
@@ -127,11 +163,22 @@ function omitInstalledApplications(clusters: readonly TracedCluster[], installed
 /** Returns a text that is equal for two results that describe the same virtual cluster. */
 function formatClusterKey(cluster: TracedCluster): string {
   const { file, name, namespace, hostCluster, version, versionRange, values } = cluster
-  return JSON.stringify([file, name, namespace?.value, hostCluster, version, versionRange, toPlainJson(values)])
+  return JSON.stringify([
+    file,
+    name,
+    namespace?.value,
+    hostCluster,
+    version,
+    versionRange,
+    toPlainJson(values),
+  ])
 }
 
 function listAppliedFiles(runs: readonly EntryPointRun[]): ReadonlySet<string> {
-  const installers = runs.flatMap((run) => [...run.initialObjects.filter(isInstallerObject), ...run.nestedInstallers])
+  const installers = runs.flatMap((run) => [
+    ...run.initialObjects.filter(isInstallerObject),
+    ...run.nestedInstallers,
+  ])
   return new Set(installers.map(({ location }) => location.file))
 }
 

@@ -1,20 +1,20 @@
 import { t } from '../../i18n/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { textDefinesVcluster } from './about-vcluster.ts'
-import { findChartCopyVersion } from './argo/repository-chart.ts'
-import { listWrapperChartClusters } from './argo/wrapper-charts.ts'
-import { createCoverageCheck, singleFileKindsPattern } from './covered-files.ts'
+import { findVclusterCopyVersion } from './argo/repository-chart.ts'
+import { listClustersOfWrapperChart } from './argo/wrapper-charts.ts'
+import { createCoverageCheck, platformClusterApiOrK3sPattern } from './covered-files.ts'
 import { findRepositoryClusters } from './find-clusters.ts'
 import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
 import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './named-paths.ts'
 import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
-import type { UnreadFile } from './unread-files.ts'
+import type { SkippedPathOrLink } from './unread-files.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 export { toNormalizedPath } from './repository.ts'
-export { singleFileKindsPattern } from './covered-files.ts'
+export { platformClusterApiOrK3sPattern } from './covered-files.ts'
 export { listClusterFilePaths, toVersionOrRangeFields } from './traced-cluster.ts'
 export type { TracedCluster, UnreadableValuesSource, RepositoryGap } from './traced-cluster.ts'
 export { findRepositoryRoot } from './repository-root.ts'
@@ -30,7 +30,7 @@ export {
   type TracedString,
 } from './traced.ts'
 export { memoize } from './memoize.ts'
-export { type BlockExtent, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
+export { type UnparsedYamlBlock, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
 
 // The entry point for evaluating a Git repository as Flux, Argo CD, Kustomize and Helm do. A "gap" is a part
 // that we cannot evaluate.
@@ -71,10 +71,15 @@ export interface EvaluatedRepository {
  */
 export function evaluateRepository(
   files: ReadonlyMap<string, string>,
-  skippedFiles?: ReadonlyMap<string, UnreadFile>,
+  skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
-  const { clusters, spare: uninstalledClusters, applied, hasStructure } = findRepositoryClusters(repository)
+  const {
+    clusters,
+    unreferencedClusters: uninstalledClusters,
+    appliedFiles,
+    definesWhatIsInstalled,
+  } = findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
   const contributingFiles = new Set([...clusters, ...uninstalledClusters].flatMap(listClusterFilePaths))
@@ -88,12 +93,12 @@ export function evaluateRepository(
     irrelevantGapCount: repository.gaps.length - unevaluated.length,
     isFileInRelevantGap: (path) => unevaluatedFiles.has(path),
     isChartYamlOfVcluster: (path) =>
-      /(?:^|\/)Chart\.yaml$/.test(path) && findChartCopyVersion(repository, getFolderPath(path)) !== null,
-    listWrapperClusters: (folder, values) => listWrapperChartClusters(repository, folder, values),
-    definesWhatIsInstalled: hasStructure,
+      /(?:^|\/)Chart\.yaml$/.test(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
+    listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
+    definesWhatIsInstalled: definesWhatIsInstalled,
     isFileFullyEvaluated: createCoverageCheck(repository, {
       contributingFiles,
-      appliedFiles: applied,
+      appliedFiles: appliedFiles,
       unevaluatedFiles,
     }),
   }
@@ -147,7 +152,7 @@ function reportTemplateGaps(repository: Repository): void {
   for (const [file, text] of repository.files) {
     if (!isTemplateFile(repository, file)) continue
     const runsVclusterCreate = /^[ \t]*vcluster create /m.test(text)
-    const hasVclusterObject = singleFileKindsPattern.test(text) && textDefinesVcluster(text)
+    const hasVclusterObject = platformClusterApiOrK3sPattern.test(text) && textDefinesVcluster(text)
     if (!runsVclusterCreate && !hasVclusterObject) continue
     repository.reportGap({
       file,

@@ -1,27 +1,45 @@
 import { t } from '../../i18n/index.ts'
-import { isArgoObject, syncApplications } from './argo/index.ts'
+import { isArgoObject, evaluateArgoObject } from './argo/index.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from './argo/not-evaluated.ts'
-import { installHelmRelease, isHelmRelease } from './flux/helm-release.ts'
-import { applyKustomization, scoreUnmetNeeds } from './flux/kustomization.ts'
-import { type FallbackObjectFinder, ObjectStore } from './flux/object-store.ts'
-import { findFluxSources } from './flux/referred-sources.ts'
+import { evaluateHelmRelease, isHelmRelease } from './flux/helm-release.ts'
+import { evaluateFluxKustomization, scoreMissingPrerequisites } from './flux/kustomization.ts'
+import { type ClosestFolderObjectFinder, ObjectStore } from './flux/object-store.ts'
+import { listFluxSourceChain } from './flux/referred-sources.ts'
 import { expandResourceSet, isResourceSet } from './flux/resource-set.ts'
 import { isFluxKustomization } from './flux/sources.ts'
-import { findGeneratedApplication, formatInstallerTaskKey, type InstallerTask, listTaskAndAncestors, listTaskOwnerObjects } from './installer-tasks.ts'
+import {
+  findGeneratedApplication,
+  formatInstallerTaskKey,
+  type InstallerTask,
+  listTaskAndAncestors,
+  listTaskOwnerObjects,
+} from './installer-tasks.ts'
 import type { AppliedObject, TracedCluster, InstalledContent } from './traced-cluster.ts'
-import { installRenderedChart, isRenderedChart } from './kustomize/chart-cluster.ts'
+import { evaluateChartPlaceholder, isChartPlaceholder } from './kustomize/chart-cluster.ts'
 import { memoize } from './memoize.ts'
 import { describeGitOpsOwners, addClusterOwners } from './ownership.ts'
 import { metadataNamePath, metadataNamespacePath, formatObjectTitle, type Repository } from './repository.ts'
-import { toObjectFields } from './traced-fields.ts'
-import { formatFileLine, setInTracedMap, getStringOrEmpty, getTracedString, type TracedMap, type TracedString } from './traced.ts'
+import { createTracedFieldReader } from './traced-fields.ts'
+import {
+  formatFileLine,
+  setInTracedMap,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedMap,
+  type TracedString,
+} from './traced.ts'
 
-// Simulates what happens after `kubectl apply`. Some objects install others: an Argo CD Application or ApplicationSet, a Flux Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders. We evaluate each such installer, queue the installers that it creates, and collect the virtual clusters on the way.
+// Simulates what happens after `kubectl apply`. Some objects install others: an Argo CD Application or
+// ApplicationSet, a Flux Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders. We
+// evaluate each such installer, queue the installers that it creates, and collect the virtual clusters on the
+// way.
 
 /** Everything that gets installed, directly or indirectly, when some objects are applied. */
 export interface ApplyResult {
   readonly installations: readonly ClusterInstallation[]
-  /** Each ID is the path of an installed file or chart, or the `FILE:LINE` of an applied Flux Kustomization. */
+  /**
+   * Each ID is the path of an installed file or chart, or the `FILE:LINE` of an applied Flux Kustomization.
+   */
   readonly installedSourceIds: ReadonlySet<string>
   /** The releases, Applications and Flux Kustomizations that other installers create. */
   readonly nestedInstallers: readonly TracedMap[]
@@ -45,10 +63,16 @@ interface Destination {
 /** The waiting tasks, by their key. */
 type TaskQueue = Map<string, InstallerTask>
 
-/** The ID of the cluster to which the first objects are applied. If an installer targets another cluster, its address is appended to the ID after a space. */
+/**
+ * The ID of the cluster to which the first objects are applied. If an installer targets another cluster, its
+ * address is appended to the ID after a space.
+ */
 const firstHostClusterId = ''
 
-/** How often the same object may occur among its own ancestors. A chart of Applications may be used on several levels, but one that installs itself under new names would never end. */
+/**
+ * How often the same object may occur among its own ancestors. A chart of Applications may be used on several
+ * levels, but one that installs itself under new names would never end.
+ */
 const maxRepetitions = 3
 
 /** Evaluating an installer counts as much work as this many objects. */
@@ -59,7 +83,11 @@ const workPerTask = 10
  * @param findOutsideObject finds objects that these refer to, but that nothing applies
  * @throws TooMuchWorkError
  */
-export function simulateApply(objects: readonly TracedMap[], repository: Repository, findOutsideObject?: FallbackObjectFinder): ApplyResult {
+export function simulateApply(
+  objects: readonly TracedMap[],
+  repository: Repository,
+  findOutsideObject?: ClosestFolderObjectFinder,
+): ApplyResult {
   const simulation = new ApplySimulation(repository, findOutsideObject)
   simulation.applyObjects(objects, firstHostClusterId, null)
   simulation.runAllTasks()
@@ -67,7 +95,13 @@ export function simulateApply(objects: readonly TracedMap[], repository: Reposit
 }
 
 export function isInstallerObject(object: TracedMap): boolean {
-  return isArgoObject(object) || isFluxKustomization(object) || isResourceSet(object) || isHelmRelease(object) || isRenderedChart(object)
+  return (
+    isArgoObject(object) ||
+    isFluxKustomization(object) ||
+    isResourceSet(object) ||
+    isHelmRelease(object) ||
+    isChartPlaceholder(object)
+  )
 }
 
 class ApplySimulation {
@@ -86,7 +120,7 @@ class ApplySimulation {
   /** Several objects may create the same installer. Only one of them becomes the parent of its task. */
   private readonly directOwnersByTaskKey = new Map<string, TracedMap[]>()
 
-  constructor(repository: Repository, findOutsideObject: FallbackObjectFinder | undefined) {
+  constructor(repository: Repository, findOutsideObject: ClosestFolderObjectFinder | undefined) {
     this.repository = repository
     this.getObjectStore = memoize(() => new ObjectStore(findOutsideObject))
   }
@@ -104,7 +138,8 @@ class ApplySimulation {
   runAllTasks(): void {
     for (let queue = this.findNextQueue(); queue; queue = this.findNextQueue()) {
       const waitingTasks = [...queue.values()]
-      const batch = queue === this.kustomizationQueue ? this.pickLeastBlockedTasks(waitingTasks) : waitingTasks
+      const batch =
+        queue === this.kustomizationQueue ? this.pickLeastBlockedTasks(waitingTasks) : waitingTasks
       for (const taskKey of batch.map(formatInstallerTaskKey)) {
         queue.delete(taskKey)
         this.startedTaskKeys.add(taskKey)
@@ -121,7 +156,11 @@ class ApplySimulation {
       const namespaceObject = this.namespaceByHostAndName.get(`${hostClusterId}/${cluster.namespace?.value}`)
       return { ...installation, cluster: { ...cluster, namespaceObject } }
     })
-    return { installations, installedSourceIds: this.installedSourceIds, nestedInstallers: this.nestedInstallers }
+    return {
+      installations,
+      installedSourceIds: this.installedSourceIds,
+      nestedInstallers: this.nestedInstallers,
+    }
   }
 
   /** If an object is queued twice, the later one wins. */
@@ -147,7 +186,10 @@ class ApplySimulation {
     const [owner] = describeGitOpsOwners(listTaskOwnerObjects(parent))
     if (!owner) return
     const name = getStringOrEmpty(object, metadataNamePath)
-    this.namespaceByHostAndName.set(`${hostClusterId}/${name}`, { fields: toObjectFields(object), owner })
+    this.namespaceByHostAndName.set(`${hostClusterId}/${name}`, {
+      fields: createTracedFieldReader(object),
+      owner,
+    })
   }
 
   private chooseQueue(object: TracedMap): TaskQueue {
@@ -161,10 +203,16 @@ class ApplySimulation {
     return [this.argoQueue, this.kustomizationQueue, this.releaseQueue].find(({ size }) => size > 0)
   }
 
-  /** Picks the Flux Kustomizations with the fewest unmet needs. They run first, because they may create variables that the others need. */
+  /**
+   * Picks the Flux Kustomizations with the fewest unmet needs. They run first, because they may create
+   * variables that the others need.
+   */
   private pickLeastBlockedTasks(tasks: readonly InstallerTask[]): readonly InstallerTask[] {
     this.repository.chargeWorkBudget(tasks.length)
-    const scoredTasks = tasks.map((task) => ({ task, score: scoreUnmetNeeds(task.object, this.getObjectStore(task.hostClusterId)) }))
+    const scoredTasks = tasks.map((task) => ({
+      task,
+      score: scoreMissingPrerequisites(task.object, this.getObjectStore(task.hostClusterId)),
+    }))
     const lowestScore = scoredTasks.reduce((lowest, { score }) => Math.min(lowest, score), Infinity)
     return scoredTasks.filter(({ score }) => score === lowestScore).map(({ task }) => task)
   }
@@ -173,17 +221,21 @@ class ApplySimulation {
     const { object, hostClusterId } = task
     this.repository.chargeWorkBudget(workPerTask)
     if (isArgoObject(object)) this.runArgoObject(task)
-    else if (isResourceSet(object)) this.applyObjects(expandResourceSet(object, this.repository), hostClusterId, task)
+    else if (isResourceSet(object))
+      this.applyObjects(expandResourceSet(object, this.repository), hostClusterId, task)
     else if (isFluxKustomization(object)) this.runFluxKustomization(task)
     else this.runRelease(task)
   }
 
   private runArgoObject(task: InstallerTask): void {
-    for (const content of syncApplications(task.object, this.repository, this.installedSourceIds)) {
-      const { application, server, namespace } = content
+    for (const content of evaluateArgoObject(task.object, this.repository, this.installedSourceIds)) {
+      const { application, hostCluster, namespace } = content
       // `server` is null for the cluster in which Argo CD itself runs.
-      const hostClusterId = server === null ? task.hostClusterId : `${task.hostClusterId} ${server}`
-      this.addInstalledContent({ ...task, application }, content, { hostClusterId, defaultNamespace: namespace })
+      const hostClusterId = hostCluster === null ? task.hostClusterId : `${task.hostClusterId} ${hostCluster}`
+      this.addInstalledContent({ ...task, application }, content, {
+        hostClusterId,
+        defaultNamespace: namespace,
+      })
     }
   }
 
@@ -191,7 +243,7 @@ class ApplySimulation {
     const context = this.createEvaluationContext(task)
     this.installedSourceIds.add(formatFileLine(task.object.location))
     context.store.add(task.object)
-    const objects = applyKustomization(task.object, context)
+    const objects = evaluateFluxKustomization(task.object, context)
     this.applyObjects(objects, findFluxTargetClusterId(task), task)
   }
 
@@ -199,10 +251,16 @@ class ApplySimulation {
   private runRelease(task: InstallerTask): void {
     const { object } = task
     const context = this.createEvaluationContext(task)
-    const defaultNamespace = getTracedString(object, ['spec', 'targetNamespace']) ?? getTracedString(object, metadataNamespacePath)
+    const defaultNamespace =
+      getTracedString(object, ['spec', 'targetNamespace']) ?? getTracedString(object, metadataNamespacePath)
     try {
-      const content = isHelmRelease(object) ? installHelmRelease(object, context) : installRenderedChart(object, context)
-      this.addInstalledContent(task, content, { hostClusterId: findFluxTargetClusterId(task), defaultNamespace })
+      const content = isHelmRelease(object)
+        ? evaluateHelmRelease(object, context)
+        : evaluateChartPlaceholder(object, context)
+      this.addInstalledContent(task, content, {
+        hostClusterId: findFluxTargetClusterId(task),
+        defaultNamespace,
+      })
     } catch (error) {
       if (!(error instanceof NotEvaluatedError)) throw error
       this.repository.reportGap({
@@ -214,11 +272,19 @@ class ApplySimulation {
   }
 
   private createEvaluationContext({ hostClusterId }: InstallerTask) {
-    return { repository: this.repository, installedPaths: this.installedSourceIds, store: this.getObjectStore(hostClusterId) }
+    return {
+      repository: this.repository,
+      installedPaths: this.installedSourceIds,
+      store: this.getObjectStore(hostClusterId),
+    }
   }
 
   /** Records the virtual clusters that a task has installed, and applies its other objects. */
-  private addInstalledContent(task: InstallerTask, content: InstalledContent, { hostClusterId, defaultNamespace }: Destination): void {
+  private addInstalledContent(
+    task: InstallerTask,
+    content: InstalledContent,
+    { hostClusterId, defaultNamespace }: Destination,
+  ): void {
     const rootTask = listTaskAndAncestors(task).at(-1) ?? task
     for (const cluster of content.clusters) {
       const clusterWithOwners = addClusterOwners(cluster, listTaskOwnerObjects(task))
@@ -233,7 +299,9 @@ class ApplySimulation {
     this.applyObjects(objects, hostClusterId, task)
   }
 
-  /** Lists the objects that lead to a task, the nearest first, each with the Flux sources that it refers to. */
+  /**
+   * Lists the objects that lead to a task, the nearest first, each with the Flux sources that it refers to.
+   */
   private listOwnersWithSources(task: InstallerTask): readonly AppliedObject[] {
     const owners: AppliedObject[] = []
     for (const ancestor of listTaskAndAncestors(task)) {
@@ -241,7 +309,7 @@ class ApplySimulation {
       if (application) owners.push({ object: application, sources: [] })
       owners.push({
         object: ancestor.object,
-        sources: findFluxSources(ancestor.object, this.getObjectStore(ancestor.hostClusterId)),
+        sources: listFluxSourceChain(ancestor.object, this.getObjectStore(ancestor.hostClusterId)),
         directOwners: this.directOwnersByTaskKey.get(formatInstallerTaskKey(ancestor)),
       })
     }
@@ -265,7 +333,10 @@ function reportEndlessInstaller(object: TracedMap, repository: Repository): void
   })
 }
 
-/** With a kubeConfig, Flux installs into another cluster, which we identify by the namespace and name of that Secret. */
+/**
+ * With a kubeConfig, Flux installs into another cluster, which we identify by the namespace and name of that
+ * Secret.
+ */
 function findFluxTargetClusterId({ object, hostClusterId }: InstallerTask): string {
   const secretName = getTracedString(object, ['spec', 'kubeConfig', 'secretRef', 'name'])?.value
   if (secretName === undefined) return hostClusterId
@@ -273,7 +344,10 @@ function findFluxTargetClusterId({ object, hostClusterId }: InstallerTask): stri
   return `${hostClusterId} ${namespace}/${secretName}`
 }
 
-/** Gives an object without a namespace that of its release, as Argo CD and Helm do. Applications are left alone, because we assume that they all are in the namespace of Argo CD. */
+/**
+ * Gives an object without a namespace that of its release, as Argo CD and Helm do. Applications are left
+ * alone, because we assume that they all are in the namespace of Argo CD.
+ */
 function applyDefaultNamespace(object: TracedMap, namespace: TracedString | null): TracedMap {
   if (!namespace || isArgoObject(object)) return object
   const ownNamespace = getTracedString(object, metadataNamespacePath)

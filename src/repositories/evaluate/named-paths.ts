@@ -1,11 +1,12 @@
 import { HelmError } from '../../core/text/go/helm-error.ts'
 import { stripYamlComments } from './about-vcluster.ts'
-import { listMatchingPaths } from './argo/path-pattern.ts'
+import { listPathsMatchingGlob } from './argo/path-pattern.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'
 import { isTemplateFile, toNormalizedPath, type Repository, TooMuchWorkError } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-// Finds the references between the files of a repository by searching their text. This is a guess, but it also works for files that cannot be evaluated. A path that ends with a slash is a folder.
+// Finds the references between the files of a repository by searching their text. This is a guess, but it
+// also works for files that cannot be evaluated. A path that ends with a slash is a folder.
 
 /** Matches a template expression, `{{ .name }}`, or a variable, `${name}`. */
 const placeholderPattern = /\{\{[^{}]*\}\}|\$\{[^{}]*\}/g
@@ -34,7 +35,11 @@ const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)$/
  * Lists the existing files and folders that a file refers to, or that a folder contains.
  * @param text a part of the file, if only that is of interest
  */
-export function listReferencedPaths(repository: Repository, path: string, text = repository.files.get(path) ?? ''): readonly string[] {
+export function listReferencedPaths(
+  repository: Repository,
+  path: string,
+  text = repository.files.get(path) ?? '',
+): readonly string[] {
   if (isFolderPath(path)) return listFolderContent(repository, path.slice(0, -1))
 
   // A template expression or a variable can stand for anything, so it becomes a wildcard.
@@ -44,7 +49,9 @@ export function listReferencedPaths(repository: Repository, path: string, text =
     return expandToExistingPaths(repository, guessKustomizationReferences(textWithWildcards, folder))
   }
   if (isChartYamlFilePath(path)) {
-    const dependencyFolders = extractPaths(textWithWildcards, localDependencyPattern).map((dependency) => toNormalizedPath(folder, dependency))
+    const dependencyFolders = extractPaths(textWithWildcards, localDependencyPattern).map((dependency) =>
+      toNormalizedPath(folder, dependency),
+    )
     return [...repository.listFolder(folder), ...expandToExistingPaths(repository, dependencyFolders)]
   }
   return [
@@ -54,7 +61,10 @@ export function listReferencedPaths(repository: Repository, path: string, text =
 }
 
 /** Returns `startPaths` and every path that can be reached from them in any number of steps. */
-export function findReachablePaths(startPaths: Iterable<string>, listNextPaths: (path: string) => readonly string[]): ReadonlySet<string> {
+export function findReachablePaths(
+  startPaths: Iterable<string>,
+  listNextPaths: (path: string) => readonly string[],
+): ReadonlySet<string> {
   const reachedPaths = new Set(startPaths)
   // The loop also visits the paths that it adds.
   for (const path of reachedPaths) {
@@ -63,10 +73,18 @@ export function findReachablePaths(startPaths: Iterable<string>, listNextPaths: 
   return reachedPaths
 }
 
-/** Lists the files or the folders that match a pattern, with the rules of Argo CD's git generator. Returns none if the pattern is invalid or causes too much work. That is reported when the generator itself is evaluated. */
-export function tryMatchPaths(repository: Repository, pattern: string, kind: 'files' | 'folders'): readonly string[] {
+/**
+ * Lists the files or the folders that match a pattern, with the rules of Argo CD's git generator. Returns
+ * none if the pattern is invalid or causes too much work. That is reported when the generator itself is
+ * evaluated.
+ */
+export function listMatchingFilesOrFolders(
+  repository: Repository,
+  pattern: string,
+  kind: 'files' | 'folders',
+): readonly string[] {
   try {
-    return listMatchingPaths(repository, pattern, kind)
+    return listPathsMatchingGlob(repository, pattern, kind)
   } catch (error) {
     if (error instanceof HelmError || error instanceof TooMuchWorkError) return []
     throw error
@@ -97,7 +115,10 @@ function listFolderContent(repository: Repository, folder: string): readonly str
   return kustomization === null ? repository.listFolder(folder) : [kustomization]
 }
 
-/** Takes every word of a kustomization.yaml for a possible path, and for the name of a chart in `chartHome`. That folder itself is left out, because it may also have charts that only others use. */
+/**
+ * Takes every word of a kustomization.yaml for a possible path, and for the name of a chart in `chartHome`.
+ * That folder itself is left out, because it may also have charts that only others use.
+ */
 function guessKustomizationReferences(text: string, folder: string): readonly string[] {
   const chartHome = chartHomePattern.exec(text)?.groups?.['path']
   const words = listValueWords(text).filter((word) => !word.includes('*') && word !== chartHome)
@@ -152,6 +173,7 @@ function expandPathPattern(repository: Repository, pathPattern: string): readonl
     const isFolder = repository.listFolder(pathPattern).length > 0
     return isFolder ? [`${pathPattern}/`] : []
   }
-  if (yamlOrJsonExtensionPattern.test(pathPattern)) return tryMatchPaths(repository, pathPattern, 'files')
-  return tryMatchPaths(repository, pathPattern, 'folders').map((folder) => `${folder}/`)
+  if (yamlOrJsonExtensionPattern.test(pathPattern))
+    return listMatchingFilesOrFolders(repository, pathPattern, 'files')
+  return listMatchingFilesOrFolders(repository, pathPattern, 'folders').map((folder) => `${folder}/`)
 }

@@ -7,9 +7,14 @@ import { toPlainJson, type TracedMap, type TracedString } from './traced.ts'
  * Reports a chart that is not in the repository, if its name or values suggest that it installs virtual
  * clusters.
  */
-export function reportOtherChart({ reportGap }: Repository, chart: TracedString, values: TracedMap): void {
+export function reportExternalChartIfRelevant(
+  { reportGap }: Repository,
+  chart: TracedString,
+  values: TracedMap,
+): void {
   const chartName = chart.value.replace(/^.*\//, '')
-  const mayInstallVcluster = hasVclusterInName(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
+  const mayInstallVcluster =
+    hasVclusterInName(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
   if (!mayInstallVcluster) return
   reportGap({
     ...chart.location,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clusterSummary } from './argo/repository.fixture.ts'
-import { expandVariables } from './flux/expand-variables.ts'
+import { expandFluxVariables } from './flux/expand-variables.ts'
 import { evaluateRepository, findRepositoryRoot } from './index.ts'
 
 const sync = `apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -111,7 +111,7 @@ test.each([
       { value, location: { file: '', line: 1 } },
     ]),
   )
-  expect(expandVariables(text, variables).text).toBe(expected)
+  expect(expandFluxVariables(text, variables).text).toBe(expected)
 })
 
 const rootWithin = (folder: string): string =>

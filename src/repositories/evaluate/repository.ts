@@ -10,7 +10,7 @@ import {
   type TracedValue,
   type TracedMap,
 } from './traced.ts'
-import { followLinks, LinkedTexts, type UnreadFile, findUnreadCause } from './unread-files.ts'
+import { followLinks, LinkFollowingTextMap, type SkippedPathOrLink, findSkipCause } from './unread-files.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 // Gives the evaluation access to the files of a repository, and collects its gaps: the parts that cannot be
@@ -70,12 +70,12 @@ const baseStepBudget = 500_000
  */
 export function openRepository(
   texts: ReadonlyMap<string, string>,
-  skippedFiles: ReadonlyMap<string, UnreadFile> = new Map(),
+  skippedFiles: ReadonlyMap<string, SkippedPathOrLink> = new Map(),
 ): Repository {
   const linkPaths = [...skippedFiles].filter(([, file]) => 'target' in file).map(([path]) => path)
   const followAllLinks = (path: string): string =>
     linkPaths.length > 0 ? followLinks(skippedFiles, path) : path
-  const files = new LinkedTexts(
+  const files = new LinkFollowingTextMap(
     [...texts].map(([path, text]) => [toNormalizedPath(path), text]),
     followAllLinks,
   )
@@ -111,11 +111,11 @@ export function openRepository(
     },
     resolveLinks: followAllLinks,
     explainSkippedFile: (path) => {
-      const cause = findUnreadCause(skippedFiles, path)
+      const cause = findSkipCause(skippedFiles, path)
       return cause && `${path}: ${cause.reason}`
     },
     isOutsideOrTooLarge: (path) =>
-      path.startsWith('..') || findUnreadCause(skippedFiles, path)?.mayBeCorrect === true,
+      path.startsWith('..') || findSkipCause(skippedFiles, path)?.isBeyondOurLimits === true,
     reportGap: gapLog.add,
     captureGaps: gapLog.capture,
     chargeWorkBudget: createWorkBudget(files),

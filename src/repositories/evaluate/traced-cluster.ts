@@ -1,7 +1,6 @@
-import type { ReleaseOwner } from '../../core/config.ts'
+import type { ReleaseOwner, InstallerId } from '../../core/index.ts'
 import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
-import type { ObjectFields } from '../../core/exchange/import/object-fields.ts'
-import type { InstallerId } from '../../core/index.ts'
+import type { ObjectFieldReader } from '../../core/exchange/import/object-fields.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import {
   type FileLine,
@@ -25,7 +24,7 @@ export interface UnreadableValuesSource {
 /** A Flux or Argo CD object that installs a release or another such object, with its file and content. */
 export interface GitOpsOwner extends ReleaseOwner {
   readonly file: string
-  readonly fields: ObjectFields
+  readonly fields: ObjectFieldReader
 }
 
 /** An object as its tool applies it, with the Flux sources that it refers to. */
@@ -96,7 +95,7 @@ export interface TracedCluster {
   /** Set if Terraform or Helmfile installs it. */
   readonly installingBlock?: InstallingBlock | undefined
   /** Its Namespace, if one of the objects in the repository applies it. */
-  readonly namespaceObject?: { readonly fields: ObjectFields; readonly owner: GitOpsOwner } | undefined
+  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
    * evaluated.

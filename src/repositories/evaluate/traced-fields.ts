@@ -1,4 +1,4 @@
-import type { ObjectFields } from '../../core/exchange/import/object-fields.ts'
+import type { ObjectFieldReader } from '../../core/exchange/import/object-fields.ts'
 import {
   getTracedValue,
   getTracedItems,
@@ -8,11 +8,11 @@ import {
 } from './traced.ts'
 
 /**
- * Wraps a traced object as `ObjectFields`, so that repositories and single files can share the code that
+ * Wraps a traced object as `ObjectFieldReader`, so that repositories and single files can share the code that
  * interprets Flux and Argo CD.
  */
-export const toObjectFields = (root: TracedValue): ObjectFields<TracedString> => ({
-  text: (...path) => getTracedString(root, path),
-  has: (...path) => getTracedValue(root, path) !== undefined,
-  items: (...path) => getTracedItems(root, path).map(toObjectFields),
+export const createTracedFieldReader = (root: TracedValue): ObjectFieldReader<TracedString> => ({
+  findScalarField: (...path) => getTracedString(root, path),
+  hasField: (...path) => getTracedValue(root, path) !== undefined,
+  listItemReaders: (...path) => getTracedItems(root, path).map(createTracedFieldReader),
 })

@@ -1,5 +1,4 @@
-import type { Json, JsonObject, Path } from '../../core/text/json.ts'
-import { setOwnProperty } from '../../core/text/json.ts'
+import { type Json, type JsonObject, type Path, setOwnProperty } from '../../core/text/json.ts'
 
 // Defines "traced" values: YAML values in which each part carries the file and line that determine it. They
 // let us tell the user where a setting comes from after patches and templates have been applied, and edit it

@@ -4,21 +4,24 @@
 /** Why a file or folder was skipped. */
 interface UnreadCause {
   readonly reason: string
-  /** True if only our own limits, such as that on size, kept us from reading it. A reference to it is then no mistake in the repository. */
-  readonly mayBeCorrect?: boolean
+  /**
+   * True if only our own limits, such as that on size, kept us from reading it. A reference to it is then no
+   * mistake in the repository.
+   */
+  readonly isBeyondOurLimits?: boolean
 }
 
 interface SymbolicLink {
   readonly target: string
 }
 
-export type UnreadFile = UnreadCause | SymbolicLink
+export type SkippedPathOrLink = UnreadCause | SymbolicLink
 
 /** Linux follows at most this many links in a row. */
 const maxLinks = 40
 
 /** Resolves the symbolic links in a path. */
-export function followLinks(unreadByPath: ReadonlyMap<string, UnreadFile>, path: string): string {
+export function followLinks(unreadByPath: ReadonlyMap<string, SkippedPathOrLink>, path: string): string {
   let resolvedPath = ''
   for (const segment of path.split('/')) {
     resolvedPath = resolvedPath === '' ? segment : `${resolvedPath}/${segment}`
@@ -32,7 +35,10 @@ export function followLinks(unreadByPath: ReadonlyMap<string, UnreadFile>, path:
 }
 
 /** Returns why a path, or a folder above it, was not read. Returns null if nothing is known about it. */
-export function findUnreadCause(unreadByPath: ReadonlyMap<string, UnreadFile>, path: string): UnreadCause | null {
+export function findSkipCause(
+  unreadByPath: ReadonlyMap<string, SkippedPathOrLink>,
+  path: string,
+): UnreadCause | null {
   const segments = followLinks(unreadByPath, path).split('/')
   for (let depth = segments.length; depth > 0; depth--) {
     const pathOrParent = segments.slice(0, depth).join('/')
@@ -43,7 +49,7 @@ export function findUnreadCause(unreadByPath: ReadonlyMap<string, UnreadFile>, p
 }
 
 /** A map from paths to texts whose lookups follow symbolic links. Iterating lists each file only once. */
-export class LinkedTexts extends Map<string, string> {
+export class LinkFollowingTextMap extends Map<string, string> {
   readonly #follow: (path: string) => string
 
   constructor(texts: Iterable<readonly [string, string]>, follow: (path: string) => string) {

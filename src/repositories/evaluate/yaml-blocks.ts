@@ -6,12 +6,15 @@ import { findRepeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
-import { type WrittenScalar, createWrittenScalarFinder } from '../../core/text/values/written.ts'
+import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../core/text/values/written.ts'
 
 // Indexes the YAML in a file by line, so that we can find and edit the key that sets a value.
 
-/** A piece of YAML in a file: a document, or a literal block (`|`) inside one, as in a ConfigMap or an inline patch. */
-export interface BlockExtent {
+/**
+ * A piece of YAML in a file: a document, or a literal block (`|`) inside one, as in a ConfigMap or an inline
+ * patch.
+ */
+export interface UnparsedYamlBlock {
   /** The YAML without the indentation that it has in the file. */
   readonly text: string
   /** That indentation, which is 0 for a document. */
@@ -22,12 +25,12 @@ export interface BlockExtent {
 }
 
 /** Such a piece of YAML after it has been parsed. */
-export interface YamlBlock extends BlockExtent {
+export interface YamlBlock extends UnparsedYamlBlock {
   readonly root: YamlNode
   /** Converts an offset in `text` to a line of the file, from 1. */
-  readonly lineAt: (offset: number) => number
+  readonly offsetToFileLine: (offset: number) => number
   /** Looks up how an unquoted value is spelled in `text`. */
-  readonly written: WrittenScalar
+  readonly findSourceSpelling: ScalarSpellingFinder
 }
 
 /** A key or list item. */
@@ -60,14 +63,19 @@ const listEntries = memoizePerObject((file: TextFile): readonly Entry[] => {
   return entries
 })
 
-const indexByLine = memoizePerObject((file: TextFile) => groupItems(listEntries(file), ({ line }) => String(line)))
+const indexByLine = memoizePerObject((file: TextFile) =>
+  groupItems(listEntries(file), ({ line }) => String(line)),
+)
 
 const indexByLineAndLastKey = memoizePerObject((file: TextFile) =>
   groupItems(listEntries(file), ({ line, path }) => formatLineAndLastKey(line, path)),
 )
 
-/** Lists all blocks of a file that have entries, in order. A file without any is one empty block, to which values can be added. */
-export const listYamlBlocks = memoizePerObject((file: TextFile): readonly BlockExtent[] => {
+/**
+ * Lists all blocks of a file that have entries, in order. A file without any is one empty block, to which
+ * values can be added.
+ */
+export const listYamlBlocks = memoizePerObject((file: TextFile): readonly UnparsedYamlBlock[] => {
   const blocks = new Set(listEntries(file).map(({ block }) => block))
   return blocks.size > 0 ? [...blocks] : [{ text: file.text, indent: 0, start: 0, end: file.text.length }]
 })
@@ -77,7 +85,10 @@ export function listEntriesOnLine(file: TextFile, line: number): readonly Entry[
   return indexByLine(file).get(String(line)) ?? []
 }
 
-/** Finds the key on `line` whose full path ends with `pathEnding`. For example, `sync.toHost` is at `spec.values.sync.toHost` in a HelmRelease, which gives the `leadingKeys` `spec` and `values`. */
+/**
+ * Finds the key on `line` whose full path ends with `pathEnding`. For example, `sync.toHost` is at
+ * `spec.values.sync.toHost` in a HelmRelease, which gives the `leadingKeys` `spec` and `values`.
+ */
 export function findBlockOfKey(
   file: TextFile,
   line: number,
@@ -91,11 +102,17 @@ export function findBlockOfKey(
 /** Lists the keys that appear again in their map, with the line of the repetition. */
 export function listRepeatedBlockKeys(block: YamlBlock): readonly Pick<Entry, 'path' | 'line'>[] {
   const repeatedKeys = findRepeatedKeys(block.root).slice(0, maxRepeatedKeys)
-  return repeatedKeys.map(({ path, laterKeyNode }) => ({ path, line: block.lineAt(laterKeyNode.start) }))
+  return repeatedKeys.map(({ path, laterKeyNode }) => ({
+    path,
+    line: block.offsetToFileLine(laterKeyNode.start),
+  }))
 }
 
 /** Replaces some blocks in the text of a file. If blocks overlap, only the outer one is replaced. */
-export function replaceBlocks(fileText: string, newTextByBlock: ReadonlyMap<BlockExtent, string>): string {
+export function replaceBlocks(
+  fileText: string,
+  newTextByBlock: ReadonlyMap<UnparsedYamlBlock, string>,
+): string {
   const replacementsInOrder = [...newTextByBlock].toSorted(([a], [b]) => a.start - b.start)
   let newFileText = ''
   let previousBlockEnd = 0
@@ -116,7 +133,7 @@ function formatLineAndLastKey(line: number, path: Path): string {
  * Returns null if the text has no YAML.
  * @param linesBefore the number of lines in the file before the block
  */
-function parseBlock(unparsedBlock: BlockExtent, linesBefore: number): YamlBlock | null {
+function parseBlock(unparsedBlock: UnparsedYamlBlock, linesBefore: number): YamlBlock | null {
   const { text } = unparsedBlock
   const [root] = parseYamlRoots(text)
   if (!root) return null
@@ -124,16 +141,19 @@ function parseBlock(unparsedBlock: BlockExtent, linesBefore: number): YamlBlock 
   return {
     ...unparsedBlock,
     root,
-    lineAt: (offset) => linesBefore + findLineIndex(lineStarts, offset) + 1,
-    written: createWrittenScalarFinder(text),
+    offsetToFileLine: (offset) => linesBefore + findLineIndex(lineStarts, offset) + 1,
+    findSourceSpelling: createScalarSpellingFinder(text),
   }
 }
 
-/** Appends all keys and list items below a node to `entries`. It descends into the literal blocks of a document, but not into literal blocks within those. */
+/**
+ * Appends all keys and list items below a node to `entries`. It descends into the literal blocks of a
+ * document, but not into literal blocks within those.
+ */
 function collectEntries(block: YamlBlock, node: YamlNode, path: Path, entries: Entry[]): void {
   for (const [index, { key, keyNode, start, value }] of node.children.entries()) {
     const childPath = [...path, keyNode ? key : String(index)]
-    entries.push({ block, path: childPath, line: block.lineAt(start) })
+    entries.push({ block, path: childPath, line: block.offsetToFileLine(start) })
     collectEntries(block, value, childPath, entries)
   }
   const isDocument = block.indent === 0
@@ -141,7 +161,10 @@ function collectEntries(block: YamlBlock, node: YamlNode, path: Path, entries: E
   if (literalBlock) collectEntries(literalBlock, literalBlock.root, [], entries)
 }
 
-/** Parses the content of a node that is written with `|`. Returns null for any other node, and for one without content. */
+/**
+ * Parses the content of a node that is written with `|`. Returns null for any other node, and for one without
+ * content.
+ */
 function parseLiteralBlock(document: YamlBlock, node: YamlNode): YamlBlock | null {
   const indicatorOffset = node.startAfterAnchorAndTag
   if (node.kind !== 'block-scalar' || document.text[indicatorOffset] !== '|') return null
@@ -153,6 +176,9 @@ function parseLiteralBlock(document: YamlBlock, node: YamlNode): YamlBlock | nul
   const contentStart = lineBreakOffset + 1
   const indentationPattern = new RegExp(`^ {1,${indent}}`, 'gm')
   const text = document.text.slice(contentStart, node.end).replaceAll(indentationPattern, '')
-  const linesBefore = document.lineAt(indicatorOffset)
-  return parseBlock({ text, indent, start: document.start + contentStart, end: document.start + node.end }, linesBefore)
+  const linesBefore = document.offsetToFileLine(indicatorOffset)
+  return parseBlock(
+    { text, indent, start: document.start + contentStart, end: document.start + node.end },
+    linesBefore,
+  )
 }

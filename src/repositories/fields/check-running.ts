@@ -1,12 +1,11 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
-import { resolveInstaller, memoizeRecent } from '../../core/index.ts'
-import { getUsualFileName } from '../../core/operate/plan/plan.ts'
-import { findConfiguredCluster } from '../edit/find-source.ts'
+import { resolveInstaller, memoizeRecent, type Config } from '../../core/index.ts'
+import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
+import { findRunningClusterInFiles } from '../edit/find-source.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { compareInstallers } from './compare-installers.ts'
-import { findDefinition } from './find-definition.ts'
+import { findInstallerDefinition } from './find-definition.ts'
 import type { InstallerReport } from './installer-report.ts'
-import type { Config } from '../../core/config.ts'
 
 // Checks the fields of a release's installer, such as a Flux HelmRelease, for the virtual cluster that is
 // being edited in the form.
@@ -29,10 +28,10 @@ export async function checkRunningInstaller(
   const importedFiles = wrapImportedText(config)
   for (const files of [openedFiles, importedFiles]) {
     if (!files) continue
-    const cluster = await findConfiguredCluster(files, config)
+    const cluster = await findRunningClusterInFiles(files, config)
     if (!cluster) continue
     // The form edits only the values and the version, so both sides have the same installer.
-    const definition = findDefinition(cluster, files)
+    const definition = findInstallerDefinition(cluster, files)
     return compareInstallers(
       { definition, version: runningRelease.catalog.chartVersion, values: runningRelease.overrides },
       { definition, version: newRelease.catalog.chartVersion, values: newRelease.overrides },
@@ -48,6 +47,6 @@ export async function checkRunningInstaller(
 function wrapImportedText(config: Config): readonly NamedFile[] | null {
   const importedText = config.cluster.previous?.file
   if (importedText === undefined) return null
-  const fileName = getUsualFileName(resolveInstaller(config).tool)
+  const fileName = getDefaultInstallerFileName(resolveInstaller(config).tool)
   return toCachedFileList(fileName, importedText)
 }

@@ -1,8 +1,8 @@
 import { t } from '../../i18n/index.ts'
-import { compareOwners } from './compare-owners.ts'
-import { evaluateFlux } from './evaluate-flux.ts'
+import { reportLostOwnersAndSources } from './compare-owners.ts'
+import { reportDangerousFluxFields } from './evaluate-flux.ts'
 import { type InstallerFieldPair, pairInstallerFields } from './field-pairs.ts'
-import type { InstallerComparison, ReleaseVersion } from './installer-comparison.ts'
+import type { InstallerComparison, ReleaseSide } from './installer-comparison.ts'
 import type { InstallerDefinition, InstallerField } from './installer-object.ts'
 import {
   emptyInstallerReport,
@@ -29,9 +29,9 @@ const changeRanks = { harmful: 0, unknown: 1, otherEffect: 2, harmless: 3 }
  * @param predictOwnerLoss predicts what happens to the release if a Flux Kustomization no longer applies it
  */
 export function compareInstallers(
-  before: ReleaseVersion,
-  after: ReleaseVersion,
-  predictOwnerLoss?: InstallerComparison['findRemoval'],
+  before: ReleaseSide,
+  after: ReleaseSide,
+  predictOwnerLoss?: InstallerComparison['predictOwnerLoss'],
 ): InstallerReport {
   const oldInstaller = before.definition ?? after.definition
   const newInstaller = after.definition ?? before.definition
@@ -45,7 +45,7 @@ export function compareInstallers(
   const comparison: InstallerComparison = {
     before: { ...before, definition: oldInstaller },
     after: { ...after, definition: newInstaller },
-    findRemoval: predictOwnerLoss,
+    predictOwnerLoss,
   }
   return { changes: listChanges(fieldPairs, comparison), uncheckedFields }
 }
@@ -55,9 +55,9 @@ export function compareInstallers(
  * was removed.
  */
 export function compareInstallersInRepository(
-  before: ReleaseVersion,
-  after: ReleaseVersion,
-  predictOwnerLoss: InstallerComparison['findRemoval'],
+  before: ReleaseSide,
+  after: ReleaseSide,
+  predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): InstallerReport {
   if (before.definition && !after.definition) {
     return { changes: [reportToolReplacedOrRemoved(before.definition, null)], uncheckedFields: [] }
@@ -90,8 +90,9 @@ function listChanges(
   fieldPairs: readonly InstallerFieldPair[],
   comparison: InstallerComparison,
 ): readonly InstallerChange[] {
-  const specialChanges = [...compareOwners(comparison)]
-  if (comparison.after.definition.tool === 'Flux') specialChanges.push(...evaluateFlux(comparison))
+  const specialChanges = [...reportLostOwnersAndSources(comparison)]
+  if (comparison.after.definition.tool === 'Flux')
+    specialChanges.push(...reportDangerousFluxFields(comparison))
   const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>
     specialChanges.some((change) => change.field === field && change.object === object)
 

@@ -15,7 +15,7 @@ import {
 // address in Terraform.
 
 /** Reports a lost owner and lost sources. For Terraform, it reports a changed address instead. */
-export function compareOwners(comparison: InstallerComparison): readonly InstallerChange[] {
+export function reportLostOwnersAndSources(comparison: InstallerComparison): readonly InstallerChange[] {
   if (comparison.after.definition.tool === 'Terraform') return reportChangedAddress(comparison)
   return [...reportLostOwner(comparison), ...reportLostSources(comparison)]
 }
@@ -68,15 +68,15 @@ function formatOwnerNames(
  * resources from one dir to another?"
  */
 function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison): Verdict {
-  const outcome = owner.kind === 'Kustomization' ? comparison.findRemoval?.(owner) : null
+  const outcome = owner.kind === 'Kustomization' ? comparison.predictOwnerLoss?.(owner) : null
   if (!outcome) {
     return createUnknownVerdict(
       t`The old owner may delete the release. That is not checked, so the effect is unknown.`,
     )
   }
   if (outcome.kind !== 'kept') return createEffectVerdict('owner-changed')
-  const protectingObject = outcome.by
-  const protectingSetting = outcome.setting ?? ''
+  const protectingObject = outcome.decidingObject
+  const protectingSetting = outcome.settingText ?? ''
   return createHarmlessVerdict(
     t`Nothing is pruned, because the ${protectingObject.kind} ${protectingObject.name} has ${protectingSetting}.`,
   )

@@ -14,7 +14,7 @@ import {
   triggersHelmUpgrade,
 } from './flux-fields.ts'
 import { checkPostBuild } from './flux-post-build.ts'
-import type { InstallerComparison, ReleaseVersion } from './installer-comparison.ts'
+import type { InstallerComparison, ReleaseSide } from './installer-comparison.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import {
   createEffectVerdict,
@@ -43,7 +43,7 @@ interface ChartField extends FluxField {
   readonly chartAddress: string
 }
 
-export function evaluateFlux(comparison: InstallerComparison): readonly InstallerChange[] {
+export function reportDangerousFluxFields(comparison: InstallerComparison): readonly InstallerChange[] {
   const changes = [
     checkChartName(comparison),
     checkRemediation(comparison),
@@ -65,7 +65,7 @@ export function isChartRenamed(oldAddress: string, newAddress: string): boolean 
  * Returns the values that the release has after the change. With Flux's `preserveValues`, the new values are
  * merged over the old ones.
  */
-export function getAppliedValues(before: ReleaseVersion, after: ReleaseVersion): JsonObject {
+export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
   // A side that has only values keeps the installer of the other side.
   const installer = after.definition ?? before.definition
   return installer && preservesValues(installer) ? mergeValues(before.values, after.values) : after.values
@@ -172,7 +172,7 @@ function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
       t`Settings that were removed earlier now lose their effect. They are not in these files.`,
     )
   }
-  const preservedSettings = diffValues(after.values, getAppliedValues(before, after))
+  const preservedSettings = diffValues(after.values, mergeValuesThatFluxPreserves(before, after))
   if (preservedSettings.length > 0) {
     const preservedPaths = preservedSettings.map(({ path }) => formatPath(path))
     return createEffectVerdict('values-preserved', describeConcernedSettings(preservedPaths))

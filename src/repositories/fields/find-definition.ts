@@ -10,10 +10,10 @@ import { parseTracedYaml } from '../evaluate/read-traced.ts'
 import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
-import { describeHelmfile } from './helmfile-sections.ts'
+import { collectHelmfileSections } from './helmfile-sections.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
-import { describeLineage, describeSingleObject } from './kubernetes-objects.ts'
-import { describeTerraform, type TerraformCall } from './terraform-blocks.ts'
+import { convertReleaseObjectAndOwners, convertObjectInDocument } from './kubernetes-objects.ts'
+import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
 // Collects the objects that install a release, such as its HelmRelease with its sources and the
 // Kustomizations that apply it. The result is an `InstallerDefinition`, which has the same form for Flux,
@@ -67,7 +67,7 @@ const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly T
  * Finds the installer of a virtual cluster among the opened files. Returns null unless it is Flux, Argo CD,
  * Terraform or Helmfile.
  */
-export function findDefinition(
+export function findInstallerDefinition(
   {
     file,
     importedRelease,
@@ -86,7 +86,7 @@ export function findDefinition(
  * Finds the installer of a release that was imported from several files at once, without evaluating their
  * folder.
  */
-export function findImportedDefinition(
+export function findInstallerWithoutFolder(
   importedRelease: Pick<ImportedRelease, 'definition'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
@@ -104,7 +104,7 @@ function findInstallerInEvaluatedFolder(
   // Only Terraform and Helmfile have an installing block. For Flux and Argo CD, the evaluation has already
   // collected the objects.
   if (!installingBlock) {
-    return createGitOpsInstaller(describeLineage(tracedOwnerObjects), {
+    return createGitOpsInstaller(convertReleaseObjectAndOwners(tracedOwnerObjects), {
       isWholeFolderEvaluated: true,
       getFileName: (filePath) => getFile(filePath).name,
     })
@@ -129,7 +129,7 @@ function readInstaller(
 ): InstallerDefinition | null {
   const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = context
   if (declaration.format === 'hcl') {
-    const blocks = describeTerraform(declaration, declaringFile, moduleCall, allFiles)
+    const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
     return { ...blocks, tool: 'Terraform', ...withoutFolderEvaluation }
   }
 
@@ -139,7 +139,7 @@ function readInstaller(
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
   if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
 
-  const objects = describeSingleObject(document, releasePath, fluxSourceFiles.flatMap(parseFileAsMaps))
+  const objects = convertObjectInDocument(document, releasePath, fluxSourceFiles.flatMap(parseFileAsMaps))
   return createGitOpsInstaller(objects, withoutFolderEvaluation)
 }
 
@@ -153,7 +153,7 @@ function readHelmfileInstaller(
     const file = filesByPath.get(filePath)
     return file ? parseFileAsMaps(file) : []
   }
-  const [release, ...otherSections] = describeHelmfile(document, releasePath, readMapsOfFile)
+  const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
   return { tool: 'Helmfile', objects: [release, ...otherSections], ...withoutFolderEvaluation }
 }

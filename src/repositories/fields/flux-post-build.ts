@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { expandVariables } from '../evaluate/flux/expand-variables.ts'
+import { expandFluxVariables } from '../evaluate/flux/expand-variables.ts'
 import { getStringOrEmpty, getTracedValue, traceJson, walkTracedLeaves } from '../evaluate/traced.ts'
 import {
   describeConcernedSettings,
@@ -137,7 +137,7 @@ function countVariables(text: string): number {
 
 /** Returns what Flux makes of a text if none of its variables has a value. */
 function expandAsUnset(text: string): string {
-  return expandVariables(text, { get: () => undefined }).text
+  return expandFluxVariables(text, { get: () => undefined }).text
 }
 
 /**

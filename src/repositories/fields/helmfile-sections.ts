@@ -18,7 +18,7 @@ import {
 } from '../evaluate/traced.ts'
 import { createStateValueAppender, type HelmfileReader } from './helmfile-state-values.ts'
 import type { InstallerObject } from './installer-object.ts'
-import { helmfileTables } from './tables/helmfile.ts'
+import { helmfileFieldRoles } from './tables/helmfile.ts'
 
 // Collects the sections of a Helmfile that affect one release, so that they can be compared field by field
 // before and after a change. Each section becomes an `InstallerObject`: reports show its `kind` and `name`,
@@ -33,7 +33,7 @@ const unnamedSection = { kind: 'Helmfile', name: '' }
  * top-level fields, repository and environments.
  * @param releaseDocument the YAML document that has the release at `releasePath`
  */
-export function describeHelmfile(
+export function collectHelmfileSections(
   releaseDocument: TracedMap,
   releasePath: Path,
   readFile: HelmfileReader,
@@ -119,7 +119,7 @@ function createReleaseSection(release: TracedMap): InstallerObject {
     kind: 'release',
     name,
     pairingKey: 'release',
-    fieldRoles: helmfileTables.release,
+    fieldRoles: helmfileFieldRoles.release,
     content: release,
   }
 }
@@ -133,14 +133,14 @@ function createDefaultsSection(helmfile: TracedMap, release: TracedMap): Install
     // The defaults are compared together with the release, so that moving a field between the two is no
     // change.
     pairingKey: 'release',
-    fieldRoles: helmfileTables.defaults,
+    fieldRoles: helmfileFieldRoles.helmDefaults,
     content: createTracedMap(helmfile.location, usedDefaults),
     contentPath: ['helmDefaults'],
   }
 }
 
 function createTopLevelSection(helmfile: TracedMap): InstallerObject {
-  return { ...unnamedSection, pairingKey: 'file', fieldRoles: helmfileTables.file, content: helmfile }
+  return { ...unnamedSection, pairingKey: 'file', fieldRoles: helmfileFieldRoles.topLevel, content: helmfile }
 }
 
 function createRepositorySection(repository: TracedMap): InstallerObject {
@@ -149,7 +149,7 @@ function createRepositorySection(repository: TracedMap): InstallerObject {
     kind: 'repository',
     name,
     pairingKey: 'repository',
-    fieldRoles: helmfileTables.repository,
+    fieldRoles: helmfileFieldRoles.repository,
     content: repository,
   }
 }
@@ -162,7 +162,7 @@ function createEnvironmentSections(helmfile: TracedMap): readonly InstallerObjec
       kind: 'environment',
       name,
       pairingKey: `environment ${name}`,
-      fieldRoles: helmfileTables.environment,
+      fieldRoles: helmfileFieldRoles.environment,
       content,
     })
   }

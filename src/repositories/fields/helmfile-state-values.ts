@@ -1,5 +1,5 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { memoize } from '../evaluate/memoize.ts'
 import {
   getStringOrEmpty,
@@ -50,7 +50,7 @@ export function createStateValueAppender(
   return (section) => {
     const condition = getTracedValue(section, ['condition'])
     return mapScalarsAndKeys(section, (scalar) => {
-      const readsStateValues = scalar === condition || isPlaceholder(scalar.value)
+      const readsStateValues = scalar === condition || hasExternalPlaceholder(scalar.value)
       if (!readsStateValues) return scalar
       const expression = String(scalar.value)
       return { ...scalar, value: expression + getAppendedLines(expression) }

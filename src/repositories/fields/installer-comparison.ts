@@ -6,7 +6,7 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 // Flux, Argo CD, Terraform or Helmfile objects that install it.
 
 /** One side of a change: the release before it, or after it. */
-export interface ReleaseVersion {
+export interface ReleaseSide {
   /** Null if this side has only values. The installer is then assumed to stay as the other side has it. */
   readonly definition: InstallerDefinition | null
   /** The chart version: an exact one or a range. */
@@ -16,12 +16,12 @@ export interface ReleaseVersion {
 
 /** Both sides of a change. */
 export interface InstallerComparison {
-  readonly before: ReleaseVersion & { readonly definition: InstallerDefinition }
-  readonly after: ReleaseVersion & { readonly definition: InstallerDefinition }
+  readonly before: ReleaseSide & { readonly definition: InstallerDefinition }
+  readonly after: ReleaseSide & { readonly definition: InstallerDefinition }
   /**
    * Predicts what happens to the release if one of its owners no longer applies it. An owner is an object
    * that applies the release's own object, such as a Flux Kustomization. The prediction needs the whole
    * repository.
    */
-  readonly findRemoval?: ((owner: InstallerObject) => RemovalOutcome | null) | undefined
+  readonly predictOwnerLoss?: ((owner: InstallerObject) => RemovalOutcome | null) | undefined
 }

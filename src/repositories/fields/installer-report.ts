@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
 import { createEffect, summariseEffect } from '../../core/cluster/changes/effect.ts'
-import type { EffectName } from '../../core/cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import type { FileLine } from '../evaluate/traced.ts'
 import type { InstallerDefinition, InstallerField, InstallerObject } from './installer-object.ts'
@@ -45,7 +45,7 @@ export const emptyInstallerReport: InstallerReport = { changes: [], uncheckedFie
 /** The consequence of changing one field. */
 export type Verdict = Pick<InstallerChange, 'explanation' | 'effect' | 'isUnknown'>
 
-export const createEffectVerdict = (name: EffectName, detail = ''): Verdict => ({
+export const createEffectVerdict = (name: EffectId, detail = ''): Verdict => ({
   explanation: `${summariseEffect(name)} ${detail}`.trim(),
   effect: createEffect(name),
   isUnknown: false,
@@ -108,7 +108,7 @@ export const isHarmful = ({ effect }: InstallerChange): boolean => effect?.sever
 
 /** Lists the effects of the changed fields, each only once. */
 export function listInstallerFieldEffects({ changes }: InstallerReport): readonly ChangeEffect[] {
-  const effectsByName = new Map<EffectName, ChangeEffect>()
+  const effectsByName = new Map<EffectId, ChangeEffect>()
   for (const { effect } of changes) {
     if (effect) effectsByName.set(effect.name, effect)
   }
@@ -132,7 +132,7 @@ export function addInstallerEffects(
   return [...listInstallerFieldEffects(report), ...certainEffects]
 }
 
-const effectTitles: Partial<Record<EffectName, () => string>> = {
+const effectTitles: Partial<Record<EffectId, () => string>> = {
   'release-uninstalled': () => t`Helmfile uninstalls the release`,
   'owner-changed': () => t`Flux may uninstall the release`,
   'chart-renamed': () => t`Flux uninstalls the release`,

@@ -1,7 +1,7 @@
 import { isVclusterChart } from '../../core/exchange/import/releases.ts'
 import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
-import { findReferencePath, findFluxSources } from '../evaluate/flux/referred-sources.ts'
+import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'
 import type { AppliedObject } from '../evaluate/traced-cluster.ts'
 import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
@@ -13,8 +13,8 @@ import {
   type TracedMap,
 } from '../evaluate/traced.ts'
 import type { InstallerObject } from './installer-object.ts'
-import { argoTables } from './tables/argo-cd.ts'
-import { fluxTables, ociChartTable } from './tables/flux.ts'
+import { argoFieldRoles } from './tables/argo-cd.ts'
+import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 
 // Converts the Flux and Argo CD objects that install a release to `InstallerObject`s, so that they can be
 // compared field by field before and after a change. The `pairingKey` of an object finds its counterpart
@@ -44,7 +44,9 @@ interface Application {
  * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
  * @param appliedObjects the release's own object, followed by its owners, the nearest first
  */
-export function describeLineage(appliedObjects: readonly AppliedObject[]): readonly InstallerObject[] {
+export function convertReleaseObjectAndOwners(
+  appliedObjects: readonly AppliedObject[],
+): readonly InstallerObject[] {
   const [releaseObject, ...owners] = appliedObjects.filter(({ object }) => isSupportedKind(object))
   if (!releaseObject) return []
   return [
@@ -57,7 +59,7 @@ export function describeLineage(appliedObjects: readonly AppliedObject[]): reado
  * Converts a HelmRelease, Application or ApplicationSet that is read without its repository.
  * @param otherObjects the objects of the same files, among which its Flux sources are searched
  */
-export function describeSingleObject(
+export function convertObjectInDocument(
   document: TracedValue,
   objectPath: Path,
   otherObjects: readonly TracedMap[],
@@ -74,7 +76,7 @@ export function describeSingleObject(
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
   if (template) return [...convertApplicationSet(object, template), ...embeddingOwners]
 
-  const sources = findFluxSources(object, objectStore)
+  const sources = listFluxSourceChain(object, objectStore)
   return [...convertWithSources({ object, sources }, { isOwner: false }), ...embeddingOwners]
 }
 
@@ -134,10 +136,10 @@ function convertFluxSources(
   for (const source of sources) {
     const kind = getKind(source)
     const isOciChart = kind === 'OCIRepository' && parent.kind === 'HelmRelease'
-    const fieldRoles = isOciChart ? ociChartTable : findFieldRoles(kind)
+    const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
     const referrer = convertedSources.at(-1) ?? parent
-    const referringPath = findReferencePath(referrer.content)?.join('.') ?? ''
+    const referringPath = findSourceReferenceField(referrer.content)?.join('.') ?? ''
     convertedSources.push({
       kind,
       name: getName(source),
@@ -161,7 +163,7 @@ function convertApplication({
   isOwner,
 }: Application): readonly InstallerObject[] {
   const objects: InstallerObject[] = [
-    { ...identity, fieldRoles: argoTables.Application, content, contentPath, isOwner },
+    { ...identity, fieldRoles: argoFieldRoles.Application, content, contentPath, isOwner },
   ]
   const sourcePaths = listArgoSourcePaths(content)
   for (const sourcePath of sourcePaths) {
@@ -176,7 +178,7 @@ function convertApplication({
     objects.push({
       ...identity,
       pairingKey: `${identity.pairingKey} ${isGitSource ? 'files' : 'chart'}`,
-      fieldRoles: isGitSource ? argoTables.gitSource : argoTables.chartSource,
+      fieldRoles: isGitSource ? argoFieldRoles.gitSource : argoFieldRoles.chartSource,
       content: source,
       contentPath: [...contentPath, ...sourcePath],
     })
@@ -217,8 +219,8 @@ function isSupportedKind(object: TracedMap): boolean {
 }
 
 function findFieldRoles(kind: string): InstallerObject['fieldRoles'] | undefined {
-  if (kind === 'Application' || kind === 'ApplicationSet') return argoTables[kind]
-  return Object.hasOwn(fluxTables, kind) ? fluxTables[kind] : undefined
+  if (kind === 'Application' || kind === 'ApplicationSet') return argoFieldRoles[kind]
+  return Object.hasOwn(fluxFieldRolesByKind, kind) ? fluxFieldRolesByKind[kind] : undefined
 }
 
 function getKind(object: TracedMap): string {

@@ -1,11 +1,11 @@
-import { type Body, parseHclBody } from '../../core/exchange/import/hcl.ts'
+import { type HclBody, parseHclBody } from '../../core/exchange/import/hcl.ts'
 import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { indexTextPositions } from '../../core/text/values/positions.ts'
 import { getStringOrEmpty } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
-import { terraformTables } from './tables/terraform.ts'
+import { terraformFieldRoles } from './tables/terraform.ts'
 import { readTerraformFolder, type TerraformFolder } from './terraform-folders.ts'
 import {
   resolveTerraformValue,
@@ -37,7 +37,7 @@ const maxOpeningLength = 500
  * the addresses that `moved` blocks rename.
  * @param call null if no other folder calls the folder of the release as a module
  */
-export function describeTerraform(
+export function collectTerraformBlocks(
   declaration: TerraformDefinition,
   releaseFile: NamedFile,
   call: TerraformCall | null,
@@ -101,7 +101,7 @@ function convertRelease(
     kind: declaration.type,
     name: declaration.label,
     pairingKey: 'release',
-    fieldRoles: isRemoteModule ? terraformTables.otherModule : terraformTables.release,
+    fieldRoles: isRemoteModule ? terraformFieldRoles.remoteModule : terraformFieldRoles.release,
     content: traceTerraformBlock(body, {
       fileName: file.name,
       fileText: declaration.text,
@@ -116,7 +116,7 @@ function convertRelease(
  * arguments of the release may be only one map in that block, as in `module "apps" { source = "…", shop = {
  * chart = "vcluster" } }`. An argument that is itself such a map is left out.
  */
-function buildRemoteModuleBody({ body, text, line }: TerraformDefinition): Body {
+function buildRemoteModuleBody({ body, text, line }: TerraformDefinition): HclBody {
   const {
     source = null,
     providers = null,
@@ -148,7 +148,7 @@ function convertModuleCall(
     kind: 'module',
     name: block.label,
     pairingKey: 'module',
-    fieldRoles: terraformTables.localModule,
+    fieldRoles: terraformFieldRoles.localModule,
     content: traceTerraformBlock(block.body, {
       fileName: file.name,
       fileText: file.text,
@@ -162,7 +162,7 @@ function convertModuleCall(
 function parseModuleBlock(
   fileText: string,
   lineIndex: number,
-): { readonly label: string; readonly body: Body } | null {
+): { readonly label: string; readonly body: HclBody } | null {
   const lineStart = indexTextPositions(fileText).lineStarts[lineIndex] ?? 0
   const match = moduleOpeningPattern.exec(fileText.slice(lineStart, lineStart + maxOpeningLength))
   if (!match) return null
@@ -193,7 +193,7 @@ function findProvider(
     kind: 'provider',
     name,
     pairingKey: 'provider',
-    fieldRoles: terraformTables.provider,
+    fieldRoles: terraformFieldRoles.provider,
     content,
     referringField: { key: referringBlock.pairingKey, field: referringArgument },
   }

@@ -1,6 +1,6 @@
-import type { Body } from '../../core/exchange/import/hcl.ts'
+import type { HclBody } from '../../core/exchange/import/hcl.ts'
 import { findHclEntry } from '../../core/exchange/import/hcl-positions.ts'
-import { collectTerraformDependencies } from '../../core/exchange/import/index.ts'
+import { collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
 import { fillTerraformVariables } from '../../core/exchange/import/terraform-defaults.ts'
 import type { Json } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -39,7 +39,7 @@ const wholeExpressionPattern = /^\$\{(?<expression>.*)\}$/
  * Converts the arguments and nested blocks of a block to the fields of a map. So the block `kubernetes {` of
  * Helm provider 2 equals the argument `kubernetes = {` of provider 3.
  */
-export function traceTerraformBlock({ attributes, blocks }: Body, context: BlockContext): TracedMap {
+export function traceTerraformBlock({ attributes, blocks }: HclBody, context: BlockContext): TracedMap {
   const blockLocation = { file: context.fileName, line: context.lineIndex + 1 }
   const fields = traceArguments(attributes, context)
   // A block `dynamic "set"` counts as a block `set`.
@@ -62,7 +62,7 @@ export function resolveTerraformValue<Value extends Json>(
   if (typeof value !== 'string' || !value.includes('${')) return value
   const { text } = fillTerraformVariables(value, variables)
   if (!variableReferencePattern.test(text)) return text
-  const definitions = collectTerraformDependencies(text, (name) => variables.get(name) ?? null)
+  const definitions = collectDependencyJsonByName(text, (name) => variables.get(name) ?? null)
   return [text, ...definitions.values()].join('\n')
 }
 
@@ -72,7 +72,7 @@ export function unwrapTerraformExpression(text: string): string {
 }
 
 /** An argument whose position is unknown gets the line of its block. */
-function traceArguments(attributes: Body['attributes'], context: BlockContext): Map<string, TracedValue> {
+function traceArguments(attributes: HclBody['attributes'], context: BlockContext): Map<string, TracedValue> {
   const { lineStarts } = indexTextPositions(context.fileText)
   const argumentsByName = new Map<string, TracedValue>()
   for (const [name, value] of Object.entries(attributes)) {

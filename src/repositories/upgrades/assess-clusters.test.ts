@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import {
-  writeReadyUpgrades,
+  computeFilesForReadyUpgrades,
   type AssessedCluster,
   formatUpgradeMarkdown,
   isUpgradable,
-  createStepFile,
+  createUpgradedFile,
   assessClusters,
 } from '../index.ts'
-import { writeNextUpgrade } from './cluster-change.ts'
+import { computeFilesForNextUpgrade } from './cluster-change.ts'
 
 const today = '2026-09-01'
 
@@ -57,7 +57,7 @@ test.each<[string, Readonly<Record<string, string>>]>([
   const { clusters, opened } = await survey({ 'a/release.yaml': referring, ...others }, '0.34')
   expect(clusters.map(({ file }) => file.name)).toEqual(['a/release.yaml'])
   expect(clusters[0]?.blockers.map(({ title }) => title)).not.toContain('Values elsewhere')
-  const { files } = await writeReadyUpgrades(
+  const { files } = await computeFilesForReadyUpgrades(
     opened,
     clusters.map((cluster) => ({ ...cluster, needsDecision: false })),
   )
@@ -142,21 +142,21 @@ test('a step changes only the lines that must change', async () => {
   const { clusters } = await survey({ 'a.yaml': text })
   const next = clusters[0]?.nextUpgrade
   if (!next) throw new Error('no step')
-  const step: Parameters<typeof createStepFile>[1] = {
-    release: 'a',
+  const step: Parameters<typeof createUpgradedFile>[1] = {
+    releaseName: 'a',
     catalog: next.to.catalog,
     values: next.values,
   }
-  expect(await createStepFile(text, step)).toEqual({
+  expect(await createUpgradedFile(text, step)).toEqual({
     text: text.replace('0.35.3', '0.36.1').replace(snapshots, ''),
     kind: 'file',
-    hasVersion: true,
+    hasNewChartVersion: true,
   })
   const set = text
     .replace('  values:', '  postRenderers: []\n  values:')
     .replace(snapshots, '    deploy: &a {}\n')
-  expect((await createStepFile(set, step)).kind).toBe('file')
-  expect(await createStepFile(null, step)).toMatchObject({ kind: 'values', hasVersion: false })
+  expect((await createUpgradedFile(set, step)).kind).toBe('file')
+  expect(await createUpgradedFile(null, step)).toMatchObject({ kind: 'values', hasNewChartVersion: false })
 })
 
 test('several clusters in one file get their steps together, without those that need a decision', async () => {
@@ -165,7 +165,7 @@ test('several clusters in one file get their steps together, without those that 
     'a.yaml': text,
     'b.yaml': helmRelease('b', '0.35.3', snapshots),
   })
-  const { files, leftOut } = await writeReadyUpgrades(opened, clusters)
+  const { files, leftOut } = await computeFilesForReadyUpgrades(opened, clusters)
   expect(files.map(({ after }) => after)).toEqual([
     text.replace('0.30.1', '0.31.3').replace('0.31.0', '0.32.3'),
   ])
@@ -180,7 +180,7 @@ test('leaves values that come from a Secret out of the text for a pull request',
   const { clusters, opened } = await survey({ 'release.yaml': release, 'secret.yaml': secret })
   const [cluster] = clusters.filter(isUpgradable)
   const text = cluster
-    ? formatUpgradeMarkdown(cluster, await writeNextUpgrade(opened, clusters, cluster))
+    ? formatUpgradeMarkdown(cluster, await computeFilesForNextUpgrade(opened, clusters, cluster))
     : ''
   expect(text).toContain('some values come from a Secret')
   expect(text).not.toContain('project-x')

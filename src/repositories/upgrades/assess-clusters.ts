@@ -1,28 +1,28 @@
-import type { RunningOutcome } from '../../core/cluster/host/running-outcomes.ts'
+import type { RunningClusterHealth } from '../../core/cluster/host/running-outcomes.ts'
 import type { InstallerId } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { defaultConfig } from '../../core/config.ts'
 import { adviseVersion, type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
-import type { FastEncodings } from '../../core/text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
 import {
   dropHeaderVersion,
-  getHeaderVersion,
+  getVersionKnownOnlyFromHeader,
   type ImportedRelease,
 } from '../../core/exchange/import/index.ts'
-import { isConnectedToPlatform } from '../../core/checks/rules/values/licence.ts'
+import { isConnectedToVclusterPlatform } from '../../core/checks/rules/values/licence.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { countLeading } from '../../core/text/basics.ts'
-import { deriveInstallerFields } from './command-files.ts'
+import { countLeadingMatches } from '../../core/text/basics.ts'
+import { deriveInstallerDetailsFromFiles } from './command-files.ts'
 import type { NamedFile } from './identify.ts'
 import { guessClusterName } from './labels.ts'
-import { findVersionFiles } from './version-files.ts'
+import { mapValuesFilesToVersionScripts } from './version-files.ts'
 import { type Blocker, type UpgradeOutlook, findUpgradeOutlook } from './next-step.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
-import { findDefinition } from '../fields/find-definition.ts'
+import { findInstallerDefinition } from '../fields/find-definition.ts'
 import {
   describeInstallerChange,
   emptyInstallerReport,
@@ -54,7 +54,7 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   /**
    * Null if it does not run, or if nothing is known about what runs. `compareWithRunningClusters` sets it.
    */
-  readonly runningHealth: Pick<RunningOutcome, 'state' | 'text'> | null
+  readonly runningHealth: Pick<RunningClusterHealth, 'state' | 'text'> | null
   /** How the running cluster differs from its file, or null. `compareWithRunningClusters` sets it. */
   readonly driftDescription: string | null
 }
@@ -75,7 +75,7 @@ export interface AssessmentOptions {
    */
   readonly runningClusters?: readonly RunningVirtualCluster[] | undefined
   /** Faster implementations of the encodings that the chart's templates use. */
-  readonly codec?: FastEncodings
+  readonly codec?: ChartRenderEncoders
   /**
    * Called after each batch of files with the result so far and the number of files read. Return false to
    * stop.
@@ -95,7 +95,7 @@ export async function assessClusters(
     fileOutcomes: [],
     unrelatedGapCount: 0,
   }
-  const versionFileByFile = findVersionFiles(files)
+  const versionFileByFile = mapValuesFilesToVersionScripts(files)
   for await (const batch of importClustersInBatches(files)) {
     let { clusters } = assessment
     for (const cluster of batch.clusters) {
@@ -125,7 +125,7 @@ function insertSorted(
   newCluster: AssessedCluster,
 ): readonly AssessedCluster[] {
   const belongsBeforeNewCluster = (cluster: AssessedCluster) => compareByUrgency(cluster, newCluster) <= 0
-  const insertIndex = countLeading(sortedClusters, belongsBeforeNewCluster)
+  const insertIndex = countLeadingMatches(sortedClusters, belongsBeforeNewCluster)
   return sortedClusters.toSpliced(insertIndex, 0, newCluster)
 }
 
@@ -189,7 +189,7 @@ export async function assessCluster(
     releaseIdInFile: cluster.releaseIdInFile,
     installerTool: importedRelease.installer?.tool ?? null,
     version: cluster.version,
-    versionFromComment: getHeaderVersion(importedRelease),
+    versionFromComment: getVersionKnownOnlyFromHeader(importedRelease),
     support:
       chartMinor === null
         ? null
@@ -251,7 +251,10 @@ const toMinorVersion = (version: string): string => version.replace(versionPatte
 
 /** Collects the facts that decide how long a chart version is supported. */
 function buildSupportContext({ kind, values }: ImportedRelease, { today }: AssessmentOptions) {
-  return { today, hasPlatform: isConnectedToPlatform({ hasVclusterPlatform: kind === 'platform', values }) }
+  return {
+    today,
+    hasPlatform: isConnectedToVclusterPlatform({ hasVclusterPlatform: kind === 'platform', values }),
+  }
 }
 
 /** Plans the next upgrade. If the current version is unknown or unsupported, a blocker says so instead. */
@@ -273,7 +276,7 @@ async function assessUpgrade(
   const runningRelease = {
     importedRelease: { ...importedRelease, exactChartVersion: isOnlyMinorKnown ? null : version },
     chartMinor,
-    installerOverrides: deriveInstallerFields({ file, tracedCluster, importedRelease }),
+    installerOverrides: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
     release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
   }
   const isNewCluster = false
@@ -289,7 +292,7 @@ function checkInstallerFields(
   nextUpgrade: UpgradeOutlook['nextUpgrade'],
   files: readonly NamedFile[],
 ): InstallerReport {
-  const definition = findDefinition({ file, importedRelease, tracedCluster }, files)
+  const definition = findInstallerDefinition({ file, importedRelease, tracedCluster }, files)
   if (!nextUpgrade) return emptyInstallerReport
   return compareInstallers(
     { definition, version, values: importedRelease.values },

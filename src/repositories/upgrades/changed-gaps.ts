@@ -8,11 +8,11 @@ import type { RepositorySnapshot } from './repository-state.ts'
 /** A gap that a change touches. It exists before the change, after it, or both. */
 export interface ChangedGap {
   /** Says which file has the gap, and why. */
-  readonly fault: ImportProblem
+  readonly problem: ImportProblem
   /** The list is empty if the change only causes or ends the gap. */
-  readonly changed: readonly string[]
-  readonly isOld: boolean
-  readonly isNew: boolean
+  readonly changedFilePaths: readonly string[]
+  readonly existsBefore: boolean
+  readonly existsAfter: boolean
 }
 
 /** What we have collected about one gap from both snapshots. */
@@ -32,10 +32,10 @@ export function findChangedGaps(
     const isInOneSnapshot = snapshotsWithGap.size === 1
     if (!isInOneSnapshot && changedFilePaths.size === 0) continue
     changedGaps.push({
-      fault: problem,
-      changed: [...changedFilePaths],
-      isOld: snapshotsWithGap.has(before),
-      isNew: snapshotsWithGap.has(after),
+      problem,
+      changedFilePaths: [...changedFilePaths],
+      existsBefore: snapshotsWithGap.has(before),
+      existsAfter: snapshotsWithGap.has(after),
     })
   }
   return changedGaps
@@ -46,7 +46,7 @@ function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): rea
   const gapsByKey = new Map<string, GapRecord>()
   // The new snapshot goes first, so that a gap in both snapshots is described as it is after the change.
   for (const snapshot of [after, before]) {
-    for (const problem of snapshot.faults) {
+    for (const problem of snapshot.importProblems) {
       const key = formatGapKey(problem, snapshot)
       const gap = gapsByKey.get(key) ?? { problem, changedFilePaths: new Set(), snapshotsWithGap: new Set() }
       gapsByKey.set(key, gap)
@@ -72,9 +72,11 @@ function formatGapKey(
 }
 
 function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnapshot): ReadonlySet<string> {
-  const allPaths = new Set([...before.files.keys(), ...after.files.keys()])
+  const allPaths = new Set([...before.filesByPath.keys(), ...after.filesByPath.keys()])
   return new Set(
-    [...allPaths].filter((filePath) => !isSameFile(before.files.get(filePath), after.files.get(filePath))),
+    [...allPaths].filter(
+      (filePath) => !isSameFile(before.filesByPath.get(filePath), after.filesByPath.get(filePath)),
+    ),
   )
 }
 

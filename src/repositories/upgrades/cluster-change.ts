@@ -3,7 +3,7 @@ import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import {
   restoreByteOrderMark,
-  describeChangedBystanders,
+  describeOtherChangedReleases,
   listManualInstructions,
 } from '../edit/describe-edits.ts'
 import { findVersionLine } from '../edit/line-edits.ts'
@@ -13,7 +13,7 @@ import {
   computeEditedFiles,
   type EditedFilesResult,
 } from '../edit/write-back.ts'
-import { type ChangedFile, formatChangeMarkdown } from './markdown.ts'
+import { type ChangedFile, formatPullRequestComment } from './markdown.ts'
 import type { NextUpgrade } from './next-step.ts'
 import { formatFileLine } from '../evaluate/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -35,7 +35,7 @@ export const isUpgradable = (cluster: AssessedCluster): cluster is UpgradableClu
  * Returns the files after a virtual cluster's next step. Clusters that share its version line take their
  * steps with it.
  */
-export function writeNextUpgrade(
+export function computeFilesForNextUpgrade(
   openedFiles: readonly NamedFile[],
   allClusters: readonly AssessedCluster[],
   chosenCluster: UpgradableCluster,
@@ -56,7 +56,7 @@ export function writeNextUpgrade(
  * Returns the files that change with all steps that need no decision, and the labels of the clusters that are
  * left out. A version that several clusters share is changed only if all of them are ready for it.
  */
-export async function writeReadyUpgrades(
+export async function computeFilesForReadyUpgrades(
   openedFiles: readonly NamedFile[],
   allClusters: readonly AssessedCluster[],
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
@@ -107,13 +107,13 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     to,
     effects: plan.effects,
     plan,
-    missing: blockersWithUnreadableValues.map(({ text }) => text),
-    installer: cluster.installerReport,
+    unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
+    installerReport: cluster.installerReport,
   }
   // The lines of a file with this flag are not shown. Its type allows only true and undefined.
   const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
   const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
-  return formatChangeMarkdown(change, changedFiles, listMarkdownNotes(cluster, editResult))
+  return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
 }
 
 /**
@@ -133,7 +133,7 @@ function listMarkdownNotes(
     notes.push(...manualInstructions.map((text) => escapeMarkdownText(text)))
   }
   if (otherChangedReleases.length > 0)
-    notes.push(escapeMarkdownText(describeChangedBystanders(otherChangedReleases)))
+    notes.push(escapeMarkdownText(describeOtherChangedReleases(otherChangedReleases)))
   return notes
 }
 

@@ -3,7 +3,7 @@ import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { findTerraformInputs } from './terraform-inputs.ts'
-import type { InstallerDetails } from '../../core/config.ts'
+import type { InstallerDetails } from '../../core/index.ts'
 
 // An upgrade plan prints commands such as `helm upgrade --values …` or `kubectl apply --filename …`. This
 // file derives the details that these commands need from the user's files: the file names to use, whether
@@ -25,7 +25,7 @@ const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
  * Returns the details that the files of a virtual cluster reveal. All other details are left out.
  * @param openedFiles empty if only a pasted text is known
  */
-export function deriveInstallerFields(
+export function deriveInstallerDetailsFromFiles(
   {
     file,
     tracedCluster,
@@ -87,8 +87,10 @@ function findStartingFilePath({ gitOpsOwners, comparisonKey, file }: TracedClust
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
 function syncsOrRollsBackAutomatically({ fields }: GitOpsOwner): boolean {
-  if (fields.text('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false') return false
-  return fields.has('spec', 'syncPolicy', 'automated') || fields.has('spec', 'upgrade', 'remediation')
+  if (fields.findScalarField('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false') return false
+  return (
+    fields.hasField('spec', 'syncPolicy', 'automated') || fields.hasField('spec', 'upgrade', 'remediation')
+  )
 }
 
 /**
@@ -101,7 +103,7 @@ function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClus
   // The comparison key differs from the file if a kustomization lists the file. It also differs if Argo CD
   // runs in another cluster than the host, for which we know no kubectl context.
   if (comparisonKey !== outermostOwner.file) return false
-  if (!outermostOwner.fields.has('metadata', 'namespace')) return false
+  if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 
   const { name, text } = getFile(outermostOwner.file)
   if (chartTemplateFilePattern.test(name)) return false

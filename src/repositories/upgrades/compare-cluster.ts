@@ -3,7 +3,7 @@ import { compareInstallersInRepository } from '../fields/compare-installers.ts'
 import type { InstallerComparison } from '../fields/installer-comparison.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 import { type IdentityChange, compareIdentities } from './identity.ts'
-import type { ReleaseSnapshot } from './repository-state.ts'
+import type { ClusterSnapshot } from './repository-state.ts'
 
 // Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
 // repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.
@@ -24,18 +24,18 @@ export type UnknownReason =
 /** How a change of the repository affects one virtual cluster. */
 export interface ClusterChange {
   /** Null if the cluster is added. */
-  readonly before: ReleaseSnapshot | null
+  readonly before: ClusterSnapshot | null
   /** Null if the cluster is removed. */
-  readonly after: ReleaseSnapshot | null
+  readonly after: ClusterSnapshot | null
   /** This is `after`, or `before` for a removed cluster. */
-  readonly state: ReleaseSnapshot
+  readonly latestSnapshot: ClusterSnapshot
   /** The names of encrypted values whose text has changed. Their effect cannot be determined. */
-  readonly missing: readonly string[]
+  readonly changedEncryptedNames: readonly string[]
   /** For a removed cluster: how the virtual cluster that replaces it differs. */
-  readonly identity: readonly IdentityChange[]
-  readonly unknown: readonly UnknownReason[]
+  readonly identityChanges: readonly IdentityChange[]
+  readonly unknownReasons: readonly UnknownReason[]
   /** The consequences of its installer's fields for the change. */
-  readonly installer: InstallerReport
+  readonly installerReport: InstallerReport
   /** Its Namespace is removed from Git, and nothing stops Flux or Argo CD from deleting it. */
   readonly losesNamespace?: boolean
 }
@@ -56,10 +56,10 @@ export interface GapUncertainty {
  * @param predictOwnerLoss predicts what happens to the cluster if a Flux Kustomization no longer applies it
  */
 export function compareClusterSnapshots(
-  before: ReleaseSnapshot,
-  after: ReleaseSnapshot | null,
+  before: ClusterSnapshot,
+  after: ClusterSnapshot | null,
   uncertainty: GapUncertainty,
-  predictOwnerLoss: InstallerComparison['findRemoval'],
+  predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
   const isRemoved = !after || (hasInstaller(before) && hasNoInstaller(after))
   if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
@@ -78,7 +78,7 @@ export function compareClusterSnapshots(
   if (identityChanges.length > 0) {
     const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
     const addition = reportOnlyNewCluster(after, { mayBeHiddenBefore: false })
-    return [{ ...removal, identity: isFullyEvaluated(before) ? identityChanges : [] }, addition]
+    return [{ ...removal, identityChanges: isFullyEvaluated(before) ? identityChanges : [] }, addition]
   }
 
   const update = reportUpdate(before, after, uncertainty, predictOwnerLoss)
@@ -87,49 +87,50 @@ export function compareClusterSnapshots(
 
 /** Reports a cluster without a snapshot before the change. It is added, unless a gap hid it. */
 export function reportOnlyNewCluster(
-  cluster: ReleaseSnapshot,
+  cluster: ClusterSnapshot,
   { mayBeHiddenBefore }: Pick<GapUncertainty, 'mayBeHiddenBefore'>,
 ): ClusterChange {
   const addition: ClusterChange = { ...createEmptyChange(cluster), after: cluster }
-  if (!isFullyEvaluated(cluster)) return { ...addition, unknown: ['new-state'] }
-  return { ...addition, unknown: mayBeHiddenBefore ? ['old-state'] : [] }
+  if (!isFullyEvaluated(cluster)) return { ...addition, unknownReasons: ['new-state'] }
+  return { ...addition, unknownReasons: mayBeHiddenBefore ? ['old-state'] : [] }
 }
 
 /** Reports a cluster without a snapshot after the change. It is removed, unless a gap hides it. */
 function reportOnlyOldCluster(
-  cluster: ReleaseSnapshot,
+  cluster: ClusterSnapshot,
   { mayBeHiddenAfter }: Pick<GapUncertainty, 'mayBeHiddenAfter'>,
 ): ClusterChange {
   const removal: ClusterChange = { ...createEmptyChange(cluster), before: cluster }
-  if (!isFullyEvaluated(cluster)) return { ...removal, unknown: ['old-state'] }
-  return { ...removal, unknown: mayBeHiddenAfter ? ['new-state'] : [] }
+  if (!isFullyEvaluated(cluster)) return { ...removal, unknownReasons: ['old-state'] }
+  return { ...removal, unknownReasons: mayBeHiddenAfter ? ['new-state'] : [] }
 }
 
-function createEmptyChange(cluster: ReleaseSnapshot): ClusterChange {
+function createEmptyChange(cluster: ClusterSnapshot): ClusterChange {
   return {
     before: null,
     after: null,
-    missing: [],
-    identity: [],
-    unknown: [],
-    installer: emptyInstallerReport,
-    state: cluster,
+    changedEncryptedNames: [],
+    identityChanges: [],
+    unknownReasons: [],
+    installerReport: emptyInstallerReport,
+    latestSnapshot: cluster,
   }
 }
 
 /** Compares a release that stays the same one. Returns null if nothing about it changes. */
 function reportUpdate(
-  before: ReleaseSnapshot,
-  after: ReleaseSnapshot,
+  before: ClusterSnapshot,
+  after: ClusterSnapshot,
   { hasChangedGapInFile }: GapUncertainty,
-  predictOwnerLoss: InstallerComparison['findRemoval'],
+  predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): ClusterChange | null {
   const hasSameSettings = before.version === after.version && isSameJson(before.values, after.values)
   const changedEncryptedNames = listChangedEncryptedNames(before, after)
 
   const unknownReasons: UnknownReason[] = []
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
-  if (!areSetsEqual(before.references, after.references)) unknownReasons.push('references')
+  if (!areSetsEqual(before.unreadableValueNames, after.unreadableValueNames))
+    unknownReasons.push('references')
   const changesOnlyInGap = hasSameSettings && hasChangedGapInFile
   if (changesOnlyInGap || !haveSameUnevaluatedInputs(before, after)) unknownReasons.push('inputs')
 
@@ -141,19 +142,19 @@ function reportUpdate(
 
   if (!isFullyEvaluated(after)) unknownReasons.push('new-state')
   return {
-    state: after,
+    latestSnapshot: after,
     before,
     after,
-    missing: changedEncryptedNames,
-    identity: [],
-    installer: installerReport,
+    changedEncryptedNames,
+    identityChanges: [],
+    installerReport,
     losesNamespace,
-    unknown: unknownReasons,
+    unknownReasons,
   }
 }
 
 /** Lists the names of the encrypted values that both snapshots have, but with different texts. */
-function listChangedEncryptedNames(before: ReleaseSnapshot, after: ReleaseSnapshot): readonly string[] {
+function listChangedEncryptedNames(before: ClusterSnapshot, after: ClusterSnapshot): readonly string[] {
   const names: string[] = []
   for (const [name, newText] of after.encryptedTexts) {
     const oldText = before.encryptedTexts.get(name)
@@ -166,21 +167,21 @@ function listChangedEncryptedNames(before: ReleaseSnapshot, after: ReleaseSnapsh
  * Checks whether the inputs that we could not evaluate, such as a script's variables, have the same text in
  * both snapshots.
  */
-function haveSameUnevaluatedInputs(before: ReleaseSnapshot, after: ReleaseSnapshot): boolean {
+function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   // A change of an evaluated file already shows in the values.
-  const evaluatedFilePaths = new Set([...before.evaluatedPaths, ...after.evaluatedPaths])
-  const summariseInputs = ({ unevaluatedInputs }: ReleaseSnapshot) =>
+  const evaluatedFilePaths = new Set([...before.evaluatedFilePaths, ...after.evaluatedFilePaths])
+  const summariseInputs = ({ unevaluatedInputs }: ClusterSnapshot) =>
     unevaluatedInputs
       // The fingerprint is empty if everything was evaluated.
-      .filter((inputs) => inputs.text !== '')
+      .filter((inputs) => inputs.fingerprint !== '')
       .map((inputs) => ({
-        fingerprint: inputs.text,
-        unevaluatedFiles: inputs.files.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
+        fingerprint: inputs.fingerprint,
+        unevaluatedFiles: inputs.mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
       }))
   return isSameJson(summariseInputs(before), summariseInputs(after))
 }
 
-function isNamespacePruned(before: ReleaseSnapshot, after: ReleaseSnapshot): boolean {
+function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   const wasPrunable = before.isNamespacePrunable === true
   const hasNamespaceLeftGit = after.isNamespacePrunable === undefined
   return !hasNoInstaller(before) && wasPrunable && hasNamespaceLeftGit
@@ -190,15 +191,15 @@ function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): 
   return first.size === second.size && [...first].every((name) => second.has(name))
 }
 
-function hasInstaller({ isInstallerFound }: ReleaseSnapshot): boolean {
+function hasInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === true
 }
 
-function hasNoInstaller({ isInstallerFound }: ReleaseSnapshot): boolean {
+function hasNoInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === false
 }
 
 /** `isInstallerFound` is null if a gap may contain the installer of the cluster. */
-function isFullyEvaluated({ isInstallerFound }: ReleaseSnapshot): boolean {
+function isFullyEvaluated({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound !== null
 }

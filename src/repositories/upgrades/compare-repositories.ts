@@ -6,14 +6,14 @@ import {
   type GapUncertainty,
   reportOnlyNewCluster,
 } from './compare-cluster.ts'
-import { dropHeaderVersions, preventHeaderDowngrade } from './header-versions.ts'
+import { ignoreAllCommentVersions, preventDowngradeByComment } from './header-versions.ts'
 import { createUniqueLabels } from './labels.ts'
 import type { ImportProblem } from './import-problems.ts'
 import { hasUnknownLoop, matchClusterSnapshots } from './match-clusters.ts'
 import type { RemovalOutcome } from './pruning.ts'
-import { findOutcomeOfMove, predictRemoval } from './removal.ts'
+import { predictOutcomeOfMove, predictRemoval } from './removal.ts'
 import {
-  type ReleaseSnapshot,
+  type ClusterSnapshot,
   createRepositorySnapshot,
   type RepositorySnapshot,
   type RepositoryVersion,
@@ -35,10 +35,10 @@ export interface RepositoryDifference {
   /** The virtual clusters that the change affects. */
   readonly clusters: readonly ClusterDifference[]
   /** The number of virtual clusters that stay as they are. */
-  readonly unchanged: number
+  readonly unchangedCount: number
   /** The parts that could not be evaluated after the change. */
-  readonly faults: readonly ImportProblem[]
-  readonly gaps: readonly ChangedGap[]
+  readonly importProblems: readonly ImportProblem[]
+  readonly changedGaps: readonly ChangedGap[]
 }
 
 interface SnapshotPair {
@@ -60,39 +60,39 @@ export async function compareRepositories(
   let oldSnapshot = await createRepositorySnapshot(oldVersion)
   let newSnapshot = await createRepositorySnapshot(newVersion)
   if (ignoresHeaders) {
-    oldSnapshot = dropHeaderVersions(oldSnapshot)
-    newSnapshot = dropHeaderVersions(newSnapshot)
+    oldSnapshot = ignoreAllCommentVersions(oldSnapshot)
+    newSnapshot = ignoreAllCommentVersions(newSnapshot)
   }
   const changedGaps = findChangedGaps(oldSnapshot, newSnapshot)
   const { changes, unchangedClusters } = compareAllClusters({ oldSnapshot, newSnapshot, changedGaps })
 
   // Unchanged clusters get labels too, so that one with the same name is not mistaken for a cluster that
   // changes.
-  const allClusters = [...changes.map((change) => change.state), ...unchangedClusters]
+  const allClusters = [...changes.map((change) => change.latestSnapshot), ...unchangedClusters]
   const labels = createUniqueLabels(
     allClusters.map((cluster) => ({ ...cluster, host: cluster.identity.destination })),
   )
   return {
     clusters: changes.map((change, index) => ({
       ...change,
-      label: labels[index] ?? change.state.name,
-      removal: change.after ? null : predictRemoval(change.state, oldSnapshot, newSnapshot),
+      label: labels[index] ?? change.latestSnapshot.name,
+      removal: change.after ? null : predictRemoval(change.latestSnapshot, oldSnapshot, newSnapshot),
     })),
-    unchanged: unchangedClusters.length,
-    faults: newSnapshot.faults,
-    gaps: changedGaps,
+    unchangedCount: unchangedClusters.length,
+    importProblems: newSnapshot.importProblems,
+    changedGaps,
   }
 }
 
 /** Compares each old cluster with its successor, and then adds the clusters that are new. */
 function compareAllClusters(snapshots: SnapshotPair): {
   readonly changes: readonly ClusterChange[]
-  readonly unchangedClusters: readonly ReleaseSnapshot[]
+  readonly unchangedClusters: readonly ClusterSnapshot[]
 } {
   const { oldSnapshot, newSnapshot } = snapshots
   const successorByCluster = matchClusterSnapshots(oldSnapshot.clusters, newSnapshot.clusters)
   const changes: ClusterChange[] = []
-  const unchangedClusters: ReleaseSnapshot[] = []
+  const unchangedClusters: ClusterSnapshot[] = []
   for (const cluster of oldSnapshot.clusters) {
     const clusterChanges = compareWithSuccessor(cluster, successorByCluster.get(cluster) ?? null, snapshots)
     if (clusterChanges.length === 0) unchangedClusters.push(cluster)
@@ -107,13 +107,13 @@ function compareAllClusters(snapshots: SnapshotPair): {
 }
 
 function compareWithSuccessor(
-  cluster: ReleaseSnapshot,
-  successor: ReleaseSnapshot | null,
+  cluster: ClusterSnapshot,
+  successor: ClusterSnapshot | null,
   snapshots: SnapshotPair,
 ): readonly ClusterChange[] {
-  const correctedSuccessor = preventHeaderDowngrade(cluster, successor)
+  const correctedSuccessor = preventDowngradeByComment(cluster, successor)
   const predictOwnerLoss = (owner: InstallerObject): RemovalOutcome | null =>
-    findOutcomeOfMove(cluster, owner, snapshots.oldSnapshot, snapshots.newSnapshot)
+    predictOutcomeOfMove(cluster, owner, snapshots.oldSnapshot, snapshots.newSnapshot)
   return compareClusterSnapshots(
     cluster,
     correctedSuccessor,
@@ -123,16 +123,17 @@ function compareWithSuccessor(
 }
 
 function findUncertainty(
-  cluster: ReleaseSnapshot,
+  cluster: ClusterSnapshot,
   { oldSnapshot, newSnapshot, changedGaps }: SnapshotPair,
 ): GapUncertainty {
   const isInFileOfCluster = (gap: ChangedGap): boolean => {
-    const snapshotWithGap = gap.isNew ? newSnapshot : oldSnapshot
-    return snapshotWithGap.getRelativePath(gap.fault.file) === cluster.path
+    const snapshotWithGap = gap.existsAfter ? newSnapshot : oldSnapshot
+    return snapshotWithGap.getRelativePath(gap.problem.file) === cluster.filePath
   }
   return {
-    mayBeHiddenBefore: changedGaps.some((gap) => gap.isOld) || mayBeInUnknownLoop(cluster, oldSnapshot),
-    mayBeHiddenAfter: changedGaps.some((gap) => gap.isNew) || mayBeInUnknownLoop(cluster, newSnapshot),
+    mayBeHiddenBefore:
+      changedGaps.some((gap) => gap.existsBefore) || mayBeInUnknownLoop(cluster, oldSnapshot),
+    mayBeHiddenAfter: changedGaps.some((gap) => gap.existsAfter) || mayBeInUnknownLoop(cluster, newSnapshot),
     hasChangedGapInFile: changedGaps.some(isInFileOfCluster),
   }
 }
@@ -141,16 +142,19 @@ function findUncertainty(
  * Checks whether, in a snapshot, the file that installs a cluster has a loop whose items we could not
  * determine.
  */
-function mayBeInUnknownLoop(cluster: ReleaseSnapshot, snapshot: RepositorySnapshot): boolean {
-  return snapshot.clusters.some((other) => other.origin === cluster.origin && hasUnknownLoop(other))
+function mayBeInUnknownLoop(cluster: ClusterSnapshot, snapshot: RepositorySnapshot): boolean {
+  return snapshot.clusters.some(
+    (other) => other.comparisonKey === cluster.comparisonKey && hasUnknownLoop(other),
+  )
 }
 
 /**
  * A Terraform loop without items installs nothing. It is listed as a cluster only so that its values are
  * checked, so adding or removing it is no change.
  */
-function addsOrRemovesEmptyLoop({ before, after, state }: ClusterChange): boolean {
+function addsOrRemovesEmptyLoop({ before, after, latestSnapshot }: ClusterChange): boolean {
   const isAddedOrRemoved = before === null || after === null
-  const isEmptyTerraformLoop = state.identity.tool === 'terraform' && state.isInstallerFound === false
+  const isEmptyTerraformLoop =
+    latestSnapshot.identity.tool === 'terraform' && latestSnapshot.isInstallerFound === false
   return isAddedOrRemoved && isEmptyTerraformLoop
 }

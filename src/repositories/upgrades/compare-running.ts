@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { HostFacts, RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
-import { predictRunningOutcomes } from '../../core/cluster/host/running-outcomes.ts'
-import { readInput } from '../../core/exchange/import/index.ts'
+import { predictHealthAfterNodeFailure } from '../../core/cluster/host/running-outcomes.ts'
+import { importFileText } from '../../core/exchange/import/index.ts'
 import { formatInlineCommand } from '../../core/text/shell/command.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { isLiveClusterOutput } from './identity.ts'
@@ -25,7 +25,7 @@ import {
 /**
  * The command that prints a live dump: the Secrets with the version and the values of each virtual cluster.
  */
-export const printReleaseSecretsCommand = formatInlineCommand(
+export const releaseSecretsCommand = formatInlineCommand(
   'kubectl get',
   'secrets',
   ['--all-namespaces'],
@@ -102,7 +102,10 @@ function getCurrentHealth(
   facts: HostFacts,
 ): NonNullable<AssessedCluster['runningHealth']> | null {
   const noFailedNodes = new Set<string>()
-  const outcomes = predictRunningOutcomes({ ...facts, virtualClusters: [runningCluster] }, noFailedNodes)
+  const outcomes = predictHealthAfterNodeFailure(
+    { ...facts, virtualClusters: [runningCluster] },
+    noFailedNodes,
+  )
   return outcomes?.[0] ?? null
 }
 
@@ -194,8 +197,8 @@ function assignUniqueLabels(clusters: readonly AssessedCluster[]): readonly Asse
       name,
       namespace,
       host: tracedCluster?.hostCluster,
-      path: tracedCluster?.file ?? file.name,
-      origin: tracedCluster?.comparisonKey,
+      filePath: tracedCluster?.file ?? file.name,
+      comparisonKey: tracedCluster?.comparisonKey,
     })),
   )
   return clusters.map((cluster, index) => ({ ...cluster, uniqueLabel: labels[index] ?? cluster.uniqueLabel }))
@@ -277,7 +280,7 @@ async function importRunningCluster(runningCluster: RunningVirtualCluster): Prom
   const controlPlane = hasDeployedEtcd
     ? { distro, backingStore: { etcd: { deploy: { enabled: true } } } }
     : { distro }
-  const importResult = await readInput(JSON.stringify({ controlPlane }), {})
+  const importResult = await importFileText(JSON.stringify({ controlPlane }), {})
   if (!importResult.ok) return null
   const { name, namespace } = runningCluster
   const installer = { tool: runningCluster.installer ?? ('helm' as const) }

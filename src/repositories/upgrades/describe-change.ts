@@ -27,8 +27,8 @@ export interface PlannedChange {
   readonly effects: readonly ChangeEffect[]
   readonly plan: Plan
   /** One sentence for each source of values that the files refer to, but that we cannot read. */
-  readonly missing: readonly string[]
-  readonly installer: InstallerReport
+  readonly unreadableValuesNotes: readonly string[]
+  readonly installerReport: InstallerReport
 }
 
 export const getIncompleteValuesWarning = (): string =>
@@ -42,7 +42,7 @@ function formatVersions({ from, to }: PlannedChange): string {
 /**
  * Formats the name, versions and worst effect in one line, such as `shop, 0.33.1 to 0.34.0: … (1 condition)`.
  */
-export function formatChangeTitle(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
+export function formatPlannedChangeTitle(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
   const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, rows)}`
   // A condition is something that the host cluster must provide before the change.
   const conditionCount = change.plan.newHostChecks.length
@@ -51,15 +51,16 @@ export function formatChangeTitle(change: PlannedChange, rows: readonly ChangedV
 }
 
 function describeWorstEffect(
-  { from, to, effects, missing, installer }: PlannedChange,
+  { from, to, effects, unreadableValuesNotes, installerReport }: PlannedChange,
   rows: readonly ChangedValueRow[],
 ): string {
   // The user should take back a setting that causes damage.
   const isDamagingOrRefused = rows.some(({ group }) => group === 'take-back' || group === 'refused')
-  const installerHeadline = findInstallerHeadline(installer, isDamagingOrRefused)
+  const installerHeadline = findInstallerHeadline(installerReport, isDamagingOrRefused)
   if (installerHeadline !== null) return installerHeadline
   // If we cannot read some of the values, only damage or a refusal is certain.
-  if (missing.length > 0 && !isDamagingOrRefused) return t`The effect cannot be determined from these files`
+  if (unreadableValuesNotes.length > 0 && !isDamagingOrRefused)
+    return t`The effect cannot be determined from these files`
   return buildChangeHeadline(rows, effects, countUpgrades(from, to, effects)).title
 }
 
@@ -74,8 +75,12 @@ export function formatGroupNote(group: EffectGroup, change: PlannedChange): stri
 }
 
 /** We do not promise that nothing restarts if we cannot read some values, or if the installer may do more. */
-function listCertainEffects({ effects, missing, installer }: PlannedChange): readonly ChangeEffect[] {
-  const mayHaveOtherEffects = missing.length > 0 || hasUnknownOrHarmfulChange(installer)
+function listCertainEffects({
+  effects,
+  unreadableValuesNotes,
+  installerReport,
+}: PlannedChange): readonly ChangeEffect[] {
+  const mayHaveOtherEffects = unreadableValuesNotes.length > 0 || hasUnknownOrHarmfulChange(installerReport)
   return mayHaveOtherEffects ? effects.filter(({ name }) => name !== 'no-restart') : effects
 }
 

@@ -1,6 +1,11 @@
-import { privateFolder } from '../../core/exchange/installers/index.ts'
+import { secretsFolder } from '../../core/exchange/installers/index.ts'
 import { secretValuesFile } from '../../core/exchange/installers/shared/private-files.ts'
-import { getBaseName, toFleetNamespace, readFileHeader, readPrivateSettingPaths } from '../../core/index.ts'
+import {
+  getBaseName,
+  addVclusterPrefix,
+  readFileHeader,
+  listPathsLeftInSecretsFile,
+} from '../../core/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import {
   listClusterFilePaths,
@@ -32,7 +37,7 @@ import {
 //   cluster. The ApplicationSet that joins them is in the private folder.
 
 /** Adds the virtual clusters of such downloads, unless the repository already uses their files. */
-export function addDownloadedClusters(
+export function addClustersFromWizardDownloads(
   repository: EvaluatedRepository,
   textsByPath: ReadonlyMap<string, string>,
 ): EvaluatedRepository {
@@ -57,7 +62,7 @@ export function addDownloadedClusters(
 function hasSecretSettingsComment(text: string): boolean {
   // Settings that these values contain would be left out of the list.
   const noValues = {}
-  return readPrivateSettingPaths(text, noValues).length > 0
+  return listPathsLeftInSecretsFile(text, noValues).length > 0
 }
 
 /** Returns the virtual clusters of the download whose values file is at `valuesPath`. */
@@ -141,20 +146,20 @@ function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): Trac
   const parametersPath = version.location.file
   const name = getBaseName(parametersPath).replace(/\.yaml$/, '')
   // The wizard always gives the ApplicationSet this path, name and namespace.
-  const applicationSetPath = `${privateFolder}/applicationset.yaml`
+  const applicationSetPath = `${secretsFolder}/applicationset.yaml`
   const applicationSet = { kind: 'ApplicationSet', name: 'vclusters', namespace: 'argocd' } as const
   return {
     tool: 'argo-cd',
     // No line has the name or the namespace, so both point to the line of the version.
     name: createTracedString(name, version.location),
-    namespace: createTracedString(toFleetNamespace(name), version.location),
+    namespace: createTracedString(addVclusterPrefix(name), version.location),
     ...toVersionOrRangeFields(version),
     values: mergeTraced(sharedValues, overrides),
     commandValuesFiles: [sharedValues.location.file],
     // The secret values are in the ApplicationSet, of which Git has no copy, not even an encrypted one.
     unreadableValues: [{ name: applicationSetPath, encryptedText: null }],
     installerObject: {
-      name: toFleetNamespace(name),
+      name: addVclusterPrefix(name),
       namespace: applicationSet.namespace,
       owners: [applicationSet],
     },

@@ -1,14 +1,14 @@
-import type { UnreadFile } from '../evaluate/unread-files.ts'
+import type { SkippedPathOrLink } from '../evaluate/unread-files.ts'
 import {
   evaluateRepository,
   type EvaluatedRepository,
   toNormalizedPath,
   findRepositoryRoot,
 } from '../evaluate/index.ts'
-import { addDownloadedClusters } from './downloads.ts'
+import { addClustersFromWizardDownloads } from './downloads.ts'
 import type { NamedFile } from './identify.ts'
 import { addScriptAndModuleClusters } from './installers.ts'
-import { isBeyondLimits, describeUnreadReason } from './unread.ts'
+import { isSkippedButPossiblyValid, describeUnreadReason } from './unread.ts'
 
 // Evaluates the files that the user has opened as one repository. The evaluation knows each file by its path
 // from the root of the repository, which can differ from the name under which it was opened.
@@ -39,7 +39,7 @@ export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles 
   const withFluxAndArgo = evaluateRepository(textsByPath, unreadFilesByPath)
   const withScriptsAndModules = addScriptAndModuleClusters(withFluxAndArgo, textsByPath)
   return {
-    ...addDownloadedClusters(withScriptsAndModules, textsByPath),
+    ...addClustersFromWizardDownloads(withScriptsAndModules, textsByPath),
     getFile: (filePath) => filesByPath.get(filePath) ?? { name: filePath, text: '', encoding: null },
     getPath: ({ name }) => toPath(name),
   }
@@ -54,9 +54,9 @@ function hasText({ encoding }: NamedFile): boolean {
 function describeUnreadFile(
   { symlinkTarget, unreadReason = 'other-kind' }: NamedFile,
   toPath: (fileName: string) => string,
-): UnreadFile {
+): SkippedPathOrLink {
   if (symlinkTarget) return { target: toPath(symlinkTarget) }
   // If only our own limits keep us from reading the file, a reference to it is no mistake in the repository.
-  const isSkippedByOurLimits = isBeyondLimits(unreadReason)
-  return { reason: describeUnreadReason(unreadReason), mayBeCorrect: isSkippedByOurLimits }
+  const isSkippedByOurLimits = isSkippedButPossiblyValid(unreadReason)
+  return { reason: describeUnreadReason(unreadReason), isBeyondOurLimits: isSkippedByOurLimits }
 }

@@ -59,7 +59,7 @@ const valuesFilePattern = /\/\w[\w.-]*\.yaml$/
  * Returns a copy of the script for each values file that its loop finds, with the name of the cluster and its
  * chart version filled in. A script without such a loop is returned as it is.
  */
-export function unrollFileLoop(
+export function unrollLoopOverValuesFiles(
   scriptText: string,
   scriptPath: string,
   textsByFilePath: TextsByFilePath,

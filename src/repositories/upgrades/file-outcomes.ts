@@ -1,7 +1,7 @@
 import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
 import type { ImportProblem } from './import-problems.ts'
 import type { NamedFile } from './identify.ts'
-import type { UnlabelledCluster } from './import-file.ts'
+import type { ClusterWithoutLabel } from './import-file.ts'
 
 // Records what we did with every file about vCluster, so that a report can show that none was silently
 // skipped.
@@ -38,7 +38,7 @@ export interface FileOutcomeCounts {
   cluster: number
   alone: number
   unchecked: number
-  uninstalled: number
+  withoutInstaller: number
 }
 
 /**
@@ -47,7 +47,7 @@ export interface FileOutcomeCounts {
  *   HelmRelease
  */
 export function listFileOutcomes(
-  clusters: readonly UnlabelledCluster[],
+  clusters: readonly ClusterWithoutLabel[],
   valuesSourceFiles: ReadonlySet<NamedFile>,
   importProblems: readonly ImportProblem[],
 ): readonly FileOutcome[] {
@@ -78,15 +78,15 @@ export function listFileOutcomes(
 }
 
 export function countFileOutcomes(outcomes: readonly FileOutcome[]): Readonly<FileOutcomeCounts> {
-  const counts: FileOutcomeCounts = { cluster: 0, alone: 0, unchecked: 0, uninstalled: 0 }
+  const counts: FileOutcomeCounts = { cluster: 0, alone: 0, unchecked: 0, withoutInstaller: 0 }
   for (const { state, isInstalled } of outcomes) {
-    if (isInstalled === false) counts.uninstalled++
+    if (isInstalled === false) counts.withoutInstaller++
     else counts[state]++
   }
   return counts
 }
 
-function listCheckedFiles({ file, tracedCluster }: UnlabelledCluster): readonly NamedFile[] {
+function listCheckedFiles({ file, tracedCluster }: ClusterWithoutLabel): readonly NamedFile[] {
   if (!tracedCluster) return [file]
   const filePaths = new Set(listClusterFilePaths(tracedCluster))
   return [...filePaths].map(tracedCluster.getFile)

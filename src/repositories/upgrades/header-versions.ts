@@ -1,13 +1,17 @@
-import { dropHeaderVersion, getHeaderVersion, isHeaderBehind } from '../../core/exchange/import/index.ts'
-import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
+import {
+  dropHeaderVersion,
+  getVersionKnownOnlyFromHeader,
+  canHeaderVersionCauseDowngrade,
+} from '../../core/exchange/import/index.ts'
+import type { ClusterSnapshot, RepositorySnapshot } from './repository-state.ts'
 
 // A values file from the wizard states its chart version in a header comment. Nothing updates that comment on
 // an upgrade, so it is less reliable than a version that a tool reads.
 
 /** Returns the repository without the chart versions that come from header comments. */
-export function dropHeaderVersions(repository: RepositorySnapshot): RepositorySnapshot {
+export function ignoreAllCommentVersions(repository: RepositorySnapshot): RepositorySnapshot {
   const clusters = repository.clusters.map((cluster) => {
-    const isVersionFromComment = getHeaderVersion(cluster.importedRelease) !== undefined
+    const isVersionFromComment = getVersionKnownOnlyFromHeader(cluster.importedRelease) !== undefined
     if (!isVersionFromComment) return cluster
     return { ...cluster, version: null, importedRelease: dropHeaderVersion(cluster.importedRelease) }
   })
@@ -18,12 +22,12 @@ export function dropHeaderVersions(repository: RepositorySnapshot): RepositorySn
  * Returns `after`, the snapshot of a virtual cluster after a change. If its header comment states an older
  * chart version than the cluster had before, it keeps the version that it had.
  */
-export function preventHeaderDowngrade(
-  before: ReleaseSnapshot,
-  after: ReleaseSnapshot | null,
-): ReleaseSnapshot | null {
+export function preventDowngradeByComment(
+  before: ClusterSnapshot,
+  after: ClusterSnapshot | null,
+): ClusterSnapshot | null {
   if (!after || before.version === null) return after
-  const isCommentOutdated = isHeaderBehind(after.importedRelease, before.version)
+  const isCommentOutdated = canHeaderVersionCauseDowngrade(after.importedRelease, before.version)
   if (!isCommentOutdated) return after
   return { ...after, version: before.version, importedRelease: dropHeaderVersion(after.importedRelease) }
 }

@@ -2,7 +2,7 @@ import {
   type ImportedRelease,
   type ImportFailure,
   type ImportResult,
-  readInput,
+  importFileText,
 } from '../../core/exchange/import/index.ts'
 import {
   jsonDefinesVcluster,
@@ -90,7 +90,7 @@ export async function importIfAboutVcluster(
   const content = parseMap(text)
   if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null
 
-  const importResult = await readInput(text, {
+  const importResult = await importFileText(text, {
     objectsFromOtherFiles: neighbourObjects,
     encoding,
     path: name,

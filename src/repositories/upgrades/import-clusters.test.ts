@@ -3,7 +3,7 @@ import { app, appSet, fluxKustomization, holder, release } from '../evaluate/fin
 import { importIfAboutVcluster } from './identify.ts'
 import { createUniqueLabels } from './labels.ts'
 import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
-import { isUpgradable, writeNextUpgrade, writeReadyUpgrades } from './cluster-change.ts'
+import { isUpgradable, computeFilesForNextUpgrade, computeFilesForReadyUpgrades } from './cluster-change.ts'
 import { describeUncertainInstallation } from './table-texts.ts'
 import { assessClusters } from './assess-clusters.ts'
 
@@ -150,7 +150,7 @@ test('lists a release that no entry point reaches, and the template of a set, ea
     ['apps/b.yaml', 'We did not find what installs it.'],
   ])
   expect(importProblems.map(({ file }) => file.name)).toEqual(['set.yaml'])
-  const { files: changedFiles } = await writeReadyUpgrades(files, clusters)
+  const { files: changedFiles } = await computeFilesForReadyUpgrades(files, clusters)
   expect(changedFiles.map(({ name }) => name).toSorted()).toEqual(['apps/a.yaml', 'apps/b.yaml', 'set.yaml'])
 })
 
@@ -222,7 +222,7 @@ test.each<[boolean, string, string, string?]>([
 })
 
 test('labels have as much as it takes to be unique', () => {
-  const item = { name: 'a', namespace: 'x', path: 'r.yaml' }
+  const item = { name: 'a', namespace: 'x', filePath: 'r.yaml' }
   expect(
     createUniqueLabels([
       { ...item, name: 'b' },
@@ -252,6 +252,8 @@ test('a copy that must first leave k3s does not hold back the version that it sh
     [true, false],
     [false, true],
   ])
-  const results = await Promise.all(upgradable.map((cluster) => writeNextUpgrade(files, clusters, cluster)))
+  const results = await Promise.all(
+    upgradable.map((cluster) => computeFilesForNextUpgrade(files, clusters, cluster)),
+  )
   expect(results[0]?.changedFiles.map(({ name }) => name)).toEqual(['base/a.yaml'])
 })

@@ -1,4 +1,4 @@
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { listClusterFilePaths, type TracedCluster } from '../evaluate/index.ts'
 import { evaluateFiles, type RepositoryWithFiles } from './evaluate-files.ts'
 import {
@@ -9,12 +9,12 @@ import {
 } from './import-problems.ts'
 import { type FileOutcome, listFileOutcomes } from './file-outcomes.ts'
 import type { NamedFile } from './identify.ts'
-import type { UnlabelledCluster } from './import-file.ts'
+import type { ClusterWithoutLabel } from './import-file.ts'
 import { importSingleFiles, isCandidateFile } from './import-single-files.ts'
 import { importTracedCluster } from './import-traced.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
 import { isEmptyLoopNote } from './installer-files.ts'
-import { guessClusterName, toNamePattern, createUniqueLabels, type LabelParts } from './labels.ts'
+import { guessClusterName, toNameWithWildcards, createUniqueLabels, type LabelParts } from './labels.ts'
 
 // Imports all virtual clusters from the files that the user has opened. First the files are evaluated
 // together as a repository, which gives traced clusters: their values know the file and line that set them.
@@ -59,7 +59,7 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   const estimateFilesRead = (clusterIndex: number): number =>
     Math.floor((files.length * (clusterIndex + 1)) / (labels.length + 1))
 
-  const problems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.faults])
+  const problems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.problems])
   yield {
     ...emptyBatch,
     importProblems: problems,
@@ -67,7 +67,7 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
     filesRead: estimateFilesRead(0),
   }
 
-  const importedClusters: UnlabelledCluster[] = []
+  const importedClusters: ClusterWithoutLabel[] = []
   const laterProblems: ImportProblem[] = []
   for (const [index, { runImport }] of clustersToImport.entries()) {
     const result = await runImport()
@@ -92,7 +92,7 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   }
 }
 
-type ClusterOrProblem = { readonly cluster: UnlabelledCluster } | { readonly problem: ImportProblem }
+type ClusterOrProblem = { readonly cluster: ClusterWithoutLabel } | { readonly problem: ImportProblem }
 
 /** Unique labels need the names of all clusters in advance, whereas each import waits for its batch. */
 interface ClusterToImport {
@@ -102,7 +102,7 @@ interface ClusterToImport {
 
 function listClustersToImport(
   repository: RepositoryWithFiles,
-  singleFileClusters: readonly UnlabelledCluster[],
+  singleFileClusters: readonly ClusterWithoutLabel[],
 ): readonly ClusterToImport[] {
   const prepareTracedImport = (traced: TracedCluster, installerSearch: InstallerSearch): ClusterToImport => ({
     labelParts: getTracedLabelParts(traced),
@@ -149,25 +149,25 @@ function getTracedLabelParts({
   file: path,
   comparisonKey,
 }: TracedCluster): LabelParts {
-  const shownName = isPlaceholder(name.value)
-    ? (toNamePattern(name.value) ?? guessClusterName(path))
+  const shownName = hasExternalPlaceholder(name.value)
+    ? (toNameWithWildcards(name.value) ?? guessClusterName(path))
     : name.value
   return {
     name: shownName,
     namespace: namespace?.value ?? null,
     host: hostCluster,
-    path,
-    origin: comparisonKey,
+    filePath: path,
+    comparisonKey,
   }
 }
 
 const getSingleFileLabelParts = (
-  { file, importedRelease }: UnlabelledCluster,
+  { file, importedRelease }: ClusterWithoutLabel,
   { getPath }: RepositoryWithFiles,
 ): LabelParts => ({
   name: importedRelease.release.name ?? importedRelease.installer?.name ?? guessClusterName(file.name),
   namespace: importedRelease.release.namespace ?? null,
-  path: getPath(file),
+  filePath: getPath(file),
 })
 
 /** Returns null if we found no installer, but a gap may install the cluster. */

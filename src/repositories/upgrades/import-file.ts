@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { type ImportedRelease, type ImportResult, readInput } from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
@@ -14,11 +14,11 @@ import { describeUnknownManifest } from './unevaluated-installers.ts'
 // What cannot be imported is reported as a failure, or as a gap (a part that we do not check).
 
 /** An imported virtual cluster before it gets its unique label, which depends on all the others. */
-export type UnlabelledCluster = Omit<ImportedCluster, 'uniqueLabel'>
+export type ClusterWithoutLabel = Omit<ImportedCluster, 'uniqueLabel'>
 
-export interface FileImport {
-  readonly clusters: readonly UnlabelledCluster[]
-  readonly faults: readonly ImportProblem[]
+export interface ClustersAndProblems {
+  readonly clusters: readonly ClusterWithoutLabel[]
+  readonly problems: readonly ImportProblem[]
 }
 
 interface ImportContext {
@@ -41,12 +41,18 @@ const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
 /** Matches `chart:` outside a comment, with which an Application names a chart of a Helm repository. */
 const remoteChartPattern = /^[^#\n]*\bchart:/m
 
-const nothingImported: FileImport = { clusters: [], faults: [] }
-const toClusterResult = (cluster: UnlabelledCluster): FileImport => ({ clusters: [cluster], faults: [] })
-const toProblemResult = (problem: ImportProblem): FileImport => ({ clusters: [], faults: [problem] })
+const nothingImported: ClustersAndProblems = { clusters: [], problems: [] }
+const toClusterResult = (cluster: ClusterWithoutLabel): ClustersAndProblems => ({
+  clusters: [cluster],
+  problems: [],
+})
+const toProblemResult = (problem: ImportProblem): ClustersAndProblems => ({
+  clusters: [],
+  problems: [problem],
+})
 
 /** Imports all releases of a file. */
-export async function importWholeFile(file: NamedFile, context: ImportContext): Promise<FileImport> {
+export async function importWholeFile(file: NamedFile, context: ImportContext): Promise<ClustersAndProblems> {
   const { repository } = context
   const result = await importText(file, file.text, context)
   if (!result) return reportUnknownManifest(file, repository)
@@ -73,7 +79,7 @@ export async function importRemainingReleases(
   file: NamedFile,
   remainingText: string,
   context: ImportContext,
-): Promise<FileImport> {
+): Promise<ClustersAndProblems> {
   const result = await importText(file, remainingText, context)
   if (!result || isApplicationOfOtherChart(result, file, context.repository)) return nothingImported
   if (result.ok) return reimportFromWholeFile(file, result, context)
@@ -85,7 +91,7 @@ export async function importRemainingReleases(
 }
 
 /** Reports a gap if a file that no importer recognises installs vCluster all the same. */
-function reportUnknownManifest(file: NamedFile, repository: RepositoryWithFiles): FileImport {
+function reportUnknownManifest(file: NamedFile, repository: RepositoryWithFiles): ClustersAndProblems {
   // A chart's own files, such as its defaults and tests, install nothing.
   if (belongsToChart(file, repository)) return nothingImported
   const message = describeUnknownManifest(file)
@@ -97,7 +103,7 @@ async function reimportFromWholeFile(
   file: NamedFile,
   { title, release: { name, namespace } }: ImportedRelease,
   context: ImportContext,
-): Promise<FileImport> {
+): Promise<ClustersAndProblems> {
   const releaseIdInFile = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
   const result = await importReleaseById(file, releaseIdInFile, context)
   if (result.ok && result.title === title)
@@ -113,8 +119,8 @@ async function importSeveralReleases(
   file: NamedFile,
   releaseIds: readonly string[],
   context: ImportContext,
-): Promise<FileImport> {
-  const clusters: UnlabelledCluster[] = []
+): Promise<ClustersAndProblems> {
+  const clusters: ClusterWithoutLabel[] = []
   const problems: ImportProblem[] = []
   for (const releaseIdInFile of releaseIds.slice(0, inputLimits.releases)) {
     const result = await importReleaseById(file, releaseIdInFile, context)
@@ -129,7 +135,7 @@ async function importSeveralReleases(
     const message = t`${omittedCount} more virtual clusters are not listed.`
     problems.push({ file, line: 1, column: 1, message })
   }
-  return { clusters, faults: problems }
+  return { clusters, problems }
 }
 
 /** Imports `text` as the content of `file`. The result is null if it is not about vCluster. */
@@ -147,7 +153,7 @@ function importReleaseById(
   releaseId: string,
   { objectsFromOtherFiles }: ImportContext,
 ): Promise<ImportResult> {
-  return readInput(file.text, { release: releaseId, objectsFromOtherFiles, path: file.name })
+  return importFileText(file.text, { release: releaseId, objectsFromOtherFiles, path: file.name })
 }
 
 function findNeighbouringChartYaml(
@@ -169,7 +175,7 @@ function belongsToChart(file: NamedFile, repository: RepositoryWithFiles): boole
 function createCluster(
   release: Pick<ImportedCluster, 'file' | 'importedRelease' | 'releaseIdInFile'>,
   repository: RepositoryWithFiles,
-): UnlabelledCluster {
+): ClusterWithoutLabel {
   const filePath = repository.getPath(release.file)
   return {
     ...release,

@@ -4,8 +4,8 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
 import type { NamedFile } from './identify.ts'
-import { findTokenLines, findUnevaluatedInstaller } from './unevaluated-installers.ts'
-import { isBeyondLimits, mayHideCluster, describeUnreadReason } from './unread.ts'
+import { findTemplatePlaceholderLines, findUnevaluatedInstaller } from './unevaluated-installers.ts'
+import { isSkippedButPossiblyValid, mayHideCluster, describeUnreadReason } from './unread.ts'
 
 // An import problem tells the user about a part of their files that we could not check. It is either a
 // failure to import a file, or a gap: a part that we do not evaluate, such as a remote Kustomize base.
@@ -81,7 +81,7 @@ export function findSkippedFileProblem(
 
   if (!file.unreadReason || !mayHideCluster(filePath, file.unreadReason)) return null
   return createGapProblem(file, describeUnreadReason(file.unreadReason), {
-    isPossiblyValid: isBeyondLimits(file.unreadReason),
+    isPossiblyValid: isSkippedButPossiblyValid(file.unreadReason),
   })
 }
 
@@ -95,7 +95,7 @@ export function collapseTemplateProblems(problems: readonly ImportProblem[]): re
 }
 
 function collapseProblemsOfOneFile(problems: readonly ImportProblem[]): readonly ImportProblem[] {
-  const placeholderLines = findTokenLines(problems[0]?.file.text ?? '')
+  const placeholderLines = findTemplatePlaceholderLines(problems[0]?.file.text ?? '')
   const placeholderProblem = problems.find(({ line }) => placeholderLines.has(line))
   if (!placeholderProblem) return problems
   const message = t`The virtual cluster in this template is not evaluated.`

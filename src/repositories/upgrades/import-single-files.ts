@@ -4,10 +4,10 @@ import type { RepositoryWithFiles } from './evaluate-files.ts'
 import { createGapProblem, type ImportProblem, findSkippedFileProblem } from './import-problems.ts'
 import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import {
-  type FileImport,
+  type ClustersAndProblems,
   importRemainingReleases,
   importWholeFile,
-  type UnlabelledCluster,
+  type ClusterWithoutLabel,
 } from './import-file.ts'
 import { isReadme } from './installer-files.ts'
 import { extractRemainingReleases, indexEvaluatedLines } from './other-releases.ts'
@@ -23,7 +23,7 @@ const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
 const yamlOrTerraformPattern = /\.(?:ya?ml(?:\.example|\.sample)?|tf|tfvars|gotmpl)$/i
 const fileExtensionPattern = /\.\w+$/
 
-interface SingleFileImports extends FileImport {
+interface SingleFileImports extends ClustersAndProblems {
   /** The other files from which these clusters take values, such as that of a ConfigMap. */
   readonly valuesSourceFiles: ReadonlySet<NamedFile>
 }
@@ -50,7 +50,7 @@ export async function importSingleFiles(
     .filter((remainingFile) => remainingFile !== null)
   const imports = await importRemainingFiles(remainingFiles, files, repository)
 
-  const problems = [...imports.faults]
+  const problems = [...imports.problems]
   for (const file of candidateFiles) {
     if (evaluatedLinesByPath.has(repository.getPath(file))) continue
     const gap = (await findTemplateGap(file, repository)) ?? findChartCopyGap(file, repository)
@@ -60,7 +60,7 @@ export async function importSingleFiles(
     const problem = findSkippedFileProblem(file, repository)
     if (problem) problems.push(problem)
   }
-  return { ...imports, faults: problems }
+  return { ...imports, problems }
 }
 
 /** Checks whether we have read a file, and it is of a kind that could install vCluster or list releases. */
@@ -94,7 +94,7 @@ async function importRemainingFiles(
 ): Promise<SingleFileImports> {
   const valuesSources = remainingFiles.length > 0 ? listValuesSources(allFiles) : []
   const context = { repository, objectsFromOtherFiles: valuesSources.map(({ object }) => object) }
-  const imports: FileImport[] = []
+  const imports: ClustersAndProblems[] = []
   for (const { file, remainingText } of remainingFiles) {
     if (remainingText === undefined) imports.push(await importWholeFile(file, context))
     else imports.push(await importRemainingReleases(file, remainingText, context))
@@ -104,11 +104,11 @@ async function importRemainingFiles(
   const usedObjects = clusters.flatMap(({ importedRelease }) => importedRelease.usedObjects)
   const valuesSourceFiles = listSourceFiles(usedObjects, valuesSources)
   // A values file that another file refers to is not a virtual cluster of its own.
-  const isReferencedValuesFile = ({ file, importedRelease }: UnlabelledCluster): boolean =>
+  const isReferencedValuesFile = ({ file, importedRelease }: ClusterWithoutLabel): boolean =>
     importedRelease.installer === null && valuesSourceFiles.has(file)
   return {
     clusters: clusters.filter((cluster) => !isReferencedValuesFile(cluster)),
-    faults: imports.flatMap((fileImport) => fileImport.faults),
+    problems: imports.flatMap((fileImport) => fileImport.problems),
     valuesSourceFiles,
   }
 }

@@ -4,10 +4,10 @@ import { parseVersion } from '../../core/text/go/semver.ts'
 import { satisfiesVersionRange } from '../../core/text/go/semver-range.ts'
 import { HelmError } from '../../core/text/go/helm-error.ts'
 import {
-  acceptHeaderVersion,
+  keepHeaderVersionUnlessOutdated,
   type ImportNote,
   type ImportResult,
-  readInput,
+  importFileText,
   type ValueLocator,
 } from '../../core/exchange/import/index.ts'
 import {
@@ -17,7 +17,7 @@ import {
   type TracedValue,
   type TracedString,
 } from '../evaluate/index.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from './identify.ts'
 
 // Converts a virtual cluster of an evaluated repository, whose values know their file and line, to the result
@@ -45,10 +45,10 @@ export async function importTracedCluster(
   getFile: FileLookup,
 ): Promise<ImportResult> {
   const { tool, name, namespace, installerObject } = cluster
-  const result = await readInput(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
+  const result = await importFileText(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
   if (!result.ok) return { ...result, line: name.location.line, column: 1 }
   // A downloaded values file states its chart version only in the comment at its top.
-  const imported = cluster.isVersionFromHeader ? acceptHeaderVersion(result) : result
+  const imported = cluster.isVersionFromHeader ? keepHeaderVersionUnlessOutdated(result) : result
   // Values that were converted from the format before 0.20 have other paths than those in the files.
   const hasOriginalPaths = imported.convertedFromDistro === null
   return {
@@ -109,7 +109,7 @@ function findNewestMinor(range: string): string | null {
 }
 
 function toFieldIfKnown(field: string, text: TracedString | null): object {
-  return text === null || isPlaceholder(text.value) ? {} : { [field]: text.value }
+  return text === null || hasExternalPlaceholder(text.value) ? {} : { [field]: text.value }
 }
 
 function listUnreadableValuesNotes({ unreadableValues }: TracedCluster): readonly ImportNote[] {
@@ -139,7 +139,7 @@ function createValueLocator(values: TracedValue, getFile: FileLookup): ValueLoca
     const file = getFile(filePath)
     const lineText = file.text.split('\n')[line - 1] ?? ''
     const { startColumn, endColumn } = findKeyColumns(lineText, deepestKey)
-    return { startLine: line, startColumn, endLine: line, endColumn, depth, file: file.name }
+    return { startLine: line, startColumn, endLine: line, endColumn, foundKeyCount: depth, file: file.name }
   }
 }
 

@@ -1,5 +1,5 @@
 import { getBaseName } from '../../core/text/basics.ts'
-import { isPlaceholder, findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder, findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import {
   type FileLine,
   type TracedCluster,
@@ -52,7 +52,7 @@ function createCluster(
   const outermostSpan = moduleCallSpan ?? span
   const start = getSpanStart(outermostSpan)
   const traceWord = (word: string | null | undefined): TracedString | null => {
-    if (!word || isPlaceholder(word)) return null
+    if (!word || hasExternalPlaceholder(word)) return null
     const location = findWord(word, [outermostSpan, span], variableFilePaths) ?? start
     return { kind: 'scalar', value: word, location }
   }
@@ -78,7 +78,7 @@ function createCluster(
 
 /** Represents an unknown name: as the installer writes it, such as `preview-${PR}`, or else as `${name}`. */
 function createPlaceholderName(writtenName: string | null | undefined, location: FileLine): TracedString {
-  const value = writtenName && isPlaceholder(writtenName) ? writtenName : '${name}'
+  const value = writtenName && hasExternalPlaceholder(writtenName) ? writtenName : '${name}'
   return { kind: 'scalar', value, location }
 }
 

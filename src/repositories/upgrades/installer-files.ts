@@ -8,7 +8,7 @@ import {
 } from '../../core/exchange/import/index.ts'
 import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { unrollFileLoop } from './file-loops.ts'
+import { unrollLoopOverValuesFiles } from './file-loops.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 import type { FileSpan } from './installer-places.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -121,7 +121,7 @@ const findScriptInstallations = (
   text: string,
   textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationInFile[] =>
-  unrollFileLoop(text, filePath, textsByFilePath).flatMap((pass) =>
+  unrollLoopOverValuesFiles(text, filePath, textsByFilePath).flatMap((pass) =>
     findInstallationsInFile(pass.text, { path: filePath }).map((parsed) =>
       locateInstallation(parsed, filePath, [...pass.valuesPaths, filePath]),
     ),
@@ -205,7 +205,7 @@ const listModuleInstallations = (
   textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationInFile[] =>
   filesWithCharts.flatMap(({ filePath, text }) =>
-    unrollFileLoop(text, filePath, textsByFilePath).flatMap((pass) =>
+    unrollLoopOverValuesFiles(text, filePath, textsByFilePath).flatMap((pass) =>
       findInstallationsInFile(pass.text, { path: filePath, objectsFromOtherFiles: fileObjects, inputs }).map(
         (parsed) => locateInstallation(parsed, filePath, [...pass.valuesPaths, ...filePaths]),
       ),
@@ -236,7 +236,7 @@ function listCalledInstallations(
 ): readonly InstallationWithCall[] {
   const installations: InstallationWithCall[] = []
   for (const { filePath, text } of caller.codeFiles) {
-    for (const { source, inputs, loop, firstLine, lastLine } of findModuleCalls(
+    for (const { source, inputs, loopState, firstLine, lastLine } of findModuleCalls(
       text,
       filePath,
       caller.fileObjects,
@@ -246,7 +246,7 @@ function listCalledInstallations(
       for (const installation of listModuleInstallations(calledModule, inputs, textsByFilePath)) {
         installations.push({
           ...installation,
-          parsedInstallation: inheritLoop(installation.parsedInstallation, loop),
+          parsedInstallation: inheritLoop(installation.parsedInstallation, loopState),
           moduleArguments: inputs,
           moduleCallSpan: { filePath, firstLine, lastLine },
           variableFilePaths: [...caller.filePaths, ...installation.variableFilePaths],

@@ -1,6 +1,6 @@
-import { currentFolderExpression } from '../../core/exchange/import/index.ts'
+import { moduleFolderExpressionPattern } from '../../core/exchange/import/index.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 // Resolves a path in a script or Terraform module, such as `${SCRIPT_DIR}/values.yaml`, to paths in the
@@ -57,10 +57,10 @@ export function listCandidatePaths(
   { filePath, moduleCallerPath = filePath, isScript }: PathOrigin,
 ): readonly string[] {
   // This turns `${path.module}/values.yaml` into `./values.yaml`.
-  const pathWithoutModuleFolder = writtenPath.replace(currentFolderExpression, '.')
+  const pathWithoutModuleFolder = writtenPath.replace(moduleFolderExpressionPattern, '.')
   const startsAtModuleFolder = pathWithoutModuleFolder !== writtenPath
   const relativePath = pathWithoutModuleFolder.replace(baseFolderPattern, './')
-  if (isPlaceholder(relativePath) || outsideRepositoryPattern.test(relativePath)) return []
+  if (hasExternalPlaceholder(relativePath) || outsideRepositoryPattern.test(relativePath)) return []
 
   const startFolder = getFolderPath(startsAtModuleFolder ? filePath : moduleCallerPath)
   // Terragrunt's `get_repo_root()` is a folder above the file, too.

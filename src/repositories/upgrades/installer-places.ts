@@ -1,4 +1,8 @@
-import { type LineSpan, locateValues, type Installation } from '../../core/exchange/import/index.ts'
+import {
+  type LineSpan,
+  createImportedValuesLocator,
+  type Installation,
+} from '../../core/exchange/import/index.ts'
 import { chartVersionCommentPrefix } from '../../core/text/values/file-header.ts'
 import { type FileLine, type TracedValue, type TracedMap, traceJson } from '../evaluate/index.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../core/text/json.ts'
@@ -20,7 +24,7 @@ export interface FileSpan extends LineSpan {
 export interface ReferencedValuesFile {
   readonly filePath: string
   readonly values: JsonObject
-  readonly find: Locator
+  readonly locateValue: Locator
 }
 
 /**
@@ -100,7 +104,7 @@ export function traceValues(
   const locateInlineValue = createInlineValueLocator(installation)
   const findLine: ValueLineFinder = (value, path) => {
     const valuesFile = valuesFiles.findLast((candidate) => setsValue(candidate, value, path))
-    const position = valuesFile ? valuesFile.find(path) : locateInlineValue(path)
+    const position = valuesFile ? valuesFile.locateValue(path) : locateInlineValue(path)
     if (!position) return installationStart
     return { file: valuesFile?.filePath ?? installationStart.file, line: position.startLine }
   }
@@ -114,7 +118,7 @@ export function traceValues(
 function createInlineValueLocator({ valuesOrigin: embeddedYaml, locateNonYamlValue }: Installation): Locator {
   if (!embeddedYaml && locateNonYamlValue) return locateNonYamlValue
   const usesLegacyNames = false
-  return locateValues(embeddedYaml, { usesLegacyNames })
+  return createImportedValuesLocator(embeddedYaml, { usesLegacyNames })
 }
 
 /**

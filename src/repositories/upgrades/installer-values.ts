@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { applySetOptions, type ImportNote, readTemplatedValues } from '../../core/exchange/import/index.ts'
-import { mergeValuesFiles } from '../../core/text/values/coalesce.ts'
+import { mergeValuesInOrder } from '../../core/text/values/coalesce.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { createYamlLocator } from '../../core/text/values/locate.ts'
 import { memoize } from '../evaluate/memoize.ts'
@@ -37,7 +37,9 @@ export function createValuesReader(textsByFilePath: ReadonlyMap<string, string>)
     const text = textsByFilePath.get(filePath)
     if (text === undefined) return null
     const result = readTemplatedValues(text)
-    return result?.ok ? { filePath, values: result.values, find: createYamlLocator(result.text) } : null
+    return result?.ok
+      ? { filePath, values: result.values, locateValue: createYamlLocator(result.text) }
+      : null
   })
 }
 
@@ -108,7 +110,7 @@ export function mergeValuesLayers(
   }
   // Without any values file, the importer has already merged all that there is.
   if (files.length === 0) return { values: parsedInstallation.values, files, notes }
-  const { values } = applySetOptions(mergeValuesFiles(layerValues), setOptions)
+  const { values } = applySetOptions(mergeValuesInOrder(layerValues), setOptions)
   return { values, files, notes }
 }
 

@@ -15,7 +15,7 @@ import {
   mergeValuesLayers,
   findValuesFilesPerRelease,
 } from './installer-values.ts'
-import { toNamePattern } from './labels.ts'
+import { toNameWithWildcards } from './labels.ts'
 import { createValuesFileGuesser } from './likely-files.ts'
 
 // Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install, each with the
@@ -96,7 +96,7 @@ function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): r
  */
 function formatDuplicateKey({ installation, mergedValues }: ReleaseWithValues): string {
   const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
-  const nameOrWildcards = release.name ?? toNamePattern(unmergedInputs.rawReleaseName ?? '')
+  const nameOrWildcards = release.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
   // Only commands can be duplicates. Each block and each call of a module is a release of its own.
   const blockLocation = kind === 'command' ? null : (installation.moduleCallSpan ?? installation.span)

@@ -9,9 +9,9 @@ export interface LabelParts {
   /** The host cluster, if the files name it. */
   readonly host?: string | null | undefined
   /** The file that defines it, such as that of its HelmRelease. */
-  readonly path: string
+  readonly filePath: string
   /** Tells apart clusters that share that file. It names the file that leads to it, such as an overlay. */
-  readonly origin?: string | undefined
+  readonly comparisonKey?: string | undefined
 }
 
 /**
@@ -22,8 +22,8 @@ export function createUniqueLabels(clusters: readonly LabelParts[]): readonly st
   const drafts = clusters.map((parts): LabelDraft => ({ parts, details: [] }))
   addDistinguishingDetail(drafts, (parts) => parts.namespace)
   addDistinguishingDetail(drafts, (parts) => parts.host)
-  addDistinguishingDetail(drafts, (parts) => parts.path)
-  addDistinguishingDetail(drafts, (parts) => parts.origin)
+  addDistinguishingDetail(drafts, (parts) => parts.filePath)
+  addDistinguishingDetail(drafts, (parts) => parts.comparisonKey)
   // Labels that are still equal are numbered.
   for (const equalDrafts of groupItems(drafts, formatLabel).values()) {
     if (equalDrafts.length === 1) continue
@@ -64,7 +64,7 @@ const variablePattern = /\$?\{+[^{}]*\}+/g
  * Replaces the variables in a name by wildcards: `preview-${PR}` gives `preview-*`. Returns null if nothing
  * else is known of the name.
  */
-export function toNamePattern(name: string): string | null {
+export function toNameWithWildcards(name: string): string | null {
   const nameWithWildcards = name.replaceAll(variablePattern, '*')
   const hasOnlyValidCharacters = /^[a-z\d*-]+$/.test(nameWithWildcards)
   const hasLetter = /[a-z]/.test(nameWithWildcards)

@@ -20,11 +20,12 @@ async function changesOf(files: Files): Promise<string> {
       text: text.replaceAll(drop, ''),
     })),
   })
-  const { clusters, unchanged } = await compareRepositories(version(/[«»]/g), version(/«[^»]*»/g))
+  const { clusters, unchangedCount } = await compareRepositories(version(/[«»]/g), version(/«[^»]*»/g))
   const changes = clusters.map(
-    ({ state, after, unknown }) => unknown[0] ?? `${after ? '+' : '-'}${state.name}`,
+    ({ latestSnapshot, after, unknownReasons }) =>
+      unknownReasons[0] ?? `${after ? '+' : '-'}${latestSnapshot.name}`,
   )
-  return [...changes, unchanged].join(' ')
+  return [...changes, unchangedCount].join(' ')
 }
 
 test.each<[string, Files, string]>([

@@ -15,7 +15,7 @@ import {
   formatGroupNote,
   getIncompleteValuesWarning,
   type PlannedChange,
-  formatChangeTitle,
+  formatPlannedChangeTitle,
 } from './describe-change.ts'
 import { computeHunks } from './diff-hunks.ts'
 import {
@@ -71,7 +71,7 @@ const characterReferences: Readonly<Record<string, string>> = {
  * GitHub.
  * @param notes further sentences, below the effects
  */
-export function formatChangeMarkdown(
+export function formatPullRequestComment(
   change: PlannedChange,
   files: readonly ChangedFile[],
   notes: readonly string[] = [],
@@ -110,23 +110,26 @@ function canAppend(markdown: string, section: string): boolean {
 
 /** Formats the title, the changes to the installer, the table of changed settings, and the notes. */
 function formatSummary(change: PlannedChange, notes: readonly string[]): string {
-  const { from, to, effects, installer } = change
+  const { from, to, effects, installerReport } = change
   const rows = buildChangeRows(from, to, effects)
   const paragraphs: string[] = []
-  if (change.missing.length > 0) {
-    paragraphs.push(`> **${t`Warning`}:** ${getIncompleteValuesWarning()}`, formatList(change.missing))
+  if (change.unreadableValuesNotes.length > 0) {
+    paragraphs.push(
+      `> **${t`Warning`}:** ${getIncompleteValuesWarning()}`,
+      formatList(change.unreadableValuesNotes),
+    )
   }
-  paragraphs.push(`### ${escapeMarkdownText(formatChangeTitle(change, rows))}`)
-  if (installer.changes.length > 0)
-    paragraphs.push(formatList(installer.changes.map(describeInstallerChange)))
+  paragraphs.push(`### ${escapeMarkdownText(formatPlannedChangeTitle(change, rows))}`)
+  if (installerReport.changes.length > 0)
+    paragraphs.push(formatList(installerReport.changes.map(describeInstallerChange)))
   if (rows.length > 0) paragraphs.push(formatSettingsTable(change, rows.slice(0, maxTableRows)))
   const omittedCount = rows.length - maxTableRows
   if (omittedCount > 0) paragraphs.push(t`${omittedCount} more settings change.`)
   paragraphs.push(...notes)
-  if (installer.uncheckedFields.length > 0) {
+  if (installerReport.uncheckedFields.length > 0) {
     paragraphs.push(
       `#### ${getUncheckedFieldsTitle()}`,
-      formatList(installer.uncheckedFields.map(describeUncheckedField)),
+      formatList(installerReport.uncheckedFields.map(describeUncheckedField)),
     )
   }
   return `${paragraphs.join('\n\n')}\n`

@@ -1,33 +1,33 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { compareIdentities } from './identity.ts'
-import type { ReleaseSnapshot } from './repository-state.ts'
+import type { ClusterSnapshot } from './repository-state.ts'
 
 // Finds out which virtual cluster after a change of a repository is the successor of which one before it. The
 // `comparisonKey` of a cluster tells apart clusters of the same name. It is made of the file in which the
 // installation starts, and the host cluster.
 
-type GetKey = (cluster: ReleaseSnapshot) => string
+type GetKey = (cluster: ClusterSnapshot) => string
 
 /** The progress of the matching. */
 interface Matching {
-  readonly oldClusters: readonly ReleaseSnapshot[]
-  readonly unmatchedNewClusters: Set<ReleaseSnapshot>
-  readonly successorByCluster: Map<ReleaseSnapshot, ReleaseSnapshot>
+  readonly oldClusters: readonly ClusterSnapshot[]
+  readonly unmatchedNewClusters: Set<ClusterSnapshot>
+  readonly successorByCluster: Map<ClusterSnapshot, ClusterSnapshot>
 }
 
 const keyByName: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
-const keyByNameAndComparisonKey: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.origin}`
+const keyByNameAndComparisonKey: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.comparisonKey}`
 const keyByNameAndInstallerStatus: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.isInstallerFound}`
-const keyByFile: GetKey = (cluster) => `${cluster.origin} ${cluster.path}`
+const keyByFile: GetKey = (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`
 /** Identifies the HelmRelease or Application that installs a cluster. */
-const keyByInstallerObject: GetKey = ({ identity, name, origin }) =>
-  `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${origin}`
+const keyByInstallerObject: GetKey = ({ identity, name, comparisonKey }) =>
+  `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${comparisonKey}`
 
 /** Maps each old virtual cluster to its successor. A cluster that is gone has no entry. */
 export function matchClusterSnapshots(
-  oldClusters: readonly ReleaseSnapshot[],
-  newClusters: readonly ReleaseSnapshot[],
-): ReadonlyMap<ReleaseSnapshot, ReleaseSnapshot> {
+  oldClusters: readonly ClusterSnapshot[],
+  newClusters: readonly ClusterSnapshot[],
+): ReadonlyMap<ClusterSnapshot, ClusterSnapshot> {
   const matching: Matching = {
     oldClusters,
     unmatchedNewClusters: new Set(newClusters),
@@ -42,8 +42,8 @@ export function matchClusterSnapshots(
 }
 
 /** Checks whether the file that installs a cluster has a loop whose items we could not determine. */
-export function hasUnknownLoop({ unevaluatedInputs }: ReleaseSnapshot): boolean {
-  return unevaluatedInputs.some(({ isLoop }) => isLoop)
+export function hasUnknownLoop({ unevaluatedInputs }: ClusterSnapshot): boolean {
+  return unevaluatedInputs.some(({ isInUnknownLoop }) => isInUnknownLoop)
 }
 
 /** Gives each unmatched old cluster the first unmatched new cluster with the same key. */
@@ -71,7 +71,7 @@ function matchRenamedClusters(matching: Matching, getKey: GetKey): void {
   }
 }
 
-function isRenamed(cluster: ReleaseSnapshot, successor: ReleaseSnapshot): boolean {
+function isRenamed(cluster: ClusterSnapshot, successor: ClusterSnapshot): boolean {
   // A loop with unknown items can stand for any number of clusters, so these two may be unrelated.
   if (hasUnknownLoop(cluster) || hasUnknownLoop(successor)) return false
   // Two clusters only count as renamed if we can name what differs, such as the release name or the
@@ -79,15 +79,15 @@ function isRenamed(cluster: ReleaseSnapshot, successor: ReleaseSnapshot): boolea
   return compareIdentities(cluster.identity, successor.identity).length > 0
 }
 
-function findOnlyCluster(clusters: readonly ReleaseSnapshot[]): ReleaseSnapshot | undefined {
+function findOnlyCluster(clusters: readonly ClusterSnapshot[]): ClusterSnapshot | undefined {
   return clusters.length === 1 ? clusters[0] : undefined
 }
 
-function listUnmatchedOldClusters({ oldClusters, successorByCluster }: Matching): readonly ReleaseSnapshot[] {
+function listUnmatchedOldClusters({ oldClusters, successorByCluster }: Matching): readonly ClusterSnapshot[] {
   return oldClusters.filter((cluster) => !successorByCluster.has(cluster))
 }
 
-function recordMatch(matching: Matching, cluster: ReleaseSnapshot, successor: ReleaseSnapshot): void {
+function recordMatch(matching: Matching, cluster: ClusterSnapshot, successor: ClusterSnapshot): void {
   matching.successorByCluster.set(cluster, successor)
   matching.unmatchedNewClusters.delete(successor)
 }

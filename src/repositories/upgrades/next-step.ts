@@ -15,12 +15,12 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { type InstallerDetails, type Config, defaultConfig } from '../../core/config.ts'
 import { renderReleaseForComparison, type LoadedChart } from '../../core/derive.ts'
-import { compareMinors, isAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
-import type { FastEncodings } from '../../core/text/go/encodings.ts'
+import { compareMinors, isMinorAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
+import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { type Plan, buildPlan, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
@@ -78,7 +78,7 @@ interface RunningRelease {
   readonly release: Config['release']
 }
 
-const loadChart = memoize(loadVersion)
+const loadChart = memoize(loadChartOfMinor)
 
 const k3sPath: Path = ['controlPlane', 'distro', 'k3s', 'enabled']
 const k0sPath: Path = ['controlPlane', 'distro', 'k0s', 'enabled']
@@ -92,7 +92,7 @@ interface CurrentRelease extends RunningRelease {
    * The chart that we ship for the running minor version. Its patch version may differ from the running one.
    */
   readonly minorChart: LoadedChart
-  readonly codec: FastEncodings | undefined
+  readonly codec: ChartRenderEncoders | undefined
   readonly rendered: RenderedRelease
 }
 
@@ -115,7 +115,7 @@ interface Migration {
 export async function findUpgradeOutlook(
   running: RunningRelease,
   latestMinor: string,
-  codec?: FastEncodings,
+  codec?: ChartRenderEncoders,
 ): Promise<UpgradeOutlook> {
   const { importedRelease, chartMinor, release } = running
   const minorChart = await loadChart(chartMinor)
@@ -157,7 +157,8 @@ function renderRelease(
   return renderReleaseForComparison(config, chart, codec)
 }
 
-const usesK3s = ({ effective }: RenderedRelease): boolean => getAtPath(effective, k3sPath) === true
+const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
+  getAtPath(effectiveValues, k3sPath) === true
 
 /** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
 async function chooseUpgrade(
@@ -173,7 +174,7 @@ async function chooseUpgrade(
   if (nextMinor === undefined) return patchUpgrade
 
   const nextChart = await loadChart(nextMinor)
-  const nextMinorRemovesK3s = !isAtLeast(chartMinor, '0.33') && isAtLeast(nextMinor, '0.33')
+  const nextMinorRemovesK3s = !isMinorAtLeast(chartMinor, '0.33') && isMinorAtLeast(nextMinor, '0.33')
   if (nextMinorRemovesK3s && usesK3s(rendered))
     return { kind: 'convert', chart: runningChart, laterUpgradeCount }
   if (nextChart && needsPatchFirst(current, nextChart)) return patchUpgrade
@@ -196,9 +197,10 @@ async function describeLaterUpgrades(
 ): Promise<readonly string[]> {
   const notes: string[] = []
   const keepsK3s = usesK3s(rendered) && kind !== 'convert'
-  if (keepsK3s && newerMinors.some((other) => isAtLeast(other, '0.33'))) notes.push(describeLaterConversion())
-  const usesK0s = getAtPath(rendered.effective, k0sPath) === true
-  if (usesK0s && !isAtLeast(chartMinor, '0.26')) notes.push(describeK0sRemoval())
+  if (keepsK3s && newerMinors.some((other) => isMinorAtLeast(other, '0.33')))
+    notes.push(describeLaterConversion())
+  const usesK0s = getAtPath(rendered.effectiveValues, k0sPath) === true
+  if (usesK0s && !isMinorAtLeast(chartMinor, '0.26')) notes.push(describeK0sRemoval())
   const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? minorChart
   return [...notes, ...describePinnedKubernetes(rendered, latestChart)]
 }
@@ -271,7 +273,7 @@ function buildUpgradePlan(
 /** Lists a blocker for each correction of the values that is needed on the way to the plan's target. */
 function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
   return plan.intermediateUpgrades
-    .flatMap(({ corrections }) => corrections)
+    .flatMap(({ valueCorrections }) => valueCorrections)
     .map(({ title }) => ({ title, text: title, needsDecision: true }))
 }
 
@@ -353,14 +355,14 @@ const createEffectBlocker = ({ name }: ChangeEffect): Blocker => ({
 
 /** Migrates values to a later chart. Each moved or removed setting becomes a blocker. */
 function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
-  const { values, moves, dropped } = migrateValues(runningValues, catalog)
+  const { values, moves, droppedPaths } = migrateValues(runningValues, catalog)
   const blockers = [
     ...moves.map((move) => ({
       title: t`Moved setting`,
       text: describeSettingMove(move),
       needsDecision: false,
     })),
-    ...dropped.map((path) => ({
+    ...droppedPaths.map((path) => ({
       title: t`Removed setting`,
       text: t`Removes ${formatPath(path)}, which chart ${catalog.minor} rejects.`,
       needsDecision: true,

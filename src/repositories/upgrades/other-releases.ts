@@ -1,5 +1,5 @@
 import { listClusterLeaves } from '../evaluate/traced-cluster.ts'
-import { type TracedCluster, singleFileKindsPattern } from '../evaluate/index.ts'
+import { type TracedCluster, platformClusterApiOrK3sPattern } from '../evaluate/index.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 
 // A file can have several releases, of which the evaluation of the repository only reaches some. This file
@@ -57,5 +57,5 @@ export function extractRemainingReleases(text: string, evaluatedLines: ReadonlyS
  * VirtualClusterInstance.
  */
 function isRelease(documentText: string): boolean {
-  return gitOpsReleaseKindPattern.test(documentText) || singleFileKindsPattern.test(documentText)
+  return gitOpsReleaseKindPattern.test(documentText) || platformClusterApiOrK3sPattern.test(documentText)
 }

@@ -1,4 +1,4 @@
-import { createJsonFields, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
 
@@ -21,9 +21,9 @@ export interface RemovalOutcome {
     | 'by-policy'
     // No known object deletes it.
     | 'unowned'
-  readonly by: GitOpsOwner
+  readonly decidingObject: GitOpsOwner
   /** Tells the user what decides it in that object, such as `prune: false` or `no resources-finalizer`. */
-  readonly setting?: string
+  readonly settingText?: string
 }
 
 /**
@@ -59,7 +59,7 @@ export function findProtectiveMetadata(
   if (owner.kind === 'Application') {
     const annotation = readField(object, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options')
     const syncOptions = annotation.split(/\s*,\s*/)
-    if (syncOptions.includes(`${trigger}=confirm`)) return { kind: 'by-hand', by: owner }
+    if (syncOptions.includes(`${trigger}=confirm`)) return { kind: 'by-hand', decidingObject: owner }
     return syncOptions.includes(`${trigger}=false`) ? createKeptOutcome(object, `${trigger}=false`) : null
   }
   const metadataFields = owner.kind === 'HelmRelease' ? ['annotations'] : ['annotations', 'labels']
@@ -90,8 +90,8 @@ function findMissingFinalizer(
   owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
   const finalizers = application.fields
-    .items('metadata', 'finalizers')
-    .map((item) => item.text()?.value)
+    .listItemReaders('metadata', 'finalizers')
+    .map((item) => item.findScalarField()?.value)
     .filter((finalizer) => finalizer !== undefined)
   if (finalizers.some((finalizer) => finalizer.startsWith('resources-finalizer.argocd.argoproj.io')))
     return null
@@ -114,19 +114,24 @@ export function findReasonNotToPrune(owner: GitOpsOwner): RemovalOutcome | null 
   if (owner.kind === 'Application') {
     const isPrunedAutomatically =
       readSyncPolicy('automated', 'prune') === 'true' && readSyncPolicy('automated', 'enabled') !== 'false'
-    return isPrunedAutomatically ? null : { kind: 'by-hand', by: owner }
+    return isPrunedAutomatically ? null : { kind: 'by-hand', decidingObject: owner }
   }
   // Of the other owners, only an ApplicationSet has such a policy.
   const policy = readSyncPolicy('applicationsSync')
   const isDeletionForbidden = policy === 'create-only' || policy === 'create-update'
-  return isDeletionForbidden ? { kind: 'by-policy', by: owner, setting: `applicationsSync: ${policy}` } : null
+  return isDeletionForbidden
+    ? { kind: 'by-policy', decidingObject: owner, settingText: `applicationsSync: ${policy}` }
+    : null
 }
 
 /**
  * Checks whether the owner of a Namespace would delete it if it were removed from Git, automatically or after
  * a manual sync.
  */
-export function isPrunable({ fields, owner }: NonNullable<TracedCluster['namespaceObject']>): boolean {
+export function isNamespaceObjectPrunable({
+  fields,
+  owner,
+}: NonNullable<TracedCluster['namespaceObject']>): boolean {
   // Only the fields of the Namespace are read. The rest is taken from the owner to fill the type.
   const namespaceObject = { ...owner, fields }
   const isProtected = findProtectiveMetadata(namespaceObject, owner, 'Prune')?.kind === 'kept'
@@ -138,8 +143,8 @@ export function isPrunable({ fields, owner }: NonNullable<TracedCluster['namespa
  * Maps the name of each Namespace in some files to whether it would be deleted if it left Git. We do not know
  * what applies these files, so we assume a Kustomization that prunes.
  */
-export function listPrunableNamespaces(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
-  const fields = createJsonFields({ spec: { prune: true } })
+export function mapNamespacesToPrunability(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
+  const fields = createJsonFieldReader({ spec: { prune: true } })
   const owner: GitOpsOwner = { kind: 'Kustomization', name: '', namespace: '', file: '', fields }
   const namespaceObjects = fileTexts
     .filter((text) => namespaceKindPattern.test(text))
@@ -148,16 +153,16 @@ export function listPrunableNamespaces(fileTexts: readonly string[]): ReadonlyMa
   const isPrunableByName = new Map<string, boolean>()
   for (const object of namespaceObjects) {
     const name = read.scalarAsString(object, ['metadata', 'name'])
-    isPrunableByName.set(name, isPrunable({ fields: createJsonFields(object), owner }))
+    isPrunableByName.set(name, isNamespaceObjectPrunable({ fields: createJsonFieldReader(object), owner }))
   }
   return isPrunableByName
 }
 
 /** Returns a scalar field as text, which is empty if the field is missing. */
 function readField({ fields }: GitOpsOwner, ...path: readonly string[]): string {
-  return fields.text(...path)?.value ?? ''
+  return fields.findScalarField(...path)?.value ?? ''
 }
 
 function createKeptOutcome(decidingObject: GitOpsOwner, settingText: string): RemovalOutcome {
-  return { kind: 'kept', by: decidingObject, setting: settingText }
+  return { kind: 'kept', decidingObject, settingText }
 }

@@ -1,4 +1,4 @@
-import { createJsonFields, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { isSameJson, read } from '../../core/text/values/tree.ts'
 import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
@@ -9,7 +9,7 @@ import {
   findReasonToOrphan,
   findReasonNotToPrune,
 } from './pruning.ts'
-import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
+import type { ClusterSnapshot, RepositorySnapshot } from './repository-state.ts'
 
 // Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. That depends on the
 // chain of objects that install it: for example, a HelmRelease, then the Kustomization that applies it, and
@@ -26,11 +26,11 @@ interface ObjectChange {
  * Predicts what happens to a removed virtual cluster. Returns null if neither Flux nor Argo CD installs it.
  */
 export function predictRemoval(
-  cluster: ReleaseSnapshot,
+  cluster: ClusterSnapshot,
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
-  const changes = cluster.chain.map((before, index): ObjectChange => {
+  const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
     const isClusterHelmRelease = index === 0 && before.kind === 'HelmRelease'
     if (isClusterHelmRelease) return { before, after: null }
     return { before, after: findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot) }
@@ -42,17 +42,17 @@ export function predictRemoval(
  * Predicts what happens to a virtual cluster if `formerOwner` no longer applies the object before it in the
  * chain, because another owner does. Returns null if it is not in the chain.
  */
-export function findOutcomeOfMove(
-  cluster: ReleaseSnapshot,
+export function predictOutcomeOfMove(
+  cluster: ClusterSnapshot,
   formerOwner: Pick<InstallerObject, 'kind' | 'name'>,
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
-  const ownerIndex = cluster.chain.findIndex(
+  const ownerIndex = cluster.gitOpsOwners.findIndex(
     ({ kind, name }) => kind === formerOwner.kind && name === formerOwner.name,
   )
   if (ownerIndex < 0) return null
-  const changes = cluster.chain.map((before, index): ObjectChange => {
+  const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
     // To the former owner, the objects that have moved look removed.
     if (index < ownerIndex) return { before, after: null }
     const after = findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot)
@@ -78,13 +78,13 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
   const remainingOwner = changes[removedCount]?.after
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findReasonNotToPrune(remainingOwner)
-    : { kind: 'unowned', by: outermostRemovedObject }
+    : { kind: 'unowned', decidingObject: outermostRemovedObject }
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
   // One obstacle that keeps the cluster for certain outweighs those that only may keep it.
   const decisiveObstacle = obstacles.find(({ kind }) => kind === 'kept') ?? obstacles[0]
-  return decisiveObstacle ?? { kind: 'uninstalled', by: nearestObject }
+  return decisiveObstacle ?? { kind: 'uninstalled', decidingObject: nearestObject }
 }
 
 /**
@@ -113,12 +113,12 @@ function listObstaclesOfRemovedObjects(
  */
 function findObjectAfterChange(
   object: GitOpsOwner,
-  cluster: ReleaseSnapshot,
+  cluster: ClusterSnapshot,
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): GitOpsOwner | null {
   const installedClusters = newSnapshot.clusters.filter(
-    (other) => other.isInstallerFound && other.origin === cluster.origin,
+    (other) => other.isInstallerFound && other.comparisonKey === cluster.comparisonKey,
   )
   const installedObject = findInChains(object, installedClusters)
   if (installedObject) return installedObject
@@ -134,12 +134,14 @@ function findObjectAfterChange(
 
   // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
   const oldContent = findObjectInSourceFile(object, oldSnapshot) ?? null
-  return isSameJson(newContent, oldContent) ? object : { ...object, fields: createJsonFields(newContent) }
+  return isSameJson(newContent, oldContent)
+    ? object
+    : { ...object, fields: createJsonFieldReader(newContent) }
 }
 
-function findInChains(object: GitOpsOwner, clusters: readonly ReleaseSnapshot[]): GitOpsOwner | undefined {
+function findInChains(object: GitOpsOwner, clusters: readonly ClusterSnapshot[]): GitOpsOwner | undefined {
   return clusters
-    .flatMap((cluster) => cluster.chain)
+    .flatMap((cluster) => cluster.gitOpsOwners)
     .find(
       ({ kind, name, namespace }) =>
         kind === object.kind && name === object.name && namespace === object.namespace,
@@ -151,7 +153,7 @@ function findObjectInSourceFile(
   { file: filePath, kind, name }: GitOpsOwner,
   snapshot: RepositorySnapshot,
 ): JsonObject | undefined {
-  const objects = parseKubernetesObjects(snapshot.files.get(filePath)?.text ?? '')
+  const objects = parseKubernetesObjects(snapshot.filesByPath.get(filePath)?.text ?? '')
   return objects.find(
     (object) => object['kind'] === kind && read.string(object, ['metadata', 'name']) === name,
   )

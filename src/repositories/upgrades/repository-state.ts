@@ -6,7 +6,7 @@ import {
   toPlainJson,
 } from '../evaluate/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { findDefinition } from '../fields/find-definition.ts'
+import { findInstallerDefinition } from '../fields/find-definition.ts'
 import type { InstallerDefinition } from '../fields/installer-object.ts'
 import type { NamedFile } from './identify.ts'
 import { type ReleaseIdentity, getReleaseIdentity } from './identity.ts'
@@ -14,7 +14,7 @@ import type { ImportProblem } from './import-problems.ts'
 import { importClustersInBatches } from './import-clusters.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from './imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
-import { isPrunable, listPrunableNamespaces } from './pruning.ts'
+import { isNamespaceObjectPrunable, mapNamespacesToPrunability } from './pruning.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot that can be
 // compared with another. Its paths are relative to its folder, because the two versions are in different
@@ -27,7 +27,7 @@ export interface RepositoryVersion {
 }
 
 /** The facts about a virtual cluster that are compared between two versions of a repository. */
-export interface ReleaseSnapshot extends Pick<
+export interface ClusterSnapshot extends Pick<
   ImportedCluster,
   'file' | 'importedRelease' | 'isInstallerFound'
 > {
@@ -39,16 +39,16 @@ export interface ReleaseSnapshot extends Pick<
   /**
    * The Flux and Argo CD objects that install it, the nearest first, with file paths relative to the folder.
    */
-  readonly chain: NonNullable<TracedCluster['gitOpsOwners']>
+  readonly gitOpsOwners: NonNullable<TracedCluster['gitOpsOwners']>
   /** The path of its file below the folder. */
-  readonly path: string
+  readonly filePath: string
   /**
    * Tells apart clusters of the same name, such as those of two overlays. It is made of the first file that
    * leads to the cluster, and its host cluster.
    */
-  readonly origin: string
+  readonly comparisonKey: string
   /** Whether its file alone determines its name, chart version and values. */
-  readonly isOneFile: boolean
+  readonly isDefinedInOneFile: boolean
   /** An exact version or a range. */
   readonly version: string | null
   readonly values: JsonObject
@@ -57,21 +57,21 @@ export interface ReleaseSnapshot extends Pick<
   /** The encrypted texts that it uses, by name. */
   readonly encryptedTexts: ReadonlyMap<string, string>
   /** For example, `Secret audit, key values.yaml`. */
-  readonly references: ReadonlySet<string>
+  readonly unreadableValueNames: ReadonlySet<string>
   /** The parts of its script or module that we could not evaluate. */
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
   /** The files that its values are read from. */
-  readonly evaluatedPaths: readonly string[]
+  readonly evaluatedFilePaths: readonly string[]
 }
 
 /**
  * The virtual clusters that one version of a repository installs, and the parts that could not be evaluated.
  */
 export interface RepositorySnapshot {
-  readonly clusters: readonly ReleaseSnapshot[]
-  readonly faults: readonly ImportProblem[]
+  readonly clusters: readonly ClusterSnapshot[]
+  readonly importProblems: readonly ImportProblem[]
   /** The files by their path below the folder. */
-  readonly files: ReadonlyMap<string, NamedFile>
+  readonly filesByPath: ReadonlyMap<string, NamedFile>
   readonly getRelativePath: (file: NamedFile) => string
 }
 
@@ -88,9 +88,9 @@ interface RepositoryContext {
  * a single file.
  */
 type SourceDependentFacts = Omit<
-  ReleaseSnapshot,
+  ClusterSnapshot,
   | 'file'
-  | 'path'
+  | 'filePath'
   | 'importedRelease'
   | 'isInstallerFound'
   | 'definition'
@@ -120,27 +120,27 @@ export async function createRepositorySnapshot({
     files,
     getRelativePath,
     unevaluatedInputs: listUnevaluatedInputs(textsByFilePath),
-    isPrunableByNamespace: listPrunableNamespaces(files.map(({ text }) => text)),
+    isPrunableByNamespace: mapNamespacesToPrunability(files.map(({ text }) => text)),
   }
   return {
     clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
-    faults: importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
-    files: new Map(files.map((file) => [getRelativePath(file), file])),
+    importProblems: importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
+    filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
 }
 
-function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ReleaseSnapshot {
+function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ClusterSnapshot {
   const { file, importedRelease, isInstallerFound, tracedCluster } = cluster
   const filePath = context.getRelativePath(file)
   const facts = tracedCluster ? getTracedFacts(tracedCluster, context) : getSingleFileFacts(cluster, filePath)
   return {
     ...facts,
     file,
-    path: filePath,
+    filePath,
     importedRelease,
     isInstallerFound,
-    definition: findDefinition(cluster, context.files),
+    definition: findInstallerDefinition(cluster, context.files),
     isNamespacePrunable: isNamespacePrunable(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }
@@ -156,7 +156,7 @@ function getTracedFacts(
   return {
     name: name.value,
     namespace: namespace?.value ?? null,
-    origin: cluster.comparisonKey ?? cluster.file,
+    comparisonKey: cluster.comparisonKey ?? cluster.file,
     identity: {
       tool: cluster.tool,
       name: name.value,
@@ -166,13 +166,13 @@ function getTracedFacts(
       storageNamespace: installerObject?.storageNamespace,
       destination: cluster.hostCluster,
     },
-    chain: gitOpsOwners.map((owner) => ({ ...owner, file: toRelativePath(owner.file) })),
-    isOneFile: unreadableValues.length === 0 && sourceFilePaths.size === 1,
+    gitOpsOwners: gitOpsOwners.map((owner) => ({ ...owner, file: toRelativePath(owner.file) })),
+    isDefinedInOneFile: unreadableValues.length === 0 && sourceFilePaths.size === 1,
     version: (cluster.version ?? cluster.versionRange)?.value ?? null,
     values: toPlainJson(cluster.values),
     encryptedTexts: collectEncryptedTexts(cluster),
-    references: new Set(unreadableValues.map((source) => source.name)),
-    evaluatedPaths: [...sourceFilePaths].map(toRelativePath),
+    unreadableValueNames: new Set(unreadableValues.map((source) => source.name)),
+    evaluatedFilePaths: [...sourceFilePaths].map(toRelativePath),
   }
 }
 
@@ -186,15 +186,15 @@ function getSingleFileFacts(
   return {
     name: release.name ?? installer?.name ?? releaseIdInFile ?? filePath,
     namespace: release.namespace ?? null,
-    origin: filePath,
+    comparisonKey: filePath,
     identity: getReleaseIdentity(importedRelease, [file.text]),
-    chain: [],
-    isOneFile: isOnlyReleaseInFile && !usesOtherObjects,
+    gitOpsOwners: [],
+    isDefinedInOneFile: isOnlyReleaseInFile && !usesOtherObjects,
     version: importedRelease.exactChartVersion ?? importedRelease.declaredChart?.minor ?? null,
     values: importedRelease.values,
     encryptedTexts: new Map(),
-    references: new Set(),
-    evaluatedPaths: [],
+    unreadableValueNames: new Set(),
+    evaluatedFilePaths: [],
   }
 }
 
@@ -209,7 +209,7 @@ function selectUnevaluatedInputs(
     : file
   const installerPath = context.getRelativePath(installerFile)
   const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === installerPath)
-  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.name === importedRelease.release.name)
+  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === importedRelease.release.name)
   // If none has the name of the release, any of those in its file may affect it.
   return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
@@ -222,7 +222,7 @@ function isNamespacePrunable(
   { tracedCluster, importedRelease }: ImportedCluster,
   { isPrunableByNamespace }: RepositoryContext,
 ): boolean | undefined {
-  if (tracedCluster?.namespaceObject) return isPrunable(tracedCluster.namespaceObject)
+  if (tracedCluster?.namespaceObject) return isNamespaceObjectPrunable(tracedCluster.namespaceObject)
   // Without a Kustomization that applies the HelmRelease, we do not know which files Flux applies. A
   // Namespace in any file then counts.
   const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0

@@ -1,5 +1,5 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { rewriteFile } from '../../core/exchange/import/index.ts'
+import { updateInstallerFile } from '../../core/exchange/import/index.ts'
 import { setHeaderVersion } from '../../core/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { minimiseOverrides } from '../../core/text/values/coalesce.ts'
@@ -10,16 +10,16 @@ import { dumpYaml, dumpValuesYaml } from '../../core/text/values/write-yaml.ts'
 /** The values and the chart that a release has after the step. */
 interface UpgradeStep extends Pick<RenderedRelease, 'catalog'> {
   /** Selects the release to update if the file installs several. */
-  readonly release: string
+  readonly releaseName: string
   readonly values: JsonObject
   /** If another chart has vCluster as a dependency, the values are below this key. */
-  readonly wrapper?: string | undefined
+  readonly wrapperChartKey?: string | undefined
   /** The objects from which the file takes values, such as a ConfigMap. */
   readonly objectsFromOtherFiles?: readonly JsonObject[]
 }
 
 /** The file to commit for a step of an upgrade. */
-export interface StepFile {
+export interface UpgradedFile {
   readonly text: string
   /**
    * `file`: the user's whole file. `values`: only the values, because they cannot be changed where they are
@@ -27,7 +27,7 @@ export interface StepFile {
    */
   readonly kind: 'file' | 'values'
   /** Whether the text contains the new chart version; otherwise, it must be changed elsewhere. */
-  readonly hasVersion: boolean
+  readonly hasNewChartVersion: boolean
   /** Some values come from a Secret, so any setting may be secret, whatever its name. */
   readonly hasValuesFromSecret?: true
 }
@@ -36,23 +36,30 @@ export interface StepFile {
  * Returns the user's own file, in which only the lines of the version and of changed values differ. If it
  * cannot be rewritten, returns a plain values file.
  */
-export async function createStepFile(fileText: string | null, step: UpgradeStep): Promise<StepFile> {
+export async function createUpgradedFile(fileText: string | null, step: UpgradeStep): Promise<UpgradedFile> {
   const { catalog, values, objectsFromOtherFiles = [] } = step
   const version = catalog.chartVersion
   const rewrittenFile =
     fileText === null
       ? null
-      : await rewriteFile(fileText, { release: step.release, values, version, objectsFromOtherFiles })
+      : await updateInstallerFile(fileText, {
+          release: step.releaseName,
+          values,
+          version,
+          objectsFromOtherFiles,
+        })
   const unwrittenParts = rewrittenFile?.unwrittenParts ?? []
   if (rewrittenFile && !unwrittenParts.includes('values')) {
     const text = setHeaderVersion(rewrittenFile.text, version)
-    return { text, kind: 'file', hasVersion: !unwrittenParts.includes('version') }
+    return { text, kind: 'file', hasNewChartVersion: !unwrittenParts.includes('version') }
   }
-  const valuesFile: StepFile = { text: formatValuesFile(step), kind: 'values', hasVersion: false }
+  const valuesFile: UpgradedFile = { text: formatValuesFile(step), kind: 'values', hasNewChartVersion: false }
   return rewrittenFile?.hasValuesFromSecret ? { ...valuesFile, hasValuesFromSecret: true } : valuesFile
 }
 
-function formatValuesFile({ catalog, values, wrapper }: UpgradeStep): string {
+function formatValuesFile({ catalog, values, wrapperChartKey }: UpgradeStep): string {
   const overrides = minimiseOverrides(catalog.defaults, values)
-  return wrapper === undefined ? dumpValuesYaml(catalog, overrides) : dumpYaml({ [wrapper]: overrides })
+  return wrapperChartKey === undefined
+    ? dumpValuesYaml(catalog, overrides)
+    : dumpYaml({ [wrapperChartKey]: overrides })
 }

@@ -6,7 +6,7 @@ import {
   isOnlyForNewClusters,
   type SupportStatus,
 } from '../../core/chart/facts/support.ts'
-import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { countFileOutcomes } from './file-outcomes.ts'
 import type { ClustersAssessment, AssessedCluster } from './assess-clusters.ts'
 import type { NamedFile } from './identify.ts'
@@ -66,7 +66,7 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
 export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fileOutcomes'>): string | null {
   if (fileOutcomes.length === 0) return null
   const counts = countFileOutcomes(fileOutcomes)
-  const withoutInstallerCount = counts.uninstalled
+  const withoutInstallerCount = counts.withoutInstaller
   const checkedAloneCount = counts.alone
   const checkedCount = counts.cluster + checkedAloneCount + withoutInstallerCount
   const sentences = [t`Files about vCluster: ${checkedCount} checked, ${counts.unchecked} not checked.`]
@@ -108,7 +108,7 @@ function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles):
   const { file: filePath } = name.location
   if (chartYamlPathPattern.test(filePath))
     return t`It is called after its chart, because the name of the release is not known.`
-  return isPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
+  return hasExternalPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
 }
 
 function describeUncertainImportedName(

@@ -4,12 +4,11 @@ import {
   readSoleTfvarsFile,
   collectVariablesAndLocals,
 } from '../../core/exchange/import/index.ts'
-import type { Json } from '../../core/index.ts'
+import type { Json, InstallerDetails } from '../../core/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
 import { isScriptOrModuleFile } from './installer-files.ts'
-import type { InstallerDetails } from '../../core/config.ts'
 
 // Decides whether we know all inputs of a Terraform module, so that a plan can offer a complete
 // `terraform apply`.

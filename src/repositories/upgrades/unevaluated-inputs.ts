@@ -18,13 +18,13 @@ import {
 export interface UnevaluatedInputs {
   readonly filePath: string
   /** Undefined if the name is computed. */
-  readonly name: string | undefined
+  readonly releaseName: string | undefined
   /** A loop with unknown items can stand for any number of virtual clusters. */
-  readonly isLoop: boolean
+  readonly isInUnknownLoop: boolean
   /** The rest of a script, or Terraform definitions as JSON. It is empty if everything was evaluated. */
-  readonly text: string
+  readonly fingerprint: string
   /** The other files that the fingerprint may refer to. */
-  readonly files: readonly (readonly [filePath: string, text: string])[]
+  readonly mentionedFiles: readonly (readonly [filePath: string, text: string])[]
 }
 
 type TextsByFilePath = ReadonlyMap<string, string>
@@ -91,10 +91,10 @@ function getInstallationInputs(
       : fingerprintScript(installation, textsByFilePath)
   return {
     filePath,
-    name: release.name,
-    isLoop: unmergedInputs.loopState === 'unknown',
-    text: fingerprint,
-    files: listMentionedFiles(fingerprint, filePath, textsByFilePath),
+    releaseName: release.name,
+    isInUnknownLoop: unmergedInputs.loopState === 'unknown',
+    fingerprint,
+    mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
   }
 }
 
@@ -117,10 +117,10 @@ function getManifestLoopInputs(
   const fingerprint = fingerprintTerraformLoops(terraform, filePath, loopNames)
   return {
     filePath,
-    name: undefined,
-    isLoop: false,
-    text: fingerprint,
-    files: listMentionedFiles(fingerprint, filePath, textsByFilePath),
+    releaseName: undefined,
+    isInUnknownLoop: false,
+    fingerprint,
+    mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
   }
 }
 
@@ -167,7 +167,7 @@ function listMentionedFiles(
   fingerprint: string,
   installerPath: string,
   textsByFilePath: TextsByFilePath,
-): UnevaluatedInputs['files'] {
+): UnevaluatedInputs['mentionedFiles'] {
   const words = new Set(fingerprint.split(/[^\w.*-]+/))
   const folderUses = fingerprint.match(folderUsePattern) ?? []
   const folderNames = new Set(folderUses.flatMap((code) => code.split(/[^\w.-]+/)))

@@ -117,7 +117,7 @@ export function describeUnknownManifest({ name, text }: NamedFile): string | nul
  * Returns the lines (from 1) with a placeholder of a project generator, or with a `{{ … }}` that vCluster
  * Platform fills in before it reads the YAML.
  */
-export function findTokenLines(text: string): ReadonlySet<number> {
+export function findTemplatePlaceholderLines(text: string): ReadonlySet<number> {
   const isPlatformTemplate = /^kind: VirtualClusterTemplate\b/m.test(text)
   const lineNumbers = new Set<number>()
   for (const [index, line] of text.split('\n').entries()) {

@@ -1,4 +1,4 @@
-import { listTerraformDefinitions, collectTerraformDependencies } from '../../core/exchange/import/index.ts'
+import { listTerraformDefinitions, collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import { asList, type Json, type JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -138,7 +138,7 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
   const isFullyEvaluated = unknownExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  const jsonTextsByName = collectTerraformDependencies(
+  const jsonTextsByName = collectDependencyJsonByName(
     unknownExpressions,
     createNameResolver(code, listDefinedValues),
   )
@@ -208,7 +208,7 @@ function listUnreadVarFileDefinitions(
   listDefinedValues: NameResolver,
 ): readonly Definition[] {
   const textsToSearch = [...code.blockTexts, ...outerCallNames, ...code.unevaluatedExpressions]
-  const usedNames = [...collectTerraformDependencies(textsToSearch, listDefinedValues).keys()]
+  const usedNames = [...collectDependencyJsonByName(textsToSearch, listDefinedValues).keys()]
   return usedNames
     .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
     .filter((definition) => explicitVarFilePattern.test(definition.path))

@@ -45,7 +45,7 @@ test('a release that nothing installs counts the same with and without a survey'
     cluster: 1,
     alone: 0,
     unchecked: 0,
-    uninstalled: 1,
+    withoutInstaller: 1,
   } satisfies FileOutcomeCounts)
   expect(countFileOutcomes((await survey(files)).fileOutcomes)).toEqual(countFileOutcomes(fileOutcomes))
 })

@@ -31,7 +31,7 @@ export function describeUnreadReason(reason: UnreadReason): string {
  * Checks whether nothing is known to be wrong with a file, because we only skipped it for its size or
  * location.
  */
-export const isBeyondLimits = (reason: UnreadReason): boolean =>
+export const isSkippedButPossiblyValid = (reason: UnreadReason): boolean =>
   reason === 'too-large' || reason === 'outside'
 
 /** Checks whether an unread file can contain a virtual cluster, so that a report has to name it. */

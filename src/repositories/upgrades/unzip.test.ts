@@ -56,7 +56,7 @@ const rejection = async (data: Uint8Array): Promise<string | undefined> => {
 
 describe('hostile files', () => {
   it.runIf(isExhaustive)('does not unpack a bomb, whatever size it claims', async () => {
-    const data = zipped({ 'a.yaml': new Uint8Array(zipLimits.file * 40) })
+    const data = zipped({ 'a.yaml': new Uint8Array(zipLimits.singleFileBytes * 40) })
     expect(await filesIn(data)).toEqual({ 'a.yaml': 'too-large' })
     const view = new DataView(data.buffer)
     const entry = view.getUint32(data.length - 6, true)
@@ -65,13 +65,13 @@ describe('hostile files', () => {
   })
 
   it.runIf(isExhaustive)('limits the text, the number of files and the folders', async () => {
-    const large = new Uint8Array(zipLimits.file).fill(35)
+    const large = new Uint8Array(zipLimits.singleFileBytes).fill(35)
     const many = (count: number, content: Uint8Array) =>
       zipped(Object.fromEntries(Array.from({ length: count }, (_, index) => [`${index}.yaml`, content])))
     expect(await rejection(many(51, large))).toContain('50 MiB')
-    expect(await rejection(many(zipLimits.entries + 1, new Uint8Array()))).toContain('20000 files')
+    expect(await rejection(many(zipLimits.entryCount + 1, new Uint8Array()))).toContain('20000 files')
     expect(await rejection(zipped({ [`${'a/'.repeat(31)}a.yaml`]: text }))).toContain('30 levels')
-    expect(await rejection(new Uint8Array(zipLimits.packed + 1))).toContain('20 MiB')
+    expect(await rejection(new Uint8Array(zipLimits.zipFileBytes + 1))).toContain('20 MiB')
   })
 
   it('rejects every damaged file', async () => {

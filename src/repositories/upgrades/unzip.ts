@@ -12,14 +12,14 @@ const bytesPerMebibyte = 1024 ** 2
 
 /** These limits are far above the size of real repositories. docs/limits.md lists them. */
 export const zipLimits = {
-  packed: 20 * bytesPerMebibyte,
+  zipFileBytes: 20 * bytesPerMebibyte,
   /** The sum for all files that are read. */
-  unpacked: 50 * bytesPerMebibyte,
+  unpackedBytes: 50 * bytesPerMebibyte,
   /** The import reads this much of one file. */
-  file: bytesPerMebibyte,
+  singleFileBytes: bytesPerMebibyte,
   /** This also counts the entries that are not read. */
-  entries: 20_000,
-  folders: 30,
+  entryCount: 20_000,
+  folderDepth: 30,
 } as const
 
 const maxSymlinkBytes = 4096
@@ -42,8 +42,8 @@ export const isZip = (data: Uint8Array): boolean =>
 export async function unzip(
   data: Uint8Array,
 ): Promise<{ readonly ok: true; readonly files: readonly NamedFile[] } | ZipRejection> {
-  if (data.length > zipLimits.packed)
-    return reject(t`The zip file is larger than ${zipLimits.packed / bytesPerMebibyte} MiB.`)
+  if (data.length > zipLimits.zipFileBytes)
+    return reject(t`The zip file is larger than ${zipLimits.zipFileBytes / bytesPerMebibyte} MiB.`)
   const archive = openZipArchive(data)
   if (!archive) return reject(t`The zip file is damaged.`)
   const listing = listFileEntries(archive)
@@ -58,7 +58,9 @@ export async function unzip(
   })
   const files = await readRelevantEntries(folderEntries)
   if (unpacker.hasTooMuchText())
-    return reject(t`The zip file contains more than ${zipLimits.unpacked / bytesPerMebibyte} MiB of text.`)
+    return reject(
+      t`The zip file contains more than ${zipLimits.unpackedBytes / bytesPerMebibyte} MiB of text.`,
+    )
   return { ok: true, files }
 }
 
@@ -66,16 +68,16 @@ export async function unzip(
 function listFileEntries(
   archive: ZipArchive,
 ): { readonly ok: true; readonly entries: readonly ZipEntry[] } | ZipRejection {
-  if (archive.entryCount > zipLimits.entries)
-    return reject(t`The zip file contains more than ${zipLimits.entries} files.`)
+  if (archive.entryCount > zipLimits.entryCount)
+    return reject(t`The zip file contains more than ${zipLimits.entryCount} files.`)
   const entries: ZipEntry[] = []
   let recordOffset = archive.firstRecordOffset
   for (let index = 0; index < archive.entryCount; index++) {
     const entry = readZipEntry(archive, recordOffset)
     if (!entry) return reject(t`The zip file is damaged.`)
     const folderDepth = entry.name.split('/').length - 1
-    if (folderDepth > zipLimits.folders)
-      return reject(t`The zip file contains more than ${zipLimits.folders} levels of folders.`)
+    if (folderDepth > zipLimits.folderDepth)
+      return reject(t`The zip file contains more than ${zipLimits.folderDepth} levels of folders.`)
     const isFolder = entry.name.endsWith('/')
     if (!isFolder && !isInIgnoredFolder(entry.name)) entries.push(entry)
     recordOffset = entry.nextRecordOffset
@@ -91,12 +93,12 @@ function listFileEntries(
 function createLimitedUnpacker(archive: ZipArchive) {
   const totalBytes = { normalFiles: 0, oversizedFiles: 0 }
   const unpack = (entry: ZipEntry, maxBytes: number): Uint8Array | UnreadReason => {
-    const sizeClass = entry.claimedSize > zipLimits.file ? 'oversizedFiles' : 'normalFiles'
+    const sizeClass = entry.claimedSize > zipLimits.singleFileBytes ? 'oversizedFiles' : 'normalFiles'
     if (entry.claimedSize <= maxBytes) totalBytes[sizeClass] += entry.claimedSize
-    if (totalBytes[sizeClass] > zipLimits.unpacked) return 'too-large'
+    if (totalBytes[sizeClass] > zipLimits.unpackedBytes) return 'too-large'
     return unpackZipEntry(archive, entry, maxBytes)
   }
-  const hasTooMuchText = (): boolean => totalBytes.normalFiles > zipLimits.unpacked
+  const hasTooMuchText = (): boolean => totalBytes.normalFiles > zipLimits.unpackedBytes
   return { unpack, hasTooMuchText }
 }
 

@@ -13,7 +13,9 @@ const nonPathCharactersPattern = /[^\w./-]+/
  * Maps each YAML file to a script or module that names it and mentions a version. One in the same folder is
  * preferred.
  */
-export function findVersionFiles(files: readonly NamedFile[]): ReadonlyMap<NamedFile, NamedFile> {
+export function mapValuesFilesToVersionScripts(
+  files: readonly NamedFile[],
+): ReadonlyMap<NamedFile, NamedFile> {
   const filesByPath = new Map(files.map((file) => [toNormalizedPath(file.name), file]))
   const scriptByValuesFile = new Map<NamedFile, NamedFile>()
   for (const [scriptPath, script] of filesByPath) {

@@ -1,6 +1,5 @@
-import type { JsonObject } from '../../core/index.ts'
+import type { JsonObject, ConfigPatch, Edit, Config } from '../../core/index.ts'
 import type { QuestionEntry, FormState } from '../form/step.ts'
-import type { ConfigPatch, Edit, Config } from '../../core/config.ts'
 
 /** The user answers a question of the wizard, for example by choosing a backing store. */
 export interface AnswerAction {
@@ -9,7 +8,7 @@ export interface AnswerAction {
    * The question's entry in a wizard step, or its ID. An ID lets the page answer a question whose code is not
    * loaded yet.
    */
-  readonly control: string | QuestionEntry
+  readonly question: string | QuestionEntry
   readonly answer: string
 }
 

@@ -1,5 +1,4 @@
-import { apply, isSameJson, type JsonObject } from '../../core/index.ts'
-import type { SavedAnswer, Config } from '../../core/config.ts'
+import { applyPatch, isSameJson, type JsonObject, type SavedAnswer, type Config } from '../../core/index.ts'
 
 // When the user changes the answer to a question, the old answer is saved in the config, with the values to
 // restore if the user switches back. The wizard reads and writes that list (`config.aside`) only through this
@@ -9,7 +8,7 @@ const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string | undefi
   savedAnswer.choice === questionId
 
 /** Lists the saved answers to a question, the newest first. */
-export function listEarlierAnswers(
+export function listSavedAnswers(
   { aside: savedAnswers }: Config,
   questionId: string,
 ): readonly SavedAnswer[] {
@@ -17,13 +16,13 @@ export function listEarlierAnswers(
 }
 
 /** Replaces the saved answers to a question, and marks that question as the one that was answered last. */
-export function withEarlierAnswers(
+export function withSavedAnswers(
   config: Config,
   questionId: string,
   newAnswers: readonly SavedAnswer[],
 ): Config {
   const otherAnswers = config.aside.filter((savedAnswer) => !belongsToQuestion(savedAnswer, questionId))
-  return apply(config, { aside: [...newAnswers, ...otherAnswers] })
+  return applyPatch(config, { aside: [...newAnswers, ...otherAnswers] })
 }
 
 /**
@@ -31,7 +30,7 @@ export function withEarlierAnswers(
  * user changed question A, then B from "off" to "on", then C from "1" to "3", the result for A is C's "1" and
  * B's "off".
  */
-export function listAnswersReplacedLater(
+export function listNewerSavedAnswers(
   { aside: savedAnswers }: Config,
   questionId: string,
 ): readonly SavedAnswer[] {
@@ -68,5 +67,5 @@ export function rewriteSavedValues(
     const { plain: writtenValues, wanted: userValues } = savedAnswer
     return { ...savedAnswer, plain: rewrite(writtenValues), wanted: rewrite(userValues) }
   })
-  return apply(config, { aside: rewrittenAnswers })
+  return applyPatch(config, { aside: rewrittenAnswers })
 }

@@ -6,11 +6,11 @@ import {
   getAtPath,
   type Json,
   emptyStartingPoint,
+  type Config,
 } from '../../core/index.ts'
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import { clicked, faultsOf, filled, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 
 const statefulSet = { highAvailability: { replicas: 3 } }
 const etcd = (backing: JsonObject): JsonObject => ({ controlPlane: { backingStore: { etcd: backing } } })

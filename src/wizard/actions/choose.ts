@@ -1,12 +1,11 @@
-import { apply } from '../../core/index.ts'
+import { applyPatch, type SavedAnswer, type Config } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
-import { listEarlierAnswers, hasSavedValues, rewriteSavedValues, withEarlierAnswers } from './aside.ts'
+import { listSavedAnswers, hasSavedValues, rewriteSavedValues, withSavedAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildFormState } from './question-input.ts'
 import { findValuesToSave, restoreSavedValues, type SavedValues } from './saved-values.ts'
 import { updateSetUps } from './update-set-ups.ts'
-import type { SavedAnswer, Config } from '../../core/config.ts'
-import { withItemsInOrder } from '../set-ups/item-order.ts'
+import { sortNewHostManifests } from '../set-ups/item-order.ts'
 
 // Changes the answer to a question, and saves the settings that the new answer removes, so that switching
 // back restores them. A set-up is a feature that takes several settings, such as a proxy.
@@ -58,7 +57,7 @@ export function prepareAnswerChange(
 ): AnswerChange | null {
   const oldAnswer = question.read(buildFormState(oldConfig, charts))
   if (oldAnswer === newAnswer) return null
-  const savedAnswers = listEarlierAnswers(oldConfig, question.id).filter(({ answer }) => answer !== oldAnswer)
+  const savedAnswers = listSavedAnswers(oldConfig, question.id).filter(({ answer }) => answer !== oldAnswer)
   return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, charts }
 }
 
@@ -72,8 +71,8 @@ export function writeAnswer(
   const formState = buildFormState(config, charts)
   if (question.read(formState) === answer) return config
   const writtenConfig = question.applyAnswer(formState, answer, charts)
-  const overrides = withItemsInOrder(config.overrides, writtenConfig.overrides)
-  return updateSetUps(config, apply(writtenConfig, { overrides }), charts)
+  const overrides = sortNewHostManifests(config.overrides, writtenConfig.overrides)
+  return updateSetUps(config, applyPatch(writtenConfig, { overrides }), charts)
 }
 
 /**
@@ -91,7 +90,7 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
       answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
     else if (hasSavedValues(savedAnswer)) answersToSave.push(savedAnswer)
   }
-  return withEarlierAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
+  return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
 
 /**

@@ -2,7 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { evaluateRepository, toPlainJson } from '../../repositories/index.ts'
 import { addScriptAndModuleClusters } from '../../repositories/upgrades/installers.ts'
-import { apply, type JsonObject, mergeValuesFiles, readValues } from '../../core/index.ts'
+import {
+  applyPatch,
+  type JsonObject,
+  mergeValuesInOrder,
+  readValues,
+  type Fleet,
+  type Config,
+} from '../../core/index.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
 import { fleetOutput, withEtcdMembers } from './fleet.fixture.ts'
 import {
@@ -16,7 +23,6 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
-import type { Fleet, Config } from '../../core/config.ts'
 
 const fleet: Fleet = {
   kind: 'several',
@@ -80,7 +86,7 @@ describe.each(targets)('several virtual clusters for %s', (target) => {
         expect(importNotes).toEqual([])
         expect(version?.value).toMatch(`${alone.chart}.`)
         expect(withRelease(found, name)).toEqual(viewOf(alone).minimalOverrides)
-        expect(faultsOf(apply(alone, { overrides: found }))).toEqual(faultsOf(alone))
+        expect(faultsOf(applyPatch(alone, { overrides: found }))).toEqual(faultsOf(alone))
       }
       expect(files.find(({ name }) => name.endsWith('/values.yaml'))?.text).not.toMatch(
         /(?:my|each)-vcluster|probe/,
@@ -118,7 +124,7 @@ test('for any names, what the user typed reaches each virtual cluster as typed, 
           controlPlane: { statefulSet: { annotations: { own: annotationsFor(each).own } } },
         })),
       )
-      expect(mergeValuesFiles([shared, own[0] ?? {}])).toHaveProperty(
+      expect(mergeValuesInOrder([shared, own[0] ?? {}])).toHaveProperty(
         'controlPlane.statefulSet.annotations',
         annotationsFor(names[0] ?? ''),
       )

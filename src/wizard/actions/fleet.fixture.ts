@@ -1,21 +1,21 @@
-import { placeholderRelease, writeFleet } from '../../core/exchange/installers/fleet/index.ts'
+import { placeholderRelease, buildFleetOutput } from '../../core/exchange/installers/fleet/index.ts'
 import type { FleetOutput } from '../../core/exchange/installers/fleet/writer.ts'
-import { getFleetSupport, type TargetId } from '../../core/exchange/installers/index.ts'
+import { findFleetSupport, type DownloadFormatId } from '../../core/exchange/installers/index.ts'
 import { acted, charts, firstVisit, typed, viewOf } from './wander.fixture.ts'
-import type { Fleet, Config } from '../../core/config.ts'
+import type { Fleet, Config } from '../../core/index.ts'
 
 /** The files that the page would offer for a fleet. */
-export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): FleetOutput {
+export function fleetOutput(config: Config, target: DownloadFormatId, fleet: Fleet): FleetOutput {
   const probed = viewOf(
     acted(config, { type: 'edit', patch: { release: placeholderRelease } }),
   ).minimalOverrides
   const catalog = charts.getCatalog(config.chart)
-  const result = writeFleet(getFleetSupport(target), {
+  const result = buildFleetOutput(findFleetSupport(target), {
     fleet,
     config,
     catalog,
-    text: viewOf(config).valuesYaml,
-    probed,
+    valuesYaml: viewOf(config).valuesYaml,
+    valuesForPlaceholderName: probed,
   })
   if (!result.ok) throw new Error(result.message)
   return result.output

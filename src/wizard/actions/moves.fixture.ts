@@ -8,10 +8,10 @@ import {
   readConfig,
   parseYaml,
   toStoredConfig,
+  type Config,
 } from '../../core/index.ts'
 import fc from 'fast-check'
-import type { Config } from '../../core/config.ts'
-import { writeField } from '../form/field-value.ts'
+import { buildFieldEdits } from '../form/field-value.ts'
 import type { FormState, FieldEntry } from '../form/step.ts'
 import {
   acted,
@@ -130,7 +130,7 @@ function typeInField(config: Config, { which, answer }: Move): readonly [Config,
   const facts = field && findChartSetting(input.catalog, field.path.split('.'))
   if (!field || !facts || facts.isRejectedByChart) return [config, '']
   const value = sampleFor(field, facts)
-  const edits = (now: FormState) => writeField(field, facts, now, value)
+  const edits = (now: FormState) => buildFieldEdits(field, facts, now, value)
   return [acted(config, { type: 'field', edits }), `type ${getEntryElementId(field)}`]
 }
 

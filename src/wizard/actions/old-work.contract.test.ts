@@ -4,18 +4,18 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { decodeLink, encodeAddressBarFragment } from '../../core/exchange/share/index.ts'
 import {
-  findBackupJob,
+  readBackupJobSettings,
   defaultConfig,
   type FileHeader,
   type Json,
   readConfig,
   readFileHeader,
   toStoredConfig,
+  type Config,
 } from '../../core/index.ts'
 import { withoutBudgetManifest } from '../steps/high-availability/budgets.ts'
-import { editFile } from './perform.ts'
+import { buildEditorChangePatch } from './perform.ts'
 import { acted, clicked, filled, firstVisit, viewOf } from './wander.fixture.ts'
-import type { Config } from '../../core/config.ts'
 
 interface Line extends Record<'link' | 'address', { fragment: string; config: Config }> {
   id: string
@@ -61,7 +61,7 @@ test.each(saved.flatMap(({ id, download }) => (download ? { id, ...download } : 
     expect(readFileHeader(text)).toEqual(header)
     const opened = acted(firstVisit(), {
       type: 'edit-without-follow-ups',
-      patch: (config) => editFile(config, text, ''),
+      patch: (config) => buildEditorChangePatch(config, text, ''),
     })
     expect(opened.overrides).toEqual(draftOf(id).overrides)
     const renamed = viewOf(acted(opened, { type: 'edit', patch: { release: { namespace: 'other' } } }))
@@ -80,7 +80,10 @@ test.each([
   ['production of 1.4.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
-  expect(findBackupJob(edited.overrides)).toEqual({ ...findBackupJob(draftOf(id).overrides), [key]: text })
+  expect(readBackupJobSettings(edited.overrides)).toEqual({
+    ...readBackupJobSettings(draftOf(id).overrides),
+    [key]: text,
+  })
   expect(viewOf(edited).valuesYaml.match(/.*TO FILL IN/g)).toBeNull()
 })
 
@@ -105,7 +108,7 @@ test.each([
   expect(findings).toHaveLength(count)
   const fixed = findings.reduce((at, { fix }) => acted(at, { type: 'fix', patch: fix?.patch ?? {} }), old)
   expect(findingsOf(fixed, rule)).toEqual([])
-  expect(findBackupJob(fixed.overrides)).toEqual(findBackupJob(old.overrides))
+  expect(readBackupJobSettings(fixed.overrides)).toEqual(readBackupJobSettings(old.overrides))
 })
 
 test.each(recorded('set-aside') as { input: string; back: string[]; draft: Json }[])(

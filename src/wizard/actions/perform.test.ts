@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
+import { applyPatch, defaultConfig, emptyStartingPoint, type Config } from '../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
 import type { Action } from './action.ts'
-import { listEarlierAnswers } from './aside.ts'
+import { listSavedAnswers } from './aside.ts'
 import type { Question } from './question-input.ts'
 import { changeAnswer } from './choose.ts'
-import { perform } from './perform.ts'
+import { performAction } from './perform.ts'
 import {
   acted,
   charts,
@@ -20,7 +20,6 @@ import {
   typedText,
   viewOf,
 } from './wander.fixture.ts'
-import type { Config } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const at = ({ overrides }: Config, path: string) => getDottedValue(overrides, path)
@@ -100,8 +99,8 @@ test.each(['store: sqlite', 'nodes-etcd: if-possible', 'nodes-control-plane: non
 const viaDocker = (config: Config): Config =>
   acted(
     clicked(config, 'platform: kind'),
-    { type: 'answer', control: 'mode', answer: 'docker' },
-    { type: 'answer', control: 'platform', answer: 'eks' },
+    { type: 'answer', question: 'mode', answer: 'docker' },
+    { type: 'answer', question: 'platform', answer: 'eks' },
   )
 
 test.each([[[]], [['preset: try-out']]])('a visit to Docker changes no starting point: %j', (clicks) => {
@@ -185,7 +184,7 @@ test('the backup job waits while there is no etcd, also with edits that are no a
 test('an answer that is given again changes nothing, and each earlier answer is saved once', () => {
   const config = clicked(firstVisit(), 'store: sqlite', 'store: embedded-etcd', 'store: sqlite')
   expect(clicked(config, 'store: sqlite')).toBe(config)
-  expect(listEarlierAnswers(config, 'store').map(({ answer }) => answer)).toEqual([
+  expect(listSavedAnswers(config, 'store').map(({ answer }) => answer)).toEqual([
     'embedded-etcd',
     'deployed-etcd',
   ])
@@ -205,9 +204,9 @@ test('facts about the host cluster return with the answer that had them', () => 
     id: 'place',
     read: ({ config }) => config.cluster.platform,
     applyAnswer: ({ config }, platform) =>
-      apply(config, { cluster: { platform: platform as Platform, nodes: null } }),
+      applyPatch(config, { cluster: { platform: platform as Platform, nodes: null } }),
   }
-  const known = apply(defaultConfig, { cluster: { platform: 'eks', nodes: 6 } })
+  const known = applyPatch(defaultConfig, { cluster: { platform: 'eks', nodes: 6 } })
   const away = changeAnswer(known, place, 'kind', charts)
   expect([away, changeAnswer(away, place, 'eks', charts)].map(({ cluster }) => cluster.nodes)).toEqual([
     null,
@@ -218,7 +217,7 @@ test('facts about the host cluster return with the answer that had them', () => 
 test('after a reload, taking an answer back leaves the chart alone, because the earlier one is not loaded', () => {
   const config = clicked(firstVisit(), 'fips: on', 'chart: 0.33')
   const reloaded = { ...charts, getCatalog: () => charts.getCatalog('0.33') }
-  const back = perform(config, { type: 'answer', control: 'fips', answer: 'off' }, reloaded)
+  const back = performAction(config, { type: 'answer', question: 'fips', answer: 'off' }, reloaded)
   expect([back.chart, JSON.stringify(back.overrides).includes('fips'), viewOf(back).helmRejections]).toEqual([
     '0.33',
     false,

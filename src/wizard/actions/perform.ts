@@ -1,9 +1,16 @@
-import { apply, getAtPath, type Path } from '../../core/index.ts'
+import {
+  applyPatch,
+  getAtPath,
+  type Path,
+  type ConfigPatch,
+  type Config,
+  type Edit,
+} from '../../core/index.ts'
 import { affectsQuestions, getQuestionById } from '../questions/index.ts'
-import { chooseStoreForFix } from '../steps/backing-store/prepare-fix.ts'
+import { answerQuestionsImpliedByFix } from '../steps/backing-store/prepare-fix.ts'
 import { presetQuestion, buildTeamQuestion } from '../steps/start/choices.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from '../steps/start/adapt-to-cluster.ts'
-import { keepPurpose, withStatedPurpose } from '../steps/start/purpose.ts'
+import { preventPurposeSideEffect, markPurposeAsUserChosen } from '../steps/start/purpose.ts'
 import type { FormState } from '../form/step.ts'
 import type { Action, AnswerAction } from './action.ts'
 import {
@@ -15,8 +22,7 @@ import {
 } from './question-input.ts'
 import { changeAnswer } from './choose.ts'
 import { updateSetUps } from './update-set-ups.ts'
-import { answerQuestion, buildSettingQuestion } from './rebase.ts'
-import type { ConfigPatch, Config, Edit } from '../../core/config.ts'
+import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config. Most actions also update the set-ups, which are features that take several settings, such as a
@@ -24,27 +30,27 @@ import type { ConfigPatch, Config, Edit } from '../../core/config.ts'
 
 // The page loads this module with `import()`, and gets these parts of the wizard with it.
 export { setUps } from '../set-ups/index.ts'
-export { editFile } from '../steps/start/open-file.ts'
+export { buildEditorChangePatch } from '../steps/start/open-file.ts'
 export { isStartingPointEdited, getCustomVolumeSizeGi } from '../steps/start/follow.ts'
-export { readStartAnswers } from '../steps/start/promises.ts'
+export { readPresetCardAnswers } from '../steps/start/promises.ts'
 
 /**
  * Returns the config after a user action, including the resulting updates to the set-ups and to the purpose
  * (development, staging or production). The page, `lint --fix` and the random-walk tests all apply their
  * actions here.
  */
-export function perform(config: Config, action: Action, charts: LoadedCharts): Config {
+export function performAction(config: Config, action: Action, charts: LoadedCharts): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, charts)
 
   // An opened file (which sets `start`), the Purpose field and a team's values state the purpose themselves.
   const isPurposeStated = Boolean(patch.start || patch.cluster?.intent) || action.type === 'team'
-  if (isPurposeStated) return withStatedPurpose(newConfig)
+  if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
   // Any other action keeps the purpose, unless it brings a new starting point.
-  const isStartingPointAnswer = action.type === 'answer' && action.control === presetQuestion.id
+  const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== config.start.presetId
-  return keepPurpose(config, newConfig, { hasNewStartingPoint })
+  return preventPurposeSideEffect(config, newConfig, { hasNewStartingPoint })
 }
 
 /** Lists the charts that must be loaded before an action is performed. */
@@ -77,20 +83,20 @@ function runActionHandler(config: Config, action: Action, patch: ConfigPatch, ch
     case 'fix': {
       // A fix that changes the backing store first answers that question, which also adapts volumes and
       // replicas.
-      const { answeredConfig, remainingPatch } = chooseStoreForFix(config, patch, charts)
+      const { answeredConfig, remainingPatch } = answerQuestionsImpliedByFix(config, patch, charts)
       return applyPatchWithFollowUps(answeredConfig, remainingPatch, charts)
     }
     case 'edit':
       return applyPatchWithFollowUps(config, patch, charts)
     case 'edit-without-follow-ups':
-      return apply(config, patch)
+      return applyPatch(config, patch)
   }
 }
 
 function handleAnswer(config: Config, action: AnswerAction, charts: LoadedCharts): Config {
   // An answer that also answers other questions has its own function.
-  if (typeof action.control === 'string') {
-    const { applyCombinedAnswer } = getQuestionById(action.control)
+  if (typeof action.question === 'string') {
+    const { applyCombinedAnswer } = getQuestionById(action.question)
     if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, charts)
   }
 
@@ -102,7 +108,7 @@ function handleAnswer(config: Config, action: AnswerAction, charts: LoadedCharts
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
   if (isRepeatingOutdatedAnswer)
     return updateSetUps(config, question.applyAnswer(formState, answer, charts), charts)
-  return answerQuestion(config, question, answer, charts)
+  return changeAnswerWithRebase(config, question, answer, charts)
 }
 
 /**
@@ -113,7 +119,7 @@ function resolveDelegation(
   config: Config,
   action: AnswerAction,
 ): { readonly question: Question; readonly answer: string } {
-  const { control: idOrEntry, answer } = action
+  const { question: idOrEntry, answer } = action
   if (typeof idOrEntry !== 'string') return { question: buildQuestionFromEntry(idOrEntry), answer }
   const question = getQuestionById(idOrEntry)
   const { delegation } = question
@@ -134,14 +140,14 @@ function handleFieldInput(
   const edits = action.edits(formState)
   const toggle = findToggleAffectingQuestions(edits, formState)
   if (toggle)
-    return answerQuestion(config, buildSettingQuestion(toggle.path), String(toggle.newValue), charts)
+    return changeAnswerWithRebase(config, buildSettingQuestion(toggle.path), String(toggle.newValue), charts)
 
   // Rendering the manifests is too slow for a keystroke, so the set-ups get none.
   const chartsWithoutManifests = { ...charts, renderManifests: () => [] }
   const newConfig = updateSetUps(config, applyEditsToConfig(formState, edits), chartsWithoutManifests)
   // Apply the removals again, so that no set-up refills a field that the user has emptied to retype it.
   const removals = edits.filter(({ op }) => op === 'unset')
-  return apply(newConfig, { edits: removals })
+  return applyPatch(newConfig, { edits: removals })
 }
 
 /**
@@ -160,7 +166,7 @@ function findToggleAffectingQuestions(
   const defaultValue = getAtPath(catalog.defaults, path)
   const newValue = edit.op === 'set' ? edit.value : defaultValue
   if (typeof defaultValue !== 'boolean' || typeof newValue !== 'boolean') return null
-  const oldValue = getAtPath(view.effective, path)
+  const oldValue = getAtPath(view.effectiveValues, path)
   const isFlipped = typeof oldValue === 'boolean' && oldValue !== newValue
   return isFlipped ? { path, newValue } : null
 }
@@ -177,7 +183,7 @@ function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, charts: Loa
 }
 
 function buildChartAnswer(chartMinor: string): AnswerAction {
-  return { type: 'answer', control: 'chart', answer: chartMinor }
+  return { type: 'answer', question: 'chart', answer: chartMinor }
 }
 
 /** Returns the patch of an action. If it is a function, calls it with the config. */

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { apply, getAtPath } from '../../core/index.ts'
+import { applyPatch, getAtPath, type Config } from '../../core/index.ts'
 import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const platforms = ['eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
@@ -44,7 +43,7 @@ test.each(['eks', 'gke', 'aks'] as const)(
     const isolated = clicked(startOn(platform), 'network-isolation: on')
     const path = ['policies', 'networkPolicy', 'controlPlane']
     expect(rulesOf(isolated)).not.toContain('netpol-node-dns')
-    expect(rulesOf(apply(isolated, { edits: [{ op: 'unset', path }] }))).toContain('netpol-node-dns')
+    expect(rulesOf(applyPatch(isolated, { edits: [{ op: 'unset', path }] }))).toContain('netpol-node-dns')
     expect(getAtPath(clicked(isolated, 'platform: bare-metal').overrides, path)).toBeUndefined()
   },
 )

@@ -1,15 +1,16 @@
 import {
-  apply,
+  applyPatch,
   type Catalog,
   isSameJson,
   getAtPath,
   type Manifest,
   deriveValuesOnly,
+  type Edit,
+  type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
-import { listEarlierAnswers, hasSavedValues } from './aside.ts'
-import type { Edit, Config } from '../../core/config.ts'
+import { listSavedAnswers, hasSavedValues } from './aside.ts'
 
 // Defines how actions see a question of the wizard, such as "Which backing store?": as a pair of functions
 // that read the answer from the config and write a new one.
@@ -81,7 +82,7 @@ export function applyEditsToConfig({ config, catalog }: FormState, edits: readon
     const setsDefault = edit.op === 'set' && isSameJson(edit.value, getAtPath(catalog.defaults, edit.path))
     return setsDefault ? { op: 'unset', path: edit.path } : edit
   }
-  return apply(config, { edits: edits.map(unsetIfDefault) })
+  return applyPatch(config, { edits: edits.map(unsetIfDefault) })
 }
 
 /** The answer that is shown when the values match none of a question's answers. */
@@ -103,7 +104,7 @@ export function listOfferedAnswers(entry: QuestionEntry, input: FormState): read
   const currentAnswer = buildQuestionFromEntry(entry).read(input)
   const isInUse = (answer: string): boolean =>
     answer === currentAnswer ||
-    listEarlierAnswers(input.config, entry.questionId).some(
+    listSavedAnswers(input.config, entry.questionId).some(
       (saved) => saved.answer === answer && hasSavedValues(saved),
     )
   const customOption: AnswerOption = { value: customAnswer, title: t`Custom`, isUserDefined: true }

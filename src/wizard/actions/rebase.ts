@@ -1,10 +1,9 @@
-import { getAtPath, type Path, toSetOrUnsetEdit } from '../../core/index.ts'
+import { getAtPath, type Path, toSetOrUnsetEdit, type Config } from '../../core/index.ts'
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
-import { listAnswersReplacedLater, listEarlierAnswers } from './aside.ts'
+import { listNewerSavedAnswers, listSavedAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildFormState, applyEditsToConfig } from './question-input.ts'
 import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './choose.ts'
-import type { Config } from '../../core/config.ts'
 
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So
@@ -40,7 +39,7 @@ const settingIdPrefix = 'setting/'
  * Changes the answer to a question. If that switches it back to its previous answer, the questions that were
  * answered in between are rebased.
  */
-export function answerQuestion(
+export function changeAnswerWithRebase(
   config: Config,
   question: Question,
   answer: string,
@@ -61,7 +60,7 @@ export function answerQuestion(
 export function buildSettingQuestion(path: Path): Question {
   return {
     id: settingIdPrefix + path.join('.'),
-    read: ({ view }) => String(getAtPath(view.effective, path) === true),
+    read: ({ view }) => String(getAtPath(view.effectiveValues, path) === true),
     applyAnswer: (formState, answer) =>
       applyEditsToConfig(formState, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
   }
@@ -73,12 +72,12 @@ export function buildSettingQuestion(path: Path): Question {
  */
 function listUndoSteps(config: Config, targetStep: AnswerStep): readonly AnswerStep[] {
   const targetId = targetStep.question.id
-  const [previousAnswer] = listEarlierAnswers(config, targetId)
+  const [previousAnswer] = listSavedAnswers(config, targetId)
   const isSwitchingBack = previousAnswer?.answer === targetStep.answer
   if (!isSwitchingBack || !findRebasableQuestion(targetId)) return []
 
   const undoSteps: AnswerStep[] = []
-  for (const { choice: questionId, answer } of listAnswersReplacedLater(config, targetId)) {
+  for (const { choice: questionId, answer } of listNewerSavedAnswers(config, targetId)) {
     const question = findRebasableQuestion(questionId)
     if (question) undoSteps.push({ question, answer })
   }

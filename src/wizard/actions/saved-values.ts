@@ -1,5 +1,5 @@
 import {
-  apply,
+  applyPatch,
   applyEditToValues,
   isNewerThanChart,
   diffValues,
@@ -11,12 +11,13 @@ import {
   type Path,
   type PathChange,
   toSetOrUnsetEdit,
+  type SavedAnswer,
+  type Config,
 } from '../../core/index.ts'
 import { splitSettingIntoItems } from '../set-ups/items.ts'
-import { mergeChanges } from '../set-ups/merge.ts'
+import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { LoadedCharts } from './question-input.ts'
 import { updateSetUps } from './update-set-ups.ts'
-import type { SavedAnswer, Config } from '../../core/config.ts'
 
 // Works out which of the user's values must be saved when they leave an answer to a question, and puts those
 // values back when they return to it. For example, leaving deployed etcd removes the user's etcd flags, and
@@ -85,14 +86,17 @@ export function restoreSavedValues(
     itemKey === undefined
       ? mayOverwriteSetting(conflict, write)
       : mayOverwriteListItem(conflict.path, itemKey, write)
-  const overrides = mergeChanges({
+  const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
     base: baseValues,
     incoming: valuesToRestore,
     mayOverwrite,
   })
 
-  const restoredConfig = apply(configAfter, userFacts ? { overrides, cluster: userFacts } : { overrides })
+  const restoredConfig = applyPatch(
+    configAfter,
+    userFacts ? { overrides, cluster: userFacts } : { overrides },
+  )
   return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, charts)
 }
 

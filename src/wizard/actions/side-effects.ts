@@ -1,7 +1,7 @@
 import {
   formatChartTitle,
-  findViewComponents,
-  describeDataVolumes,
+  findRenderedClusterWorkloads,
+  getDataVolumeFacts,
   diffValues,
   type Path,
   deriveTopology,
@@ -12,11 +12,11 @@ import type { FormState, QuestionEntry } from '../form/step.ts'
 import { formatQuantityWithSpace } from '../form/words.ts'
 import { setUps } from '../set-ups/index.ts'
 import { describeBackingStore } from '../steps/backing-store/choice.ts'
-import { isClaimSetting } from '../steps/backing-store/with-store.ts'
+import { isDataClaimSetting } from '../steps/backing-store/with-store.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
-import { steps } from '../steps/index.ts'
+import { wizardStepOutlines } from '../steps/index.ts'
 import { findFormLocations } from '../steps/field-index.ts'
-import { differsFromStart } from '../steps/start/origin.ts'
+import { differsFromStartingPoint } from '../steps/start/origin.ts'
 import { allPresets } from '../steps/start/presets.ts'
 import { withComponentPrefix } from '../summary/settings.ts'
 
@@ -123,13 +123,13 @@ function hasChangedVolumes({ stateBefore, stateAfter }: AnswerEvent): boolean {
 }
 
 function readTopology({ config, view }: FormState) {
-  return deriveTopology(view.effective, config.chart)
+  return deriveTopology(view.effectiveValues, config.chart)
 }
 
 /** Returns a text such as "3 volumes of 10 Gi", or null if the chart creates no volume for the data. */
 function describeVolumes({ config, view }: FormState): string | null {
-  const components = findViewComponents(config.chart, view)
-  const { location, count, size } = describeDataVolumes(components)
+  const components = findRenderedClusterWorkloads(config.chart, view)
+  const { location, count, size } = getDataVolumeFacts(components)
   if (location.kind !== 'claims') return null
   return count === 1
     ? t`a ${formatQuantityWithSpace(size)} volume`
@@ -171,7 +171,7 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
   )) {
     if (isCoveredByOtherClause(questionId, path)) continue
     // A value that came from the starting point is not the user's own.
-    const wasEnteredByUser = oldValue !== undefined && differsFromStart(stateBefore.config, path)
+    const wasEnteredByUser = oldValue !== undefined && differsFromStartingPoint(stateBefore.config, path)
     const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId) : null
     if (fieldName !== null) fieldNames.add(fieldName)
   }
@@ -186,7 +186,7 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
  * another volume.
  */
 function isCoveredByOtherClause(questionId: string, path: Path): boolean {
-  if (isClaimSetting(path)) return true
+  if (isDataClaimSetting(path)) return true
   return questionId === questionIds.backingStore && path.join('.') === getReplicasPath('controlPlane')
 }
 
@@ -204,7 +204,7 @@ function nameFieldOnOtherStep(path: Path, ownStepId: string): string | null {
   const [firstLocation] = locations
   if (!firstLocation?.entry) return null
   const fieldTitle = withComponentPrefix(translate(firstLocation.entry.title), path)
-  const step = steps.find(({ id }) => id === firstLocation.stepId)
+  const step = wizardStepOutlines.find(({ id }) => id === firstLocation.stepId)
   return `“${fieldTitle}” (${translate(step?.title ?? '')})`
 }
 

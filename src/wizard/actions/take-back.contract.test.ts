@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diffValues, formatPath } from '../../core/index.ts'
+import { diffValues, formatPath, type Config } from '../../core/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import {
@@ -12,12 +12,11 @@ import {
   shownEntries,
   typed,
 } from './wander.fixture.ts'
-import type { Config } from '../../core/config.ts'
 
 // Until the visitor chooses a starting point, the platform does.
 const start = { ...firstVisit(), start: { ...firstVisit().start, isGiven: undefined } }
 
-const settingIn = (config: Config, path: string) => getDottedValue(inputOf(config).view.effective, path)
+const settingIn = (config: Config, path: string) => getDottedValue(inputOf(config).view.effectiveValues, path)
 
 /** The switches in All settings that the questions stand for, and those of the components. */
 const settings = [

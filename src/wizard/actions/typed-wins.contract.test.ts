@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { getDottedValue } from '../form/conditions.ts'
 import { fixesOf } from './moves.fixture.ts'
 import { acted, clicked, faultsOf, firstVisit, typed } from './wander.fixture.ts'
-import type { Config } from '../../core/config.ts'
+import type { Config } from '../../core/index.ts'
 
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const tls = 'controlPlane.backingStore.etcd.external.tls'

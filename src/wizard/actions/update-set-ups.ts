@@ -1,12 +1,11 @@
-import { apply, isSameJson, type JsonObject } from '../../core/index.ts'
+import { applyPatch, isSameJson, type JsonObject, type Config } from '../../core/index.ts'
 import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
-import { mergeChanges } from '../set-ups/merge.ts'
+import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
-import { listEarlierAnswers, withEarlierAnswers } from './aside.ts'
+import { listSavedAnswers, withSavedAnswers } from './aside.ts'
 import { type LoadedCharts, buildFormState } from './question-input.ts'
-import type { Config } from '../../core/config.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes
 // several settings, such as etcd backups. It may require something (etcd), and it may need settings elsewhere
@@ -26,7 +25,7 @@ export function updateSetUps(oldConfig: Config, newConfig: Config, charts: Loade
     if (!setUp.updateAfterChange) continue
 
     const overrides = setUp.updateAfterChange(oldState, state)
-    const configAfterUpdate = apply(state.config, { overrides })
+    const configAfterUpdate = applyPatch(state.config, { overrides })
     state = rebuildStateIfChanged(state, configAfterUpdate, charts)
   }
   return state.config
@@ -52,9 +51,13 @@ function suspendSetUp(setUp: SetUp, config: Config): Config {
   const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
   // Applying the changes from the remaining to the full overrides to an empty map gives just the removed
   // settings.
-  const removedValues = mergeChanges({ current: {}, base: remainingOverrides, incoming: config.overrides })
+  const removedValues = mergeValuesThreeWay({
+    current: {},
+    base: remainingOverrides,
+    incoming: config.overrides,
+  })
   if (isSameJson(removedValues, {})) return clearSuspendedValues(setUp, config)
-  const suspendedConfig = apply(config, { overrides: remainingOverrides })
+  const suspendedConfig = applyPatch(config, { overrides: remainingOverrides })
   return storeSuspendedValues(setUp, suspendedConfig, removedValues)
 }
 
@@ -62,8 +65,8 @@ function suspendSetUp(setUp: SetUp, config: Config): Config {
 function resumeSetUp(setUp: SetUp, config: Config): Config {
   const suspendedValues = readSuspendedValues(setUp, config) ?? {}
   // Compared with an empty map, every stored setting is a change to apply.
-  const overrides = mergeChanges({ current: config.overrides, base: {}, incoming: suspendedValues })
-  return apply(clearSuspendedValues(setUp, config), { overrides })
+  const overrides = mergeValuesThreeWay({ current: config.overrides, base: {}, incoming: suspendedValues })
+  return applyPatch(clearSuspendedValues(setUp, config), { overrides })
 }
 
 /**
@@ -77,15 +80,15 @@ function getStorageId(setUp: SetUp): string {
 function storeSuspendedValues(setUp: SetUp, config: Config, values: JsonObject): Config {
   const storageId = getStorageId(setUp)
   const savedAnswer = { choice: storageId, answer: 'met', plain: {}, wanted: values }
-  return withEarlierAnswers(config, storageId, [savedAnswer])
+  return withSavedAnswers(config, storageId, [savedAnswer])
 }
 
 function readSuspendedValues(setUp: SetUp, config: Config): JsonObject | undefined {
-  const [savedAnswer] = listEarlierAnswers(config, getStorageId(setUp))
+  const [savedAnswer] = listSavedAnswers(config, getStorageId(setUp))
   return savedAnswer?.wanted
 }
 
 function clearSuspendedValues(setUp: SetUp, config: Config): Config {
   if (readSuspendedValues(setUp, config) === undefined) return config
-  return withEarlierAnswers(config, getStorageId(setUp), [])
+  return withSavedAnswers(config, getStorageId(setUp), [])
 }

@@ -11,6 +11,7 @@ import {
   type Path,
   resolvePurpose,
   deriveTopology,
+  type Config,
 } from '../../core/index.ts'
 import type { StepEntry } from '../form/step.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
@@ -40,7 +41,6 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 
 const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
@@ -127,7 +127,7 @@ function thereAndBack(config: Config, [first, second]: readonly [Move, Move]): T
 test('a choice can be taken back, also by way of another answer and a reload', () =>
   expect(wander(anyMove, thereAndBack)).toBeGreaterThan(numRuns))
 
-const topologyAt = (config: Config) => deriveTopology(inputOf(config).view.effective, config.chart)
+const topologyAt = (config: Config) => deriveTopology(inputOf(config).view.effectiveValues, config.chart)
 
 /** Size, class and retention of the volumes with the data; null if there are none. */
 function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
@@ -135,9 +135,9 @@ function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
   const isInPod = (store === 'sqlite' || store === 'embedded-etcd') && dataVolumeKind === 'claim'
   if (store !== 'deployed-etcd' && !isInPod) return null
   const claim = `controlPlane.${isInPod ? '' : 'backingStore.etcd.deploy.'}statefulSet.persistence.volumeClaim`
-  const { effective } = inputOf(config).view
+  const { effectiveValues } = inputOf(config).view
   return ['size', 'storageClass', 'retentionPolicy'].map((key) =>
-    getAtPath(effective, [...claim.split('.'), key]),
+    getAtPath(effectiveValues, [...claim.split('.'), key]),
   )
 }
 
@@ -278,7 +278,7 @@ const hidesNothing = (config: Config): Trial => [
   'look for the controls',
   [
     shownEntries(inputOf(config)).includes(zoneSwitch),
-    summariseConfig(config, charts).alsoSet.flatMap(({ path = [] }) =>
+    summariseConfig(config, charts).unexplainedSettings.flatMap(({ path = [] }) =>
       isShown(config, path) ? [] : path.join('.'),
     ),
   ],

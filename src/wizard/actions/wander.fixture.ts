@@ -1,17 +1,18 @@
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { derive, type LoadedChart, deriveManifests } from '../../core/derive.ts'
 import {
   defaultConfig,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   type Json,
   type JsonObject,
   minimiseOverrides,
   chartMinorsNewestFirst,
   type DerivedView,
+  type Config,
 } from '../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { allFieldSets } from '../steps/field-index.ts'
-import { writeStartingPoint } from '../steps/start/write.ts'
+import { generateStartingPointFile } from '../steps/start/write.ts'
 import type { FormState, StepEntry, MultiSettingTextInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { defineEntryQuestion, type QuestionDisplay } from '../questions/question.ts'
@@ -19,11 +20,10 @@ import { setUps } from '../set-ups/index.ts'
 import { buildSyncedKindQuestion, listSyncedKinds } from '../steps/workloads/synced-kinds.ts'
 import type { Action, AnswerAction } from './action.ts'
 import { type LoadedCharts, buildFormState as choiceInputOf, type Question } from './question-input.ts'
-import { perform } from './perform.ts'
-import type { Config } from '../../core/config.ts'
+import { performAction } from './perform.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
-for (const minor of chartMinorsNewestFirst) loaded.set(minor, await loadVersion(minor))
+for (const minor of chartMinorsNewestFirst) loaded.set(minor, await loadChartOfMinor(minor))
 
 function chartOf(minor: string): LoadedChart {
   const chart = loaded.get(minor)
@@ -43,7 +43,7 @@ export const charts: LoadedCharts = {
 
 /** Applies actions with `perform`, as the page does. */
 export const acted = (config: Config, ...actions: readonly Action[]): Config =>
-  actions.reduce((at, action) => perform(at, action, charts), config)
+  actions.reduce((at, action) => performAction(at, action, charts), config)
 
 /** Types into the field of a setting; undefined empties it. */
 export const typed = (config: Config, path: string, value: Json | undefined): Config =>
@@ -78,7 +78,7 @@ export const resultOf = ({ chart, overrides }: Config): JsonObject => ({
 /** The config that a new visitor starts with. */
 export function firstVisit(): Config {
   const start = { presetId: 'ha', presetOptions: [], isGiven: true }
-  const { text, values } = writeStartingPoint(start, defaultConfig)
+  const { text, values } = generateStartingPointFile(start, defaultConfig)
   return { ...defaultConfig, overrides: values, text, start: { ...start, text } }
 }
 
@@ -93,12 +93,12 @@ export interface Control {
 const controlFor = (
   question: Question & QuestionDisplay,
   input: FormState,
-  control: AnswerAction['control'] = question.id,
+  control: AnswerAction['question'] = question.id,
 ): Control => ({
   name: question.id,
   answers: question.isAsked(input) ? question.answers(input).map(({ value }) => value) : [],
   chosen: question.read(input),
-  click: (config, answer) => acted(config, { type: 'answer', control, answer }),
+  click: (config, answer) => acted(config, { type: 'answer', question: control, answer }),
 })
 
 export function shownEntries({ config, view }: FormState): readonly StepEntry[] {
@@ -132,7 +132,7 @@ export function controlsOf(config: Config): readonly Control[] {
   return [
     ...questions.map((question) => controlFor(question, input)),
     ...synced.map((entry) => controlFor(defineEntryQuestion({ step: 'workloads', entry }), input, entry)),
-  ].filter(({ answers }) => answers.length > 1 && resolveDeploymentMode(config) === null)
+  ].filter(({ answers }) => answers.length > 1 && resolveHostlessMode(config) === null)
 }
 
 /** The rule IDs of all errors and warnings, except findings that only ask the user to fill in a value. */

@@ -4,25 +4,26 @@ import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { spawnSync } from '../../testing/child-process.setup.ts'
-import { joinScriptParts, type TargetId } from '../../core/exchange/installers/index.ts'
+import { joinScriptParts, type DownloadFormatId } from '../../core/exchange/installers/index.ts'
 import { targets } from '../../core/exchange/installers/shared/target-input.fixture.ts'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   getAtPath,
   isInstallerId,
   type Json,
   type JsonObject,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   memoizePerObject,
+  type Fleet,
+  type Config,
 } from '../../core/index.ts'
 import { evaluateRepository, toPlainJson } from '../../repositories/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { acted, typed, viewOf } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
-import { findSecrets, listSecretChoices } from './secrets.ts'
-import type { Fleet, Config } from '../../core/config.ts'
+import { findSecrets, listSecretHandlings } from './secrets.ts'
 
 const mark = 'Tr0ub4dor'
 /** Has the syntax of the shell, sed, Terraform, Flux and Go templates. */
@@ -125,7 +126,7 @@ const byHelm: Reader = ({ sh, read, documents }, name, kind) => {
     const step = jobs.create.steps.find((candidate: JsonObject) => candidate.name === 'Create or upgrade')
     sh(`git clone . ../runner; cd ../runner\n${step.run}`, { ...env, ...step.env })
   }
-  return mergeValuesFiles(documents(name))
+  return mergeValuesInOrder(documents(name))
 }
 
 /** Flux and Argo CD see only what was committed or applied. */
@@ -151,14 +152,17 @@ const readers: Record<string, Reader> = {
     const own = String(values).replaceAll(/\{\{ (.*?) \}\}/g, (_, action) =>
       action === '.number' ? '7' : JSON.parse(action),
     )
-    return mergeValuesFiles([parse(host.inGit().get(valueFiles[0].replace('$files/', '')) ?? ''), parse(own)])
+    return mergeValuesInOrder([
+      parse(host.inGit().get(valueFiles[0].replace('$files/', '')) ?? ''),
+      parse(own),
+    ])
   },
   terraform({ read }, name, kind) {
     const folder = kind === 'one' ? '.' : 'vclusters'
     const list = read(`${folder}/main.tf`)
       .replace(/[^]*values = /, '')
       .replaceAll('${each.key}', name)
-    return mergeValuesFiles(
+    return mergeValuesInOrder(
       (list.match(/(?<=\{path.module\})[^"]+/g) ?? []).map((file) => parse(read(folder + file)) ?? {}),
     )
   },
@@ -172,14 +176,14 @@ const ways = [
   ),
   ...['helm', 'vcluster', 'argo-cd', 'flux', 'terraform'].map((id) => [id, 'several', ['blue', 'red']]),
   ...['helm', 'vcluster', 'argo-cd'].map((id) => [id, 'pull-requests', ['pr-7']]),
-] as [TargetId, Fleet['kind'], [string]][]
+] as [DownloadFormatId, Fleet['kind'], [string]][]
 
 const found = findSecrets(formWith(mark, 'a'), viewOf(formWith(mark, 'a')))
 
 describe.each(ways)('%s, %s', (target, kind, names) => {
   const fleet = { kind, names, repository: 'https://github.com/acme/platform.git' }
   const tool = isInstallerId(target) ? target : undefined
-  const choices = listSecretChoices(apply(defaultConfig, { cluster: { tool, fleet } }), target, found)
+  const choices = listSecretHandlings(applyPatch(defaultConfig, { cluster: { tool, fleet } }), target, found)
   // With placeholders, a tool gets the same files as with one of the other choices.
   const isFilledIn = sampleOf(ways, 3).some((way) => way[0] === target && way[1] === kind)
 
@@ -191,7 +195,7 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
         fleet,
         choice,
       })
-      expect(delivery.choice).toBe(choice)
+      expect(delivery.secretHandling).toBe(choice)
       const host = follow(delivery)
       for (const name of names) {
         const { minimalOverrides, manifests } = memberView(formWith(password, name), name)
@@ -221,7 +225,7 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
 test.each(['text', 'manifests', 'everything'] as const)(
   '%s: Git ignores every file with a secret',
   (parcel) => {
-    const host = follow(delivered(formWith(awkward, 'a'), 'helm', { parcel }))
+    const host = follow(delivered(formWith(awkward, 'a'), 'helm', { kind: parcel }))
     const tracked = host.sh('git add --all; git diff --cached')
     expect(tracked).not.toMatch(new RegExp(`${mark}|config.yaml:`))
     expect(tracked.includes('# Ours')).toBe(parcel !== 'manifests')

@@ -1,14 +1,15 @@
-import type { TargetId } from '../../core/exchange/installers/index.ts'
-import { apply, isInstallerId } from '../../core/index.ts'
+import type { DownloadFormatId } from '../../core/exchange/installers/index.ts'
+import { applyPatch, isInstallerId, type Fleet, type Config } from '../../core/index.ts'
 import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
-import { deliver, type Delivery } from './deliver.ts'
+import { buildDelivery, type Delivery } from './deliver.ts'
 import type { DeliveryRequest } from './request.ts'
-import type { SecretChoice } from './secrets.ts'
-import type { Fleet, Config } from '../../core/config.ts'
+import type { SecretHandling } from './secrets.ts'
 
-interface Wanted extends Partial<Pick<DeliveryRequest, 'parcel' | 'ociChart' | 'link' | 'answers'>> {
+interface Wanted extends Partial<
+  Pick<DeliveryRequest, 'kind' | 'ociChart' | 'shareLink' | 'secretChoicesByKey'>
+> {
   readonly fleet?: Fleet
-  readonly choice?: SecretChoice | undefined
+  readonly choice?: SecretHandling | undefined
 }
 
 /**
@@ -17,23 +18,23 @@ interface Wanted extends Partial<Pick<DeliveryRequest, 'parcel' | 'ociChart' | '
  */
 export function delivered(
   form: Config,
-  target: TargetId,
+  target: DownloadFormatId,
   { fleet, choice, ...given }: Wanted = {},
 ): Delivery {
-  const config = apply(form, { cluster: { tool: isInstallerId(target) ? target : undefined, fleet } })
+  const config = applyPatch(form, { cluster: { tool: isInstallerId(target) ? target : undefined, fleet } })
   const options = {
-    parcel: 'tool',
-    target,
+    kind: 'tool',
+    installerId: target,
     shell: 'posix',
     ociChart: '',
-    link: null,
-    answers: {},
+    shareLink: null,
+    secretChoicesByKey: {},
     ...given,
   } as const
   const request = { ...options, config, catalog: charts.getCatalog(config.chart), view: viewOf(config) }
-  const chart = { derive: viewOf, perform: acted }
-  const usual = deliver(request, chart)
-  return choice && choice !== usual.choice
-    ? deliver({ ...request, answers: { [usual.question]: choice } }, chart)
+  const chart = { deriveView: viewOf, performAction: acted }
+  const usual = buildDelivery(request, chart)
+  return choice && choice !== usual.secretHandling
+    ? buildDelivery({ ...request, secretChoicesByKey: { [usual.secretChoiceKey]: choice } }, chart)
     : usual
 }

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { joinScriptParts } from '../../core/exchange/installers/index.ts'
-import { apply, defaultConfig } from '../../core/index.ts'
+import { applyPatch, defaultConfig, type Fleet, type Config } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
-import type { Fleet, Config } from '../../core/config.ts'
 
 const password = 'Zq7hunter2x'
 const link = 'https://wizard.example/#2.abc'
@@ -14,7 +13,7 @@ const withEnv = (...env: readonly (readonly [name: string, value: string])[]): C
 const plain = withEnv(['LEVEL', 'on'])
 const secret = withEnv(['DB_PASSWORD', password])
 const commented = { ...plain, text: `# token: ${password}\n` }
-const running = apply(secret, { cluster: { previous: { chart: secret.chart, values: {} } } })
+const running = applyPatch(secret, { cluster: { previous: { chart: secret.chart, values: {} } } })
 const several: Fleet = { kind: 'several', names: ['blue', 'red'], repository: '' }
 
 const [secretFile, ignoreFile] = ['do-not-commit/secrets.values.yaml', 'do-not-commit/.gitignore']
@@ -24,23 +23,23 @@ const commandsOf = ({ steps }: Delivery, step: string) =>
   steps.flatMap(({ id, script }) => (id === step ? joinScriptParts(script) : [])).join()
 
 test('consent to include a secret holds only for the same secrets and the same default', () => {
-  const answers = { [delivered(secret, 'docker').question]: 'included' } as const
-  expect(delivered(secret, 'flux', { answers }).choice).toBe('separateFiles')
-  const forGit = { answers: { [delivered(secret, 'flux').question]: 'included' } } as const
-  expect(delivered(withEnv(['DB_PASSWORD', 'Yk8tiger3z']), 'flux', forGit).choice).toBe('included')
-  expect(delivered(withEnv(['LEVEL', 'on'], ['DB_PASSWORD', password]), 'flux', forGit).choice).toBe(
+  const answers = { [delivered(secret, 'docker').secretChoiceKey]: 'included' } as const
+  expect(delivered(secret, 'flux', { secretChoicesByKey: answers }).secretHandling).toBe('separateFiles')
+  const forGit = { secretChoicesByKey: { [delivered(secret, 'flux').secretChoiceKey]: 'included' } } as const
+  expect(delivered(withEnv(['DB_PASSWORD', 'Yk8tiger3z']), 'flux', forGit).secretHandling).toBe('included')
+  expect(delivered(withEnv(['LEVEL', 'on'], ['DB_PASSWORD', password]), 'flux', forGit).secretHandling).toBe(
     'separateFiles',
   )
 })
 
 test('a choice that the target does not offer is ignored', () =>
-  expect(delivered(secret, 'manifests', { choice: 'placeholders' }).choice).toBe('separateFiles'))
+  expect(delivered(secret, 'manifests', { choice: 'placeholders' }).secretHandling).toBe('separateFiles'))
 
 test('invalid editor text is saved as it is, but tools get the last valid values', () => {
   const form = { ...secret, invalidText: 'a: [' }
-  expect(delivered(form, 'helm', { parcel: 'text' })).toMatchObject({
-    choices: [],
-    choice: 'included',
+  expect(delivered(form, 'helm', { kind: 'text' })).toMatchObject({
+    offeredSecretHandlings: [],
+    secretHandling: 'included',
     files: [{ name: 'values.yaml', text: 'a: [', language: 'yaml' }],
     steps: [],
     notes: [],
@@ -88,16 +87,16 @@ describe('one virtual cluster', () => {
     ['a secret that is removed from a comment', commented, 'placeholders', null],
   ] as const)('the command contains the values unless they have a secret: %s', (_, form, choice, inFile) => {
     const delivery = delivered(form, 'helm', { choice })
-    expect(delivery.inFile).toBe(inFile)
+    expect(delivery.valuesFileReason).toBe(inFile)
     expect(commandsOf(delivery, 'install').includes('env:')).toBe(inFile === null)
     expect(idsOf(delivery)).not.toContain('fill-in')
   })
 
   test('Flux gets the link, the chart address and the notes', () => {
     const ociChart = 'oci://registry.example/charts/vcluster'
-    const { files, notes, inFile } = delivered(plain, 'flux', { link, ociChart })
+    const { files, notes, valuesFileReason } = delivered(plain, 'flux', { shareLink: link, ociChart })
     expect(files[0]?.text).toMatch(/^# .*\n# https:[^]*url: oci:\/\/registry.example\/charts\n/)
-    expect([notes.length > 0, inFile]).toEqual([true, null])
+    expect([notes.length > 0, valuesFileReason]).toEqual([true, null])
   })
 })
 
@@ -113,15 +112,15 @@ test('a running virtual cluster that is not in Git gets the file of its tool', (
   expect(namesOf(delivered(running, 'cluster-api'))).toEqual(['my-vcluster.yaml']))
 
 test('a values file with placeholders stays one file, also for a tool that uses Git', () =>
-  expect(namesOf(delivered(secret, 'flux', { parcel: 'text', choice: 'placeholders' }))).toEqual([
+  expect(namesOf(delivered(secret, 'flux', { kind: 'text', choice: 'placeholders' }))).toEqual([
     'values.yaml',
   ]))
 
 test('the manifests are the rendered objects, whatever the tool', () =>
-  expect(delivered(plain, 'flux', { parcel: 'manifests' }).files[0]?.text).toContain('kind: StatefulSet'))
+  expect(delivered(plain, 'flux', { kind: 'manifests' }).files[0]?.text).toContain('kind: StatefulSet'))
 
 test.each([
-  ['rejected values', { ...plain, overrides: { nonsense: 1 } }, { parcel: 'manifests' }, 'rejects'],
+  ['rejected values', { ...plain, overrides: { nonsense: 1 } }, { kind: 'manifests' }, 'rejects'],
   ['an invalid chart address', plain, { ociChart: 'vcluster' }, 'oci://'],
   ['a fleet without names', plain, { fleet: { ...several, names: [] } }, 'at least one name'],
 ] as const)('with %s, there is a reason instead of files', (_, form, wanted, words) =>
@@ -154,7 +153,7 @@ describe('a fleet', () => {
     ))
 
   test('the zip has a folder for each tool that can install it', () => {
-    const names = namesOf(delivered(plain, 'helm', { parcel: 'everything', fleet: several }))
+    const names = namesOf(delivered(plain, 'helm', { kind: 'everything', fleet: several }))
     const folders = new Set(names.map((name) => name.split('/')[0]))
     expect(folders).toEqual(new Set(['helm', 'vcluster', 'argo-cd', 'flux', 'terraform']))
     expect(names.filter((name) => name.endsWith('main.tf'))).toEqual(['terraform/vclusters/main.tf'])
@@ -162,7 +161,7 @@ describe('a fleet', () => {
 })
 
 test('in the zip, the README lists the secrets, and the files have the link', () => {
-  const { files } = delivered(secret, 'helm', { parcel: 'everything', link })
+  const { files } = delivered(secret, 'helm', { kind: 'everything', shareLink: link })
   expect(files[0]?.text).toContain('controlPlane.statefulSet.env[0].value')
   expect(files.filter(({ language, text }) => language !== 'text' && !text.includes(link))).toEqual([])
 })

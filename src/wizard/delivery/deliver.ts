@@ -1,19 +1,18 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
 import {
   buildBundleFiles,
-  buildFillInSecretsSteps,
-  getFleetSupport,
+  listStepsToReplacePlaceholders,
+  findFleetSupport,
   type InstallStep,
-  buildSecretsSteps,
-  type TargetFile,
-  buildTargetFiles,
-  targetIds,
+  listStepsToStoreSecrets,
+  type DownloadFile,
+  buildDownloadFiles,
+  downloadFormatIds,
   type DownloadInput,
-  getTarget,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
-import { getActiveFleet } from '../../core/index.ts'
-import type { Fleet } from '../../core/config.ts'
-import { finishReadme, withShareLink } from './file-notes.ts'
+import { getFleetIfSupported, type Fleet } from '../../core/index.ts'
+import { appendReadmeSections, withShareLink } from './file-notes.ts'
 import {
   buildFleetGuide,
   type InstallGuide,
@@ -21,13 +20,13 @@ import {
   buildFilesOnlyGuide,
   buildSingleClusterGuide,
 } from './guides.ts'
-import type { BoundChart, DeliveryRequest } from './request.ts'
+import type { ConfigOperations, DeliveryRequest } from './request.ts'
 import {
   findSecrets,
   type FoundSecrets,
   isCommittedToGit,
-  type SecretChoice,
-  listSecretChoices,
+  type SecretHandling,
+  listSecretHandlings,
 } from './secrets.ts'
 
 // Turns a finished config into what the user takes away: files and install steps for an installer such as
@@ -35,17 +34,17 @@ import {
 
 /** The files and install steps, and how the secrets in them were handled. */
 export interface Delivery extends InstallGuide {
-  readonly found: FoundSecrets
+  readonly foundSecrets: FoundSecrets
   /** The default comes first. Empty if there are no secrets. */
-  readonly choices: readonly SecretChoice[]
+  readonly offeredSecretHandlings: readonly SecretHandling[]
   /** What the user has chosen, or else the default. */
-  readonly choice: SecretChoice
+  readonly secretHandling: SecretHandling
   /**
    * The key under which the user's choice is remembered. It changes with the paths of the secrets and with
    * the default handling, so that including a password for Docker does not count as consent to commit it to
    * Git.
    */
-  readonly question: string
+  readonly secretChoiceKey: string
 }
 
 type SecretDecision = Omit<Delivery, keyof InstallGuide>
@@ -57,14 +56,14 @@ interface DeliveryContext {
   readonly decision: SecretDecision
   /** Has the config that goes into the files, which may have placeholders instead. */
   readonly fileInput: DownloadInput
-  readonly operations: BoundChart
+  readonly operations: ConfigOperations
 }
 
 /**
  * Computes the files and install steps that a user can copy or download, and how secrets are handled in them.
  * The output tabs, the Install step, the save dialog and the zip only present this result.
  */
-export function deliver(request: DeliveryRequest, operations: BoundChart): Delivery {
+export function buildDelivery(request: DeliveryRequest, operations: ConfigOperations): Delivery {
   const decision = decideSecretHandling(request)
   const fileInput = buildFileInput(request, decision, operations)
   const filesAndSteps = buildFilesAndSteps({ request, decision, fileInput, operations })
@@ -75,22 +74,22 @@ function decideSecretHandling(request: DeliveryRequest): SecretDecision {
   const { config, view } = request
   const foundSecrets = findSecrets(config, view)
   // Editor text that cannot be parsed is delivered instead of the values, so their secrets do not count then.
-  const isInvalidText = request.parcel === 'text' && config.invalidText !== null
+  const isInvalidText = request.kind === 'text' && config.invalidText !== null
   const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
-  const offeredSecretHandlings = listSecretChoices(config, request.target, relevantSecrets)
+  const offeredSecretHandlings = listSecretHandlings(config, request.installerId, relevantSecrets)
   const [defaultHandling] = offeredSecretHandlings
 
   const secretPaths = foundSecrets.inValues.map(({ path }) => path)
   const secretChoiceKey = JSON.stringify([defaultHandling, secretPaths])
   const chosenHandling = offeredSecretHandlings.find(
-    (handling) => handling === request.answers[secretChoiceKey],
+    (handling) => handling === request.secretChoicesByKey[secretChoiceKey],
   )
   const secretHandling = chosenHandling ?? defaultHandling ?? 'included'
   return {
-    found: foundSecrets,
-    choices: offeredSecretHandlings,
-    choice: secretHandling,
-    question: secretChoiceKey,
+    foundSecrets,
+    offeredSecretHandlings,
+    secretHandling,
+    secretChoiceKey,
   }
 }
 
@@ -101,41 +100,42 @@ function decideSecretHandling(request: DeliveryRequest): SecretDecision {
 function buildFileInput(
   request: DeliveryRequest,
   decision: SecretDecision,
-  operations: BoundChart,
+  operations: ConfigOperations,
 ): DownloadInput {
   const { config, catalog, view, ociChart } = request
   const unchangedInput = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
-  if (decision.choice === 'included') return unchangedInput
+  if (decision.secretHandling === 'included') return unchangedInput
 
-  const redactedConfig = decision.found.redacted
-  const settingsToMove = { redactedSecrets: decision.found.inValues }
-  if (decision.choice === 'separateFiles') {
+  const redactedConfig = decision.foundSecrets.redactedConfig
+  const settingsToMove = { redactedSecrets: decision.foundSecrets.inValues }
+  if (decision.secretHandling === 'separateFiles') {
     // The values stay real, but the text is redacted: its comments go into committed files, and may contain
     // secrets.
-    const viewWithRedactedComments = operations.derive({ ...config, text: redactedConfig.text })
+    const viewWithRedactedComments = operations.deriveView({ ...config, text: redactedConfig.text })
     return { ...unchangedInput, secrets: settingsToMove, view: viewWithRedactedComments }
   }
 
   // Settings with placeholders also go into the files that Git ignores. Otherwise, the user would fill them
   // in and commit the secrets.
-  const shouldMovePlaceholders = isForGitRepository(request) && decision.choices.includes('separateFiles')
+  const shouldMovePlaceholders =
+    isForGitRepository(request) && decision.offeredSecretHandlings.includes('separateFiles')
   return {
     ...unchangedInput,
     config: redactedConfig,
-    view: operations.derive(redactedConfig),
+    view: operations.deriveView(redactedConfig),
     secrets: shouldMovePlaceholders ? settingsToMove : null,
   }
 }
 
 /** Checks whether the request is for the files of one installer, and those files get committed. */
 function isForGitRepository(request: DeliveryRequest): boolean {
-  return request.parcel === 'tool' && isCommittedToGit(request.config, request.target)
+  return request.kind === 'tool' && isCommittedToGit(request.config, request.installerId)
 }
 
 function buildFilesAndSteps(context: DeliveryContext): InstallGuide {
   const { request, fileInput } = context
-  const fleet = getActiveFleet(request.config.cluster)
-  switch (request.parcel) {
+  const fleet = getFleetIfSupported(request.config.cluster)
+  switch (request.kind) {
     case 'text':
       return buildEditorTextFile(fileInput)
     case 'manifests':
@@ -159,7 +159,7 @@ function buildEditorTextFile(fileInput: DownloadInput): InstallGuide {
 }
 
 function buildFilesInFormat(format: 'values' | 'manifests', fileInput: DownloadInput): InstallGuide {
-  const result = buildTargetFiles(format, fileInput)
+  const result = buildDownloadFiles(format, fileInput)
   return result.ok ? buildFilesOnlyGuide(result.files) : buildFailedGuide(result.message)
 }
 
@@ -170,42 +170,52 @@ function buildFilesInFormat(format: 'values' | 'manifests', fileInput: DownloadI
 function buildFleetBundle(
   fleet: Fleet,
   { request, fileInput, operations }: DeliveryContext,
-): readonly TargetFile[] {
-  const fleetInstallerIds = targetIds.filter((installerId) => Boolean(getFleetSupport(installerId)))
+): readonly DownloadFile[] {
+  const fleetInstallerIds = downloadFormatIds.filter((installerId) => Boolean(findFleetSupport(installerId)))
   return fleetInstallerIds.flatMap((installerId) => {
-    const { files } = buildFleetGuide(fleet, { ...request, target: installerId }, fileInput, operations)
+    const { files } = buildFleetGuide(fleet, { ...request, installerId }, fileInput, operations)
     return files.map((file) => ({ ...file, name: `${installerId}/${file.name}` }))
   })
 }
 
 /** Builds the files of one virtual cluster for all installers. */
-function buildSingleClusterBundle({ request, decision, fileInput }: DeliveryContext): readonly TargetFile[] {
-  const readmeDetails = { link: request.link, found: decision.found, choice: decision.choice }
+function buildSingleClusterBundle({
+  request,
+  decision,
+  fileInput,
+}: DeliveryContext): readonly DownloadFile[] {
+  const readmeDetails = {
+    shareLink: request.shareLink,
+    foundSecrets: decision.foundSecrets,
+    secretHandling: decision.secretHandling,
+  }
   return buildBundleFiles(fileInput).map((file) =>
-    finishReadme(withShareLink(file, request.link), readmeDetails),
+    appendReadmeSections(withShareLink(file, request.shareLink), readmeDetails),
   )
 }
 
 /** Builds the files and steps for the selected installer, including the steps that deal with secrets. */
 function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): InstallGuide {
   const { request, decision, fileInput, operations } = context
-  const hasSecretValues = decision.found.inValues.length > 0
+  const hasSecretValues = decision.foundSecrets.inValues.length > 0
   // A secret in a comment reaches the files only if secrets are included.
-  const hasSecretComment = decision.found.isInText && decision.choice === 'included'
+  const hasSecretComment = decision.foundSecrets.isInText && decision.secretHandling === 'included'
   const guide = fleet
     ? buildFleetGuide(fleet, request, fileInput, operations)
     : buildSingleClusterGuide(request, fileInput, { hasSecrets: hasSecretValues || hasSecretComment })
 
-  const installer = getTarget(request.target)
+  const installer = getDownloadFormat(request.installerId)
   const installation = {
     target: installer,
     shell: request.shell,
     kind: fleet?.kind ?? 'one',
     files: guide.files,
   }
-  const hasPlaceholders = hasSecretValues && decision.choice === 'placeholders'
-  const placeholderSteps = hasPlaceholders ? buildFillInSecretsSteps(installation, secretPlaceholder) : []
-  const separateFileSteps = buildSecretsSteps(installation)
+  const hasPlaceholders = hasSecretValues && decision.secretHandling === 'placeholders'
+  const placeholderSteps = hasPlaceholders
+    ? listStepsToReplacePlaceholders(installation, secretPlaceholder)
+    : []
+  const separateFileSteps = listStepsToStoreSecrets(installation)
   return {
     ...guide,
     steps: insertBeforeFilesAreRead(guide.steps, [...placeholderSteps, ...separateFileSteps]),

@@ -1,11 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
-import type { TargetFile } from '../../core/exchange/installers/index.ts'
+import type { DownloadFile } from '../../core/exchange/installers/index.ts'
 import { firstPaintBundle, loadRemainingBundle } from '../../i18n/de/index.ts'
 import { setLanguage } from '../../i18n/index.ts'
-import { finishReadme, buildFleetReadme, withShareLink } from './file-notes.ts'
+import { appendReadmeSections, buildFleetReadme, withShareLink } from './file-notes.ts'
 
 const link = 'https://wizard.example/#2.abc'
-const file = (text: string, language: TargetFile['language'] = 'yaml'): TargetFile => ({
+const file = (text: string, language: DownloadFile['language'] = 'yaml'): DownloadFile => ({
   name: 'values.yaml',
   text,
   language,
@@ -76,7 +76,13 @@ test.each([
 ] as const)(
   'the README says that secrets are %s, lists them as code, and ends with the link',
   (choice, words) =>
-    expect(finishReadme(readme, { link, found, choice }).text.split('\n\n')).toEqual([
+    expect(
+      appendReadmeSections(readme, {
+        shareLink: link,
+        foundSecrets: found,
+        secretHandling: choice,
+      }).text.split('\n\n'),
+    ).toEqual([
       '# Virtual cluster',
       '## Secrets',
       expect.stringContaining(words),
@@ -87,8 +93,20 @@ test.each([
 )
 
 test('only a README gets notes, and only for secrets or a link', () => {
-  expect(finishReadme(file('a: 1\n'), { link, found, choice: 'separateFiles' })).toEqual(file('a: 1\n'))
-  expect(finishReadme(readme, { link: null, found: { inValues: [] }, choice: 'included' })).toEqual(readme)
+  expect(
+    appendReadmeSections(file('a: 1\n'), {
+      shareLink: link,
+      foundSecrets: found,
+      secretHandling: 'separateFiles',
+    }),
+  ).toEqual(file('a: 1\n'))
+  expect(
+    appendReadmeSections(readme, {
+      shareLink: null,
+      foundSecrets: { inValues: [] },
+      secretHandling: 'included',
+    }),
+  ).toEqual(readme)
 })
 
 test('the README of a fleet names its tool, and has a paragraph for each note', () =>

@@ -1,23 +1,23 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { privateFolder, type TargetFile } from '../../core/exchange/installers/index.ts'
+import { secretsFolder, type DownloadFile } from '../../core/exchange/installers/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { FoundSecrets, SecretChoice } from './secrets.ts'
+import type { FoundSecrets, SecretHandling } from './secrets.ts'
 
 // Adds explanations to the files that the user downloads: which secrets they contain, and the link that opens
 // the same configuration in the wizard again.
 
 interface ReadmeDetails {
-  readonly link: string | null
-  readonly found: Pick<FoundSecrets, 'inValues'>
-  readonly choice: SecretChoice
+  readonly shareLink: string | null
+  readonly foundSecrets: Pick<FoundSecrets, 'inValues'>
+  readonly secretHandling: SecretHandling
 }
 
-const sentencesBySecretHandling: Readonly<Record<SecretChoice, () => string>> = {
+const sentencesBySecretHandling: Readonly<Record<SecretHandling, () => string>> = {
   placeholders: () =>
     t`Detected secrets were left out. Replace every ${secretPlaceholder} before you install.`,
   separateFiles: () =>
-    t`Files with secrets are in the folders ${privateFolder}, which Git ignores. Apply the Kubernetes objects in them yourself, before the other files.`,
+    t`Files with secrets are in the folders ${secretsFolder}, which Git ignores. Apply the Kubernetes objects in them yourself, before the other files.`,
   included: () =>
     t`These files contain secrets in plain text. Keep them out of version control, or encrypt them.`,
 }
@@ -28,22 +28,22 @@ const sentencesBySecretHandling: Readonly<Record<SecretChoice, () => string>> = 
  */
 const formatCodeSpan = (text: string): string => `\`${text.replaceAll(/[`\s]+/g, ' ')}\``
 
-function formatSecretsSection({ found, choice }: ReadmeDetails): string {
-  if (found.inValues.length === 0) return ''
-  const pathList = found.inValues.map(({ path }) => `- ${formatCodeSpan(formatPath(path))}\n`).join('')
-  return `\n${t`## Secrets`}\n\n${sentencesBySecretHandling[choice]()}\n\n${pathList}`
+function formatSecretsSection({ foundSecrets, secretHandling }: ReadmeDetails): string {
+  if (foundSecrets.inValues.length === 0) return ''
+  const pathList = foundSecrets.inValues.map(({ path }) => `- ${formatCodeSpan(formatPath(path))}\n`).join('')
+  return `\n${t`## Secrets`}\n\n${sentencesBySecretHandling[secretHandling]()}\n\n${pathList}`
 }
 
-const formatLinkSection = ({ link }: ReadmeDetails): string =>
-  link === null
+const formatLinkSection = ({ shareLink }: ReadmeDetails): string =>
+  shareLink === null
     ? ''
-    : `\n${t`## Edit this configuration`}\n\n${t`[Open this configuration in the wizard](${link})`}\n`
+    : `\n${t`## Edit this configuration`}\n\n${t`[Open this configuration in the wizard](${shareLink})`}\n`
 
 /**
  * Adds sections about the secrets and the share link to the README of a bundle. Other files are returned
  * unchanged.
  */
-export function finishReadme(file: TargetFile, details: ReadmeDetails): TargetFile {
+export function appendReadmeSections(file: DownloadFile, details: ReadmeDetails): DownloadFile {
   if (file.language !== 'markdown') return file
   const extraSections = formatSecretsSection(details) + formatLinkSection(details)
   return extraSections === '' ? file : { ...file, text: file.text + extraSections }
@@ -61,7 +61,7 @@ const byteOrderMark = '\ufeff'
  * Adds the link as a comment at the top, or replaces an earlier one. Formats in which comments would be
  * visible are left unchanged.
  */
-export function withShareLink(file: TargetFile, link: string | null): TargetFile {
+export function withShareLink(file: DownloadFile, link: string | null): DownloadFile {
   if (link === null || file.language === 'markdown' || file.language === 'text') return file
   const prefix = file.text.startsWith(byteOrderMark) ? byteOrderMark : ''
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
@@ -74,7 +74,7 @@ export function withShareLink(file: TargetFile, link: string | null): TargetFile
  * Builds the README for the files of several virtual clusters. It goes into their folder, because the
  * repository has its own README.
  */
-export function buildFleetReadme(installerTitle: string, extraParagraphs: readonly string[]): TargetFile {
+export function buildFleetReadme(installerTitle: string, extraParagraphs: readonly string[]): DownloadFile {
   const paragraphs = [
     `# ${t`Virtual clusters`}`,
     t`${installerTitle} installs one virtual cluster for each entry in the folder clusters. All share values.yaml; the version and the exceptions of each are in its own file.`,

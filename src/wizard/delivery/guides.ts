@@ -3,27 +3,27 @@ import {
   type FleetOutput,
   placeholderRelease,
   insertPlaceholderReleaseName,
-  writeFleet,
+  buildFleetOutput,
 } from '../../core/exchange/installers/fleet/index.ts'
 import {
-  buildDeployIntoSteps,
-  getFleetSupport,
+  buildGitOpsRegistrationSteps,
+  findFleetSupport,
   chooseValuesDelivery,
   type InstallStep,
   buildInstallSteps,
-  isPrivateFile,
-  privateFolder,
-  type TargetFile,
-  buildTargetFiles,
+  isInSecretsFolder,
+  secretsFolder,
+  type DownloadFile,
+  buildDownloadFiles,
   type DownloadInput,
-  getTarget,
+  getDownloadFormat,
   buildDownloadValues,
   type ValuesDelivery,
 } from '../../core/exchange/installers/index.ts'
 import { setUps } from '../set-ups/index.ts'
-import type { BoundChart, DeliveryRequest } from './request.ts'
+import type { ConfigOperations, DeliveryRequest } from './request.ts'
 import { buildFleetReadme, withShareLink } from './file-notes.ts'
-import type { Fleet } from '../../core/config.ts'
+import type { Fleet } from '../../core/index.ts'
 
 // Builds the install guide for one virtual cluster or for a fleet: the files for an installer such as Helm or
 // Flux, and the steps to apply them. A fleet is a group of virtual clusters with shared values: either a list
@@ -32,17 +32,17 @@ import type { Fleet } from '../../core/config.ts'
 /** Files, and how to install them. */
 export interface InstallGuide {
   /** The main file comes first. */
-  readonly files: readonly TargetFile[]
+  readonly files: readonly DownloadFile[]
   readonly steps: readonly InstallStep[]
   readonly notes: readonly string[]
   /** Why the values are in a file and not in the command; null if no such reason applies. */
-  readonly inFile: ValuesDelivery['inFile']
+  readonly valuesFileReason: ValuesDelivery['reasonForFile']
   /** Why there are no files, if there are none. */
   readonly problem: string | null
 }
 
-export function buildFilesOnlyGuide(files: readonly TargetFile[]): InstallGuide {
-  return { files, steps: [], notes: [], inFile: null, problem: null }
+export function buildFilesOnlyGuide(files: readonly DownloadFile[]): InstallGuide {
+  return { files, steps: [], notes: [], valuesFileReason: null, problem: null }
 }
 
 /** Builds a guide that only says why the files cannot be written. */
@@ -60,17 +60,17 @@ export function buildSingleClusterGuide(
   { hasSecrets }: { readonly hasSecrets: boolean },
 ): InstallGuide {
   const { config, catalog, view, shell } = request
-  const result = buildTargetFiles(request.target, fileInput)
+  const result = buildDownloadFiles(request.installerId, fileInput)
   if (!result.ok) return buildFailedGuide(result.message)
   // Shell scripts are left out, because the steps show the commands.
   const files = result.files
     .filter(({ language }) => language !== 'shell')
-    .map((file) => withShareLink(file, request.link))
+    .map((file) => withShareLink(file, request.shareLink))
   const guideWithoutSteps = { ...buildFilesOnlyGuide(files), notes: result.notes }
   const isRunning = Boolean(config.cluster.previous)
   if (isRunning) return guideWithoutSteps
 
-  const installer = getTarget(request.target)
+  const installer = getDownloadFormat(request.installerId)
   const hasSecretsInMainFiles = hasSecrets && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
@@ -90,26 +90,26 @@ export function buildSingleClusterGuide(
     hasSecrets,
   )
   const steps = buildInstallSteps(installer, { ...stepInput, delivery: valuesDelivery }, shell)
-  return { ...guideWithoutSteps, steps, inFile: valuesDelivery.inFile }
+  return { ...guideWithoutSteps, steps, valuesFileReason: valuesDelivery.reasonForFile }
 }
 
 /**
  * Checks whether the secrets were moved into the folder that Git ignores, while other files remain outside
  * it. With some installers, all files move there instead.
  */
-function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly TargetFile[]): boolean {
+function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
   const areSecretsMoved = fileInput.secrets !== null
-  return areSecretsMoved && files.some(({ name }) => !isPrivateFile(name))
+  return areSecretsMoved && files.some(({ name }) => !isInSecretsFolder(name))
 }
 
 /**
  * Lists the file names for the install commands. If all files are in the folder that Git ignores, an earlier
  * step changes into that folder, so its prefix is removed.
  */
-function listFilesToInstall(files: readonly TargetFile[]): readonly string[] {
+function listFilesToInstall(files: readonly DownloadFile[]): readonly string[] {
   // The `.gitignore` of that folder is plain text, and is not installed.
   const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
-  return names.every(isPrivateFile) ? names.map((name) => name.replace(`${privateFolder}/`, '')) : names
+  return names.every(isInSecretsFolder) ? names.map((name) => name.replace(`${secretsFolder}/`, '')) : names
 }
 
 /** Builds the files and steps for a fleet. */
@@ -117,21 +117,21 @@ export function buildFleetGuide(
   fleet: Fleet,
   request: DeliveryRequest,
   { config, catalog, view, secrets }: DownloadInput,
-  operations: BoundChart,
+  operations: ConfigOperations,
 ): InstallGuide {
   // Renaming the release to a made-up name reveals the values that depend on the name, and therefore differ
   // between the virtual clusters.
-  const placeholderConfig = operations.perform(config, {
+  const placeholderConfig = operations.performAction(config, {
     type: 'edit',
     patch: { release: placeholderRelease },
   })
-  const valuesWithPlaceholderName = operations.derive(placeholderConfig).minimalOverrides
-  const fleetResult = writeFleet(getFleetSupport(request.target), {
+  const valuesWithPlaceholderName = operations.deriveView(placeholderConfig).minimalOverrides
+  const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
     fleet,
     config,
     catalog,
-    text: view.valuesYaml,
-    probed: valuesWithPlaceholderName,
+    valuesYaml: view.valuesYaml,
+    valuesForPlaceholderName: valuesWithPlaceholderName,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
@@ -146,9 +146,13 @@ export function buildFleetGuide(
 }
 
 /** A fleet with a list of names also gets a README. */
-function listFleetFiles(fleet: Fleet, output: FleetOutput, request: DeliveryRequest): readonly TargetFile[] {
+function listFleetFiles(
+  fleet: Fleet,
+  output: FleetOutput,
+  request: DeliveryRequest,
+): readonly DownloadFile[] {
   if (fleet.kind !== 'several') return output.files
-  return [...output.files, buildFleetReadme(getTarget(request.target).title, output.notes)]
+  return [...output.files, buildFleetReadme(getDownloadFormat(request.installerId).title, output.notes)]
 }
 
 /**
@@ -158,15 +162,15 @@ function listFleetFiles(fleet: Fleet, output: FleetOutput, request: DeliveryRequ
 function buildMemberSteps(
   fleet: Fleet,
   request: DeliveryRequest,
-  operations: BoundChart,
+  operations: ConfigOperations,
 ): readonly InstallStep[] {
   const { config, catalog, shell } = request
   // The user may also have typed `each-vcluster` for the name. It is replaced by the made-up name too.
   const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
   const mayOverwriteExistingRelease =
-    fleet.kind === 'several' && !getFleetSupport(request.target)?.failsIfReleaseExists
+    fleet.kind === 'several' && !findFleetSupport(request.installerId)?.failsIfReleaseExists
   const stepInput = {
-    ...operations.derive(memberConfig),
+    ...operations.deriveView(memberConfig),
     config: memberConfig,
     chart: catalog,
     files: ['values.yaml'],
@@ -175,10 +179,10 @@ function buildMemberSteps(
     isOneOfSeveral: mayOverwriteExistingRelease,
   }
   // The steps before and after the installation are the same for all installers, so Helm's are used.
-  const commonSteps = buildInstallSteps(getTarget('helm'), stepInput, shell)
+  const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)
   // Only the steps that deploy workloads into the virtual cluster depend on the installer.
-  const workloadSteps = buildDeployIntoSteps(
-    getTarget(request.target).writeWorkloadDeployment,
+  const workloadSteps = buildGitOpsRegistrationSteps(
+    getDownloadFormat(request.installerId).writeWorkloadDeployment,
     stepInput,
     shell,
   )

@@ -1,8 +1,7 @@
-import type { Shell, TargetId } from '../../core/exchange/installers/index.ts'
-import type { Catalog, DerivedView } from '../../core/index.ts'
+import type { Shell, DownloadFormatId } from '../../core/exchange/installers/index.ts'
+import type { Catalog, DerivedView, Config } from '../../core/index.ts'
 import type { Action } from '../actions/action.ts'
-import type { SecretChoice } from './secrets.ts'
-import type { Config } from '../../core/config.ts'
+import type { SecretHandling } from './secrets.ts'
 
 // The two arguments of `buildDelivery`, which computes the files and install steps that the user copies or
 // downloads.
@@ -23,20 +22,20 @@ export interface DeliveryRequest {
   readonly config: Config
   readonly catalog: Catalog
   readonly view: DerivedView
-  readonly parcel: DeliveryKind
+  readonly kind: DeliveryKind
   /** The selected installer, such as Helm or Flux. */
-  readonly target: TargetId
+  readonly installerId: DownloadFormatId
   readonly shell: Shell
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
   readonly ociChart: string
   /** The share link, which is added to the files as a comment; null for none. */
-  readonly link: string | null
+  readonly shareLink: string | null
   /** How the user has chosen to handle secrets, for each set of secrets that they were asked about. */
-  readonly answers: Readonly<Record<string, SecretChoice>>
+  readonly secretChoicesByKey: Readonly<Record<string, SecretHandling>>
 }
 
 /** The operations on a config that need the loaded charts, which the caller has. */
-export interface BoundChart {
-  readonly derive: (config: Config) => DerivedView
-  readonly perform: (config: Config, action: Action) => Config
+export interface ConfigOperations {
+  readonly deriveView: (config: Config) => DerivedView
+  readonly performAction: (config: Config, action: Action) => Config
 }

@@ -1,19 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import {
   findHostlessInstaller,
-  isPrivateFile,
+  isInSecretsFolder,
   joinScriptParts,
-  type TargetFile,
-  getTarget,
+  type DownloadFile,
+  getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
 import {
-  apply,
-  coalesceValues,
+  applyPatch,
+  computeEffectiveValues,
   type JsonObject,
   emptyStartingPoint,
   memoizePerObject,
   installerIds,
   installerTraitsById,
+  type Config,
 } from '../../core/index.ts'
 import { commandsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../../core/operate/runbook/write.ts'
@@ -22,8 +23,7 @@ import { listClustersInFiles } from '../../repositories/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { acted, charts, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
-import { withSecretReferences } from './secret-references.ts'
-import type { Config } from '../../core/config.ts'
+import { buildOverridesWithSecretReferences } from './secret-references.ts'
 
 const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size'
 const env = 'controlPlane.statefulSet.env'
@@ -33,7 +33,7 @@ const withPassword = typed(plain, env, password('Zq7hunter2x'))
 const several = { kind: 'several', names: ['red', 'blue', 'green'], repository: '' } as const
 
 const downloads = installerIds
-  .filter((tool) => !findHostlessInstaller(getTarget(tool)))
+  .filter((tool) => !findHostlessInstaller(getDownloadFormat(tool)))
   .flatMap((tool) =>
     [undefined, ...(installerTraitsById[tool].hasFleet ? [several] : [])].map((fleet) => ({ tool, fleet })),
   )
@@ -50,14 +50,14 @@ const changes: readonly (readonly [string, (config: Config) => Config])[] = [
 const stateOf = (label: string, chart: string, overrides: JsonObject) => [
   label,
   chart,
-  coalesceValues(charts.getCatalog(chart).defaults, overrides),
+  computeEffectiveValues(charts.getCatalog(chart).defaults, overrides),
 ]
 
 const filesOf = memoizePerObject(
   ({ tool, fleet, hasSecret }: (typeof downloads)[number]) =>
     delivered(hasSecret ? withPassword : plain, tool, fleet && { fleet }).files,
 )
-const clustersOf = memoizePerObject((files: readonly TargetFile[]) => listClustersInFiles(files))
+const clustersOf = memoizePerObject((files: readonly DownloadFile[]) => listClustersInFiles(files))
 
 describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (download) => {
   const { tool, fleet, hasSecret } = download
@@ -70,7 +70,7 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (downl
     async ({ name, change, isForAll }) => {
       const files = filesOf(download)
       const result = await changeInFiles(files, 'red', change, isForAll)
-      expect(result.instructions).toEqual([])
+      expect(result.manualInstructions).toEqual([])
       const expected = (await clustersOf(files)).map(({ uniqueLabel, importedRelease }) => {
         const before = { ...plain, start: emptyStartingPoint, overrides: importedRelease.values }
         const expectedForOthers = () => (isForAll ? change(before) : before)
@@ -101,11 +101,11 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (downl
   )
 
   test('a new password never reaches a file in Git', async () => {
-    const { files, instructions, steps } = await changeInFiles(filesOf(download), 'red', (config) =>
+    const { files, manualInstructions, steps } = await changeInFiles(filesOf(download), 'red', (config) =>
       typed(config, env, password('N3wPassw0rd')),
     )
-    expect(files.length + instructions.length).toBeGreaterThan(0)
-    expect(JSON.stringify([files.filter(({ name }) => !isPrivateFile(name)), steps])).not.toContain(
+    expect(files.length + manualInstructions.length).toBeGreaterThan(0)
+    expect(JSON.stringify([files.filter(({ name }) => !isInSecretsFolder(name)), steps])).not.toContain(
       'N3wPassw0rd',
     )
   })
@@ -115,7 +115,7 @@ test.each(['argo-cd', 'flux', 'helm', 'terraform'] as const)(
   'a checkout without the private folder shows every cluster of %s',
   async (tool) => {
     const { files } = delivered(withPassword, tool, { fleet: several })
-    const clusters = await listClustersInFiles(files.filter(({ name }) => !isPrivateFile(name)))
+    const clusters = await listClustersInFiles(files.filter(({ name }) => !isInSecretsFolder(name)))
     const rows = clusters.map(
       ({ uniqueLabel, importedRelease }) =>
         `${uniqueLabel} ${importedRelease.exactChartVersion} ${importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)}`,
@@ -140,11 +140,11 @@ test('the files are changed once for all, after every backup and before anything
 test('with references to Secrets, Git has all files of Argo CD, and Install creates the Secrets for each team', () => {
   const proxy = { name: 'HTTPS_PROXY', value: 'http://me:Zq7hunter2x@proxy.example:3128' }
   const url = { name: 'DB_URL', value: 'postgres://me:Zq7hunter2x@db.example/a' }
-  const form = apply(typed(plain, env, [...password('Zq7hunter2x'), url, proxy]), {
+  const form = applyPatch(typed(plain, env, [...password('Zq7hunter2x'), url, proxy]), {
     cluster: { tool: 'argo-cd' },
   })
   const { files, steps } = delivered(
-    apply(form, { overrides: withSecretReferences(form) ?? {} }),
+    applyPatch(form, { overrides: buildOverridesWithSecretReferences(form) ?? {} }),
     'argo-cd',
     { fleet: several },
   )

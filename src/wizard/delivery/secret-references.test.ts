@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
+import { applyPatch, defaultConfig, type JsonObject, type StatedClusterFacts } from '../../core/index.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { withSecretReferences } from './secret-references.ts'
-import type { StatedClusterFacts } from '../../core/config.ts'
+import { buildOverridesWithSecretReferences } from './secret-references.ts'
 
 const rewritten = (overrides: JsonObject, cluster: Partial<StatedClusterFacts> = {}) =>
-  withSecretReferences(apply(defaultConfig, { overrides, cluster: { tool: 'argo-cd', ...cluster } }))
+  buildOverridesWithSecretReferences(
+    applyPatch(defaultConfig, { overrides, cluster: { tool: 'argo-cd', ...cluster } }),
+  )
 const inPods = (statefulSet: JsonObject) => ({ controlPlane: { statefulSet } })
 const referring = (statefulSet: JsonObject) =>
   getDottedValue(rewritten(inPods(statefulSet)) ?? {}, 'controlPlane.statefulSet')

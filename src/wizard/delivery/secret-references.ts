@@ -1,23 +1,23 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
 import { isGitOps } from '../../core/exchange/installers/index.ts'
 import {
-  apply,
+  applyPatch,
   controlPlaneEnvPath,
-  listControlPlaneVariables,
+  listControlPlaneEnvVariables,
   isSameJson,
-  getActiveFleet,
+  getFleetIfSupported,
   getAtPath,
   resolveInstaller,
   type JsonObject,
   asList,
-  passwordSecrets,
+  passwordSecretNames,
   type Path,
   setAtPath,
   findEnvVariableName,
+  type Config,
 } from '../../core/index.ts'
-import { toTextOrFallback } from '../form/words.ts'
+import { toNonEmptyTextOr } from '../form/words.ts'
 import { buildSecretVariable } from '../form/variable-rows.ts'
-import type { Config } from '../../core/config.ts'
 import { withLoginSecret } from '../steps/start/proxy-variables.ts'
 
 // Moves passwords out of the values: an environment variable with a password reads it from a Kubernetes
@@ -43,11 +43,11 @@ const proxyLoginPattern = /^(?:\w+:\/\/)?(?<login>.*)@/
  * references to Secrets. Returns null if the installer is not a GitOps tool, if there is no such password, or
  * if the Secret cannot be created first.
  */
-export function withSecretReferences(config: Config): JsonObject | null {
+export function buildOverridesWithSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(resolveInstaller(config))) return null
   // A virtual cluster for each pull request is created automatically, before the user could create its
   // Secret.
-  const isCreatedForPullRequests = getActiveFleet(config.cluster)?.kind === 'pull-requests'
+  const isCreatedForPullRequests = getFleetIfSupported(config.cluster)?.kind === 'pull-requests'
   if (isCreatedForPullRequests) return null
   const variables = findPasswordVariables(config)
   if (variables.length === 0) return null
@@ -58,8 +58,8 @@ export function withSecretReferences(config: Config): JsonObject | null {
   const otherVariables = variables.filter((variable) => !proxyVariables.includes(variable))
   const overrides = otherVariables.reduce(replaceWithReference, config.overrides)
   if (proxyVariables.length === 0) return overrides
-  const proxySecretName = passwordSecrets.proxy
-  return withLoginSecret(apply(config, { overrides }), proxySecretName).overrides
+  const proxySecretName = passwordSecretNames.proxy
+  return withLoginSecret(applyPatch(config, { overrides }), proxySecretName).overrides
 }
 
 /**
@@ -77,7 +77,7 @@ function findPasswordVariables({
     const listPath = path.slice(0, -2)
     const [listIndex, property] = path.slice(-2)
     // Kubernetes does not expand `$(NAME)` in a value from a Secret.
-    const usesOtherVariable = toTextOrFallback(getAtPath(overrides, path), '').includes('$(')
+    const usesOtherVariable = toNonEmptyTextOr(getAtPath(overrides, path), '').includes('$(')
     if (property !== 'value' || usesOtherVariable) continue
     variables.push({ name, listPath, listIndex: Number(listIndex), isForEtcd: path.includes('etcd') })
   }
@@ -91,7 +91,7 @@ function isControlPlaneProxy({ name, listPath }: PasswordVariable): boolean {
 /** Checks whether the control plane has proxy URLs, and all of them have the same login. */
 function hasSingleProxyLogin(values: JsonObject): boolean {
   const logins = new Set<string | undefined>()
-  for (const { name, value } of listControlPlaneVariables(values)) {
+  for (const { name, value } of listControlPlaneEnvVariables(values)) {
     if (proxyNamePattern.test(name) && value) logins.add(proxyLoginPattern.exec(value)?.groups?.['login'])
   }
   return logins.size === 1
@@ -106,8 +106,8 @@ function replaceWithReference(
   { name, listPath, listIndex, isForEtcd }: PasswordVariable,
 ): JsonObject {
   const containerPath = listPath.slice(0, -1)
-  const containerName = toTextOrFallback(getAtPath(values, [...containerPath, 'name']), '')
-  const secretName = isForEtcd ? passwordSecrets.etcd : passwordSecrets.controlPlane
+  const containerName = toNonEmptyTextOr(getAtPath(values, [...containerPath, 'name']), '')
+  const secretName = isForEtcd ? passwordSecretNames.etcd : passwordSecretNames.controlPlane
   const secretKey = containerName ? `${containerName}.${name}` : name
   const oldList = asList(getAtPath(values, listPath))
   return setAtPath(

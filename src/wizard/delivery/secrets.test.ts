@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { defaultConfig } from '../../core/index.ts'
+import { defaultConfig, type StatedClusterFacts } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
-import { listSecretChoices } from './secrets.ts'
-import type { StatedClusterFacts } from '../../core/config.ts'
+import { listSecretHandlings } from './secrets.ts'
 
 const saved = (text: string, invalidText: string | null = null) =>
   delivered({ ...defaultConfig, text, invalidText, overrides: parse(text) ?? {} }, 'helm', {
-    parcel: 'text',
+    kind: 'text',
   })
 
 test.each([
@@ -16,8 +15,8 @@ test.each([
   'a:\n  # token: s3cr3t-x\n  b: 1\n',
   'a: 1\n# -----BEGIN PRIVATE KEY-----\n# s3cr3t\n# s3cr3t\n# -----END PRIVATE KEY-----\nb: 2\n',
 ])('leaves out the secret in a comment: %j', (text) => {
-  const { files, choices } = saved(text)
-  expect(choices).toEqual(['placeholders', 'included'])
+  const { files, offeredSecretHandlings } = saved(text)
+  expect(offeredSecretHandlings).toEqual(['placeholders', 'included'])
   expect(files[0]?.text).not.toContain('s3cr3t')
   expect(parse(files[0]?.text ?? '')).toEqual(parse(text))
 })
@@ -27,7 +26,7 @@ test('leaves out the secret in a text that is not valid yet', () =>
 
 test.each(['# A plain word\na: 1 # and another\n', 'a: "# no comment"\n', 'a: 1\r\n# b\r\n'])(
   'saves %j as it is, without a question',
-  (text) => expect(saved(text)).toMatchObject({ choices: [], files: [{ text }] }),
+  (text) => expect(saved(text)).toMatchObject({ offeredSecretHandlings: [], files: [{ text }] }),
 )
 
 const previous = { chart: defaultConfig.chart, values: {} }
@@ -45,7 +44,7 @@ test.each([
 ] as const)('%s with %j offers: %s', (target, cluster: Partial<StatedClusterFacts>, choices) => {
   const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, ...cluster } }
   const inValues = [{ path: ['token'], reason: 'name says secret' }] as const
-  expect(listSecretChoices(config, target, { inValues, isInText: false, redacted: config }).join(' ')).toBe(
-    choices,
-  )
+  expect(
+    listSecretHandlings(config, target, { inValues, isInText: false, redactedConfig: config }).join(' '),
+  ).toBe(choices)
 })

@@ -1,18 +1,18 @@
-import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
+import { type DownloadFormatId, getDownloadFormat } from '../../core/exchange/installers/index.ts'
 import { type RedactedSecret, redact, redactConfig } from '../../core/exchange/share/index.ts'
 import {
-  resolveDeploymentMode,
-  getActiveFleet,
+  resolveHostlessMode,
+  getFleetIfSupported,
   writeOverridesIntoText,
   type DerivedView,
+  type Config,
 } from '../../core/index.ts'
-import type { Config } from '../../core/config.ts'
 
 // Finds the passwords and other secrets in a config, and decides which ways of handling them the user is
 // offered before downloading files.
 
 /** How the downloaded files handle secrets. The separate files are ignored by Git. */
-export type SecretChoice = 'separateFiles' | 'placeholders' | 'included'
+export type SecretHandling = 'separateFiles' | 'placeholders' | 'included'
 
 /** The secrets of a config. */
 export interface FoundSecrets {
@@ -20,7 +20,7 @@ export interface FoundSecrets {
   /** Whether a secret is in a YAML comment, or in editor text that cannot be parsed. */
   readonly isInText: boolean
   /** The config with placeholders instead of the secrets. */
-  readonly redacted: Config
+  readonly redactedConfig: Config
 }
 
 type ValuesView = Pick<DerivedView, 'minimalOverrides' | 'valuesYaml'>
@@ -33,7 +33,7 @@ export function findSecrets(config: Config, view: ValuesView): FoundSecrets {
   return {
     inValues: redact(view.minimalOverrides, valuesMarkedNotSecret).redactedSecrets,
     isInText: isInComments || isInInvalidText,
-    redacted: redactedConfig,
+    redactedConfig,
   }
 }
 
@@ -48,30 +48,30 @@ function hasSecretInComments(valuesYaml: string, redactedConfig: Config): boolea
  * Checks whether the install steps commit the files to Git. They always do for a fleet (several virtual
  * clusters with shared values), and otherwise it depends on the installer.
  */
-export function isCommittedToGit(config: Config, installerId: TargetId): boolean {
-  const isFleet = getActiveFleet(config.cluster) !== null
-  return isFleet || getTarget(installerId).commitEffect !== null
+export function isCommittedToGit(config: Config, installerId: DownloadFormatId): boolean {
+  const isFleet = getFleetIfSupported(config.cluster) !== null
+  return isFleet || getDownloadFormat(installerId).commitEffect !== null
 }
 
 /**
  * Lists the ways to handle secrets that lead to a working installation, the default first. Returns none if
  * there are no secrets.
  */
-export function listSecretChoices(
+export function listSecretHandlings(
   config: Config,
-  installerId: TargetId,
+  installerId: DownloadFormatId,
   foundSecrets: FoundSecrets,
-): readonly SecretChoice[] {
+): readonly SecretHandling[] {
   if (foundSecrets.inValues.length === 0) return foundSecrets.isInText ? ['placeholders', 'included'] : []
 
   // Standalone, Docker and the commands that upgrade a running release read a single file that is never
   // committed, so separate files are not offered.
-  const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
+  const isStandaloneOrDocker = resolveHostlessMode(config) !== null
   const isRunning = Boolean(config.cluster.previous)
   const isUpgradeWithoutGit = isRunning && !isCommittedToGit(config, installerId)
   if (isStandaloneOrDocker || isUpgradeWithoutGit) return ['included', 'placeholders']
 
   // If the installer encodes the values, the user could not fill in placeholders.
-  if (getTarget(installerId).encodesValues) return ['separateFiles', 'included']
+  if (getDownloadFormat(installerId).encodesValues) return ['separateFiles', 'included']
   return ['separateFiles', 'placeholders', 'included']
 }

@@ -12,7 +12,7 @@ import { defineSpreadQuestion } from '../steps/scheduling/topology-spread.ts'
 export type PodComponentId = 'controlPlane' | 'etcd' | 'coredns'
 
 /** The dotted path of the section with the StatefulSet or Deployment settings of each component. */
-export const workloadPaths: Readonly<Record<PodComponentId, string>> = {
+export const podComponentPaths: Readonly<Record<PodComponentId, string>> = {
   controlPlane: 'controlPlane.statefulSet',
   etcd: 'controlPlane.backingStore.etcd.deploy.statefulSet',
   coredns: 'controlPlane.coredns.deployment',
@@ -24,30 +24,30 @@ export const workloadPaths: Readonly<Record<PodComponentId, string>> = {
  */
 export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineAntiAffinityQuestion({
-    choice: 'nodes-control-plane',
-    app: 'vcluster',
-    scheduling: `${workloadPaths.controlPlane}.scheduling`,
+    questionId: 'nodes-control-plane',
+    appLabel: 'vcluster',
+    schedulingPath: `${podComponentPaths.controlPlane}.scheduling`,
     help: 'Required: a pod without a free node stays Pending.',
   }),
   etcd: defineAntiAffinityQuestion({
-    choice: 'nodes-etcd',
-    app: 'vcluster-etcd',
-    scheduling: `${workloadPaths.etcd}.scheduling`,
+    questionId: 'nodes-etcd',
+    appLabel: 'vcluster-etcd',
+    schedulingPath: `${podComponentPaths.etcd}.scheduling`,
     help: 'Required: a member without a free node stays Pending.',
   }),
   coredns: defineSpreadQuestion({
-    choice: 'nodes-coredns',
-    app: null,
-    path: `${workloadPaths.coredns}.topologySpreadConstraints`,
-    over: 'nodes',
+    questionId: 'nodes-coredns',
+    appLabel: null,
+    constraintsPath: `${podComponentPaths.coredns}.topologySpreadConstraints`,
+    spreadAcross: 'nodes',
     help: 'With one node, the second pod stays Pending.',
   }),
 }
 
 export const getReplicasPath = (component: PodComponentId): string =>
   component === 'coredns'
-    ? `${workloadPaths.coredns}.replicas`
-    : `${workloadPaths[component]}.highAvailability.replicas`
+    ? `${podComponentPaths.coredns}.replicas`
+    : `${podComponentPaths[component]}.highAvailability.replicas`
 
 /**
  * Returns the number of pods of a component. `effective` is the chart defaults merged with the user's values.
@@ -60,7 +60,7 @@ export function countComponentReplicas(effective: JsonObject, component: PodComp
 /** Describes how the pods of a component are spread across nodes, such as "one per node". */
 export function describeNodeSpread(effective: JsonObject, component: 'controlPlane' | 'etcd'): string {
   const appLabel = component === 'etcd' ? 'vcluster-etcd' : 'vcluster'
-  const affinity = getDottedValue(effective, `${workloadPaths[component]}.scheduling.affinity`)
+  const affinity = getDottedValue(effective, `${podComponentPaths[component]}.scheduling.affinity`)
   const answer = readAntiAffinityAnswer(affinity, appLabel)
   // Null means that the affinity matches none of the question's answers.
   if (answer === null) return t`custom rules`
@@ -94,5 +94,5 @@ export const existingClaimLens: Lens = {
 }
 
 /** Holds if the control-plane pods claim volumes for their data. */
-export const claimsDataVolumes: ConfigCondition = ({ chart }, { effective }) =>
-  deriveTopology(effective, chart).dataVolumeKind === 'claim'
+export const claimsDataVolumes: ConfigCondition = ({ chart }, { effectiveValues }) =>
+  deriveTopology(effectiveValues, chart).dataVolumeKind === 'claim'

@@ -1,14 +1,16 @@
 import {
   getAtPath,
-  isAtLeast,
+  isMinorAtLeast,
   type Json,
   type JsonObject,
   setAtPath,
   toSetOrUnsetEdit,
   unsetAtPath,
+  type Licence,
+  type ClusterPurpose,
+  type Edit,
 } from '../../core/index.ts'
 import type { ConfigCondition } from './step.ts'
-import type { Licence, ClusterPurpose, Edit } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted
@@ -101,13 +103,13 @@ export const always: ConfigCondition = () => true
 export const beforeVersion =
   (minorVersion: string): ConfigCondition =>
   ({ chart }) =>
-    !isAtLeast(chart, minorVersion)
+    !isMinorAtLeast(chart, minorVersion)
 
 /** Holds for charts of this minor version and later. */
 export const sinceVersion =
   (minorVersion: string): ConfigCondition =>
   ({ chart }) =>
-    isAtLeast(chart, minorVersion)
+    isMinorAtLeast(chart, minorVersion)
 
 /** Returns the value at a dotted path, or undefined if a key is missing. */
 export const getDottedValue = (values: JsonObject, path: string): Json | undefined =>
@@ -124,8 +126,8 @@ export const withDottedValue = (values: JsonObject, path: string, value: Json | 
 /** Holds if the value at a path is true, by default or set by the user. */
 export const whenSettingIsTrue =
   (path: string): ConfigCondition =>
-  (_, { effective }) =>
-    getDottedValue(effective, path) === true
+  (_, { effectiveValues }) =>
+    getDottedValue(effectiveValues, path) === true
 
 const hasDeployedEtcd = whenSettingIsTrue('controlPlane.backingStore.etcd.deploy.enabled')
 const hasEmbeddedEtcd = whenSettingIsTrue('controlPlane.backingStore.etcd.embedded.enabled')
@@ -138,4 +140,5 @@ export const hasEtcdPods: ConfigCondition = (config, view) =>
   hasDeployedEtcd(config, view) || (hasEmbeddedEtcd(config, view) && migratesFromDeployedEtcd(config, view))
 
 /** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
-export const isK8sDistroSelected: ConfigCondition = (_, { effective }) => readDistroId(effective) === 'k8s'
+export const isK8sDistroSelected: ConfigCondition = (_, { effectiveValues }) =>
+  readDistroId(effectiveValues) === 'k8s'

@@ -1,6 +1,12 @@
-import { type ChartSetting, getAtPath, type Json, type Path, toSetOrUnsetEdit } from '../../core/index.ts'
+import {
+  type ChartSetting,
+  getAtPath,
+  type Json,
+  type Path,
+  toSetOrUnsetEdit,
+  type Edit,
+} from '../../core/index.ts'
 import type { FormState, FieldEntry, Lens } from './step.ts'
-import type { Edit } from '../../core/config.ts'
 
 // Reads the value of a form field, and turns a new value into edits. Most fields edit a whole setting. A
 // field with a lens edits one part of a map or list, such as one flag. A field may also have mirrors, which
@@ -17,7 +23,7 @@ export function readField({ lens }: FieldBinding, setting: ChartSetting, state: 
 }
 
 /** Returns the edits that give a field and its mirrors a new value. The value undefined resets them. */
-export function writeField(
+export function buildFieldEdits(
   field: FieldBinding,
   setting: ChartSetting,
   state: FormState,
@@ -36,7 +42,7 @@ export function writeField(
  * Returns the edits that write a value through the lens of a field into its setting and its mirrors. Without
  * a lens, the edits reset them.
  */
-export function writeLensValue(
+export function buildLensEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
   state: FormState,
   value: Json | undefined,
@@ -51,7 +57,7 @@ export function writeLensValue(
  * is read from the user's overrides, and a list from the effective values.
  */
 function readWholeSetting({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined {
-  return getAtPath(type === 'object' ? config.overrides : view.effective, path)
+  return getAtPath(type === 'object' ? config.overrides : view.effectiveValues, path)
 }
 
 function listMirrorPaths({ listMirroredPaths }: FieldBinding, { config, view }: FormState): readonly Path[] {

@@ -1,4 +1,4 @@
-import { getAtPath, resolveDeploymentMode } from '../../core/index.ts'
+import { getAtPath, resolveHostlessMode } from '../../core/index.ts'
 import type { ConfigCondition, FieldEntry, FormRow, StepEntry } from './step.ts'
 
 // Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
@@ -26,7 +26,7 @@ export const toRow = (entry: StepEntry): FormRow => ({ title: entry.title, entri
  * Holds if workloads are synced to a host cluster. That is not the case for private nodes, Standalone and
  * Docker.
  */
-export const syncsWorkloadsToHost: ConfigCondition = (config, { effective }) => {
-  const hasHostCluster = resolveDeploymentMode(config) === null
-  return hasHostCluster && getAtPath(effective, ['privateNodes', 'enabled']) !== true
+export const syncsWorkloadsToHost: ConfigCondition = (config, { effectiveValues }) => {
+  const hasHostCluster = resolveHostlessMode(config) === null
+  return hasHostCluster && getAtPath(effectiveValues, ['privateNodes', 'enabled']) !== true
 }

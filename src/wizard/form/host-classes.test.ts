@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { HostStorageClass } from '../../core/cluster/host/index.ts'
-import { suggestStorageClasses } from './host-classes.ts'
+import { rankHostStorageClasses } from './host-classes.ts'
 
 const classNamed = (name: string, rest: Partial<HostStorageClass> = {}): HostStorageClass => ({
   name,
@@ -18,7 +18,7 @@ test('the default storage class comes first, and those that are unsuitable for e
     classNamed('unknown'),
     classNamed('general', { isDefault: true }),
   ]
-  expect(suggestStorageClasses(classes)).toEqual([
+  expect(rankHostStorageClasses(classes)).toEqual([
     { value: 'general', note: 'Default class.' },
     { value: 'fast', note: 'SSD.' },
     { value: 'unknown', note: '' },

@@ -36,7 +36,7 @@ const sortPositions = { best: 0, default: 1, ordinary: 2, discouraged: 3 }
  * are too slow or do not work.
  * @param canProvision whether the cluster has the driver of a class, and nodes that can attach its disks
  */
-export function suggestStorageClasses(
+export function rankHostStorageClasses(
   classes: readonly HostStorageClass[],
   canProvision: (storageClass: HostStorageClass) => boolean = () => true,
   bestClassName: string | null = null,

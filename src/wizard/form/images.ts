@@ -1,7 +1,7 @@
 import { allOf, hasEtcdPods, sinceVersion, isK8sDistroSelected, getDottedValue } from './conditions.ts'
 import type { FieldEntry, FormRow, Summariser } from './step.ts'
 import { suggestEtcdTags, suggestVclusterBuilds } from './suggest.ts'
-import { toTextOrFallback } from './words.ts'
+import { toNonEmptyTextOr } from './words.ts'
 
 // The form fields for container images: registry, repository, tag and pull policy of vCluster, Kubernetes and
 // etcd.
@@ -66,9 +66,9 @@ export function buildImageFields(
  * are empty.
  */
 function createImageSummariser(path: string): Summariser {
-  return (_, { effective }) => {
+  return (_, { effectiveValues }) => {
     const readText = (dottedPath: string): string =>
-      toTextOrFallback(getDottedValue(effective, dottedPath), '')
+      toNonEmptyTextOr(getDottedValue(effectiveValues, dottedPath), '')
     const readImagePart = (key: string): string => readText(`${path}.image.${key}`)
     const registry = readText(defaultImageRegistryPath) || readImagePart('registry')
     const imageName = [registry, readImagePart('repository')].filter(Boolean).join('/')
@@ -85,7 +85,7 @@ export const vclusterImageFields = buildImageFields(controlPlanePath, 'vCluster'
 })
 
 /** One row of the form for each image, with a summary and the fields of that image. */
-export const componentImageRows: readonly FormRow[] = [
+export const kubernetesAndEtcdImageRows: readonly FormRow[] = [
   {
     title: 'Kubernetes image',
     when: allOf(isK8sDistroSelected, sinceVersion('0.25')),

@@ -5,7 +5,7 @@ import type { RowShape } from './row-shape.ts'
  * Describes how the form edits a list of volume mounts as a table, with one row for each mount. Rare
  * properties, such as `mountPropagation`, can only be edited as YAML.
  */
-export const mountRows: RowShape = {
+export const mountRowShape: RowShape = {
   type: 'array',
   pathPattern: /\.(addVolumeMounts|volumeMounts)$/,
   rowNoun: () => t`mount`,

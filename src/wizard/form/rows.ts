@@ -9,9 +9,9 @@ import {
   unsetAtPath,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { mountRows } from './mount-rows.ts'
+import { mountRowShape } from './mount-rows.ts'
 import type { RowColumn, RowShape } from './row-shape.ts'
-import { envVariableRows } from './variable-rows.ts'
+import { envVariableRowShape } from './variable-rows.ts'
 
 // The form edits some maps and lists, such as labels and tolerations, with one row of inputs for each entry.
 // A row shape says which settings are edited that way, and with which columns. `findRowShape` picks the shape
@@ -177,8 +177,8 @@ const rowShapes: readonly RowShape[] = [
       add: (item) => ('value' in item ? item : { ...item, operator: 'Exists' }),
     },
   },
-  envVariableRows,
-  mountRows,
+  envVariableRowShape,
+  mountRowShape,
   {
     type: 'array',
     pathPattern: /\.service\.spec\.ports$/,

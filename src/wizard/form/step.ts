@@ -1,6 +1,5 @@
-import type { Catalog, Json, Parsed, DerivedView } from '../../core/index.ts'
+import type { Catalog, Json, Parsed, DerivedView, Edit, Config } from '../../core/index.ts'
 import type { RowShape } from './row-shape.ts'
-import type { Edit, Config } from '../../core/config.ts'
 
 // The types with which the wizard's form is declared as data. From the outside in:
 //

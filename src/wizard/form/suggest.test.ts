@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { defaultConfig } from '../../core/index.ts'
 import { suggestStorageClassNames } from './suggest.ts'
 
 test.each([null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal'] as const)(
   'the hard disks of %s come last, and each is reported for etcd, without a platform with the SSD of its cloud',
   async (platform) => {
-    const version = await loadVersion(defaultConfig.chart)
+    const version = await loadChartOfMinor(defaultConfig.chart)
     if (!version) throw new Error('No default chart')
     const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, platform } }
     const all = suggestStorageClassNames(config, version.catalog)

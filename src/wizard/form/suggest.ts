@@ -1,14 +1,14 @@
 import {
   type Catalog,
   groupItems,
-  isAtLeast,
+  isMinorAtLeast,
   isTestedKubernetesVersion,
   isStorageClassUsable,
-  findVersionRequiredForClass,
-  choosePresetStorageClass,
+  findUnmetKubeVersionForClass,
+  chooseStartingPointStorageClass,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { suggestStorageClasses } from './host-classes.ts'
+import { rankHostStorageClasses } from './host-classes.ts'
 import type { SuggestionProvider, Suggestion } from './step.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
@@ -36,7 +36,7 @@ function listChartImageTags(catalog: Catalog, component: string): readonly Chart
  * Returns a function that suggests tags for the tested Kubernetes versions. It uses the first of the
  * components for which the chart lists any.
  */
-export function suggestKubernetesTags(...components: readonly string[]): SuggestionProvider {
+export function createKubernetesTagSuggester(...components: readonly string[]): SuggestionProvider {
   return (_, catalog) => {
     const tagsByComponent = components.map((component) => listChartImageTags(catalog, component))
     const tags = tagsByComponent.find((componentTags) => componentTags.length > 0) ?? []
@@ -153,14 +153,14 @@ function listHardDiskClasses(platform: Platform): readonly Suggestion[] {
 export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   if (host?.storageClasses) {
-    return suggestStorageClasses(
+    return rankHostStorageClasses(
       host.storageClasses,
       (storageClass) => isStorageClassUsable(storageClass, host),
-      choosePresetStorageClass({ cluster, host }),
+      chooseStartingPointStorageClass({ cluster, host }),
     )
   }
   const needsNewerKubernetes = (className: string): boolean =>
-    findVersionRequiredForClass(className, platform, kubeVersion) !== null
+    findUnmetKubeVersionForClass(className, platform, kubeVersion) !== null
   const usualClasses = usualClassesByPlatform[platform ?? 'other']()
   const availableClasses = usualClasses.filter(({ value }) => !needsNewerKubernetes(value))
   return [...availableClasses, ...listHardDiskClasses(platform ?? 'other')]
@@ -182,7 +182,7 @@ export const suggestVclusterBuilds: SuggestionProvider = ({ chart }) => [
   },
   {
     value: 'loft-sh/vcluster',
-    note: isAtLeast(chart, '0.25')
+    note: isMinorAtLeast(chart, '0.25')
       ? t`Deprecated and not published for this version: the pull fails.`
       : t`Deprecated name of the open-source build; removed in 0.25.`,
   },

@@ -5,11 +5,12 @@ import {
   type JsonObject,
   toSetOrUnsetEdit,
   type DerivedView,
+  type Edit,
+  type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { buildSetOrUnsetEdit, whenSettingIsTrue, getDottedValue } from './conditions.ts'
 import type { AnswerOption, QuestionEntry, FormState, ConfigCondition } from './step.ts'
-import type { Edit, Config } from '../../core/config.ts'
 
 // Helpers for declaring the on/off switches of the wizard. A switch is a question with the answers `on` and
 // `off`.

@@ -1,6 +1,6 @@
 import {
   isSameJson,
-  formatValidators,
+  parsersByFormat,
   getAtPath,
   sortByVariableReferences,
   type Json,
@@ -15,7 +15,7 @@ import type { RowShape } from './row-shape.ts'
 
 /** One key of a Kubernetes Secret. */
 interface SecretKeyRef {
-  readonly secret: string
+  readonly secretName: string
   readonly key: string
 }
 
@@ -26,7 +26,7 @@ const sourceColumnIndex = 2
 const isFromSecret = (cells: readonly string[]): boolean => cells[sourceColumnIndex] === 'secret'
 
 /** The table of environment variables. For a variable from a Secret, the value column shows `SECRET/KEY`. */
-export const envVariableRows: RowShape = {
+export const envVariableRowShape: RowShape = {
   type: 'array',
   pathPattern: /\.(env|extraEnv)$/,
   rowNoun: () => t`variable`,
@@ -61,7 +61,7 @@ export function readSecretKeyRef(variable: Json): SecretKeyRef | undefined {
   const secretName = getAtPath(variable, ['valueFrom', 'secretKeyRef', 'name'])
   const key = getAtPath(variable, ['valueFrom', 'secretKeyRef', 'key'])
   if (typeof secretName !== 'string' || typeof key !== 'string') return undefined
-  return { secret: secretName, key }
+  return { secretName, key }
 }
 
 /** Returns the properties that the columns edit, or undefined if the variable must be edited as YAML. */
@@ -73,9 +73,12 @@ function convertVariableToRow(variable: JsonObject): JsonObject | undefined {
   }
   const { name = '' } = variable
   // A row cannot show anything but the name and the reference, such as `optional: true`.
-  const hasOtherProperties = !isSameJson(variable, buildSecretVariable(name, reference.secret, reference.key))
+  const hasOtherProperties = !isSameJson(
+    variable,
+    buildSecretVariable(name, reference.secretName, reference.key),
+  )
   if (hasOtherProperties) return undefined
-  return { name, value: `${reference.secret}/${reference.key}`, source: 'secret' }
+  return { name, value: `${reference.secretName}/${reference.key}`, source: 'secret' }
 }
 
 function convertRowToVariable({ source, ...nameAndValue }: JsonObject): JsonObject {
@@ -90,6 +93,6 @@ function convertRowToVariable({ source, ...nameAndValue }: JsonObject): JsonObje
 function parseSecretReference(text: string): Parsed<string> {
   const reference = text.trim()
   const { secretName = '' } = secretReferencePattern.exec(reference)?.groups ?? {}
-  if (formatValidators['dns-subdomain'](secretName).ok) return { ok: true, value: reference }
+  if (parsersByFormat['dns-subdomain'](secretName).ok) return { ok: true, value: reference }
   return { ok: false, reason: t`Enter SECRET/KEY, such as database/password.` }
 }

@@ -29,7 +29,7 @@ export function formatQuantityWithSpace(value: Json | undefined): string {
 }
 
 /** Describes the number of entries in a list or map: `none`, `1 entry`, `3 entries`. */
-export function describeEntryCount(value: Json | undefined): string {
+export function describeCollectionSize(value: Json | undefined): string {
   const count = Array.isArray(value) || isObject(value) ? Object.keys(value).length : 0
   if (count === 0) return t`none`
   return count === 1 ? t`1 entry` : t`${count} entries`
@@ -42,7 +42,7 @@ export function formatRoundedDuration(seconds: number): string {
 }
 
 /** Returns a string or number as text. Returns `fallback` for an empty string and for any other value. */
-export const toTextOrFallback = (value: Json | undefined, fallback: string): string =>
+export const toNonEmptyTextOr = (value: Json | undefined, fallback: string): string =>
   scalarToText(value) || fallback
 
 /** Formats bytes in the largest binary unit that gives at least 0.5: 512 Mi is `0.5 Gi`. */

@@ -56,7 +56,7 @@ node-pool: control-plane`,
   volumeMounts: `- name: db-tls
   mountPath: /etc/db-tls
   readOnly: true`,
-  env: `- name: GOMEMLIMIT
+  controlPlaneEnv: `- name: GOMEMLIMIT
   value: 6000MiB
 - name: GOGC
   value: "200"`,
@@ -68,7 +68,7 @@ node-pool: control-plane`,
 - --event-ttl=2h`,
   controllerManagerArgs: `- --terminated-pod-gc-threshold=500`,
   schedulerArgs: `- --v=3`,
-  command: `- /binaries/kube-apiserver
+  apiServerCommand: `- /binaries/kube-apiserver
 - --advertise-address=127.0.0.1`,
   controllerManagerCommand: `- /binaries/kube-controller-manager
 - --leader-elect=false`,
@@ -111,7 +111,7 @@ capabilities:
   annotations: `example.com/owner: platform-team`,
   podAnnotations: `prometheus.io/scrape: "false"`,
   nameservers: `- 10.0.0.10`,
-  searches: `- corp.internal.example`,
+  dnsSearchDomains: `- corp.internal.example`,
   dnsOptions: `- name: ndots
   value: "2"`,
   hostAliases: `- ip: 10.0.0.20

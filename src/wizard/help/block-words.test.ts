@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../core/index.ts'
-import { summariseValuesBlock } from './block-words.ts'
+import { summariseReplicasOrVolume } from './block-words.ts'
 
 test.each<[string, JsonObject, string]>([
   ['controlPlane.statefulSet.highAvailability', { replicas: 1 }, '1 replica'],
@@ -8,4 +8,4 @@ test.each<[string, JsonObject, string]>([
   ['controlPlane.statefulSet.highAvailability', { leaseDuration: 30 }, ''],
   ['controlPlane.statefulSet.persistence.volumeClaim', { size: '10Gi' }, '10 Gi'],
   ['controlPlane.statefulSet.labels', { size: '10Gi' }, ''],
-])('%s %j', (path, block, words) => expect(summariseValuesBlock(path.split('.'), block)).toBe(words))
+])('%s %j', (path, block, words) => expect(summariseReplicasOrVolume(path.split('.'), block)).toBe(words))

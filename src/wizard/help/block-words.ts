@@ -1,11 +1,11 @@
 import type { JsonObject, Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { formatQuantityWithSpace, toTextOrFallback } from '../form/words.ts'
+import { formatQuantityWithSpace, toNonEmptyTextOr } from '../form/words.ts'
 
 // Summarises a `highAvailability` or `volumeClaim` block of the values file in a few words.
 
 /** Returns a text such as `3 members` or `10 Gi gp3`. Returns an empty text for other blocks. */
-export function summariseValuesBlock(path: Path, block: JsonObject): string {
+export function summariseReplicasOrVolume(path: Path, block: JsonObject): string {
   const blockName = path.at(-1)
   if (blockName === 'highAvailability') return describeReplicas(block, { isEtcd: path.includes('etcd') })
   if (blockName === 'volumeClaim') return describeVolumeClaim(block)
@@ -21,6 +21,6 @@ function describeReplicas({ replicas }: JsonObject, { isEtcd }: { readonly isEtc
 
 function describeVolumeClaim({ size, storageClass }: JsonObject): string {
   const sizeText = formatQuantityWithSpace(size)
-  const className = toTextOrFallback(storageClass, '')
+  const className = toNonEmptyTextOr(storageClass, '')
   return [sizeText, className].filter(Boolean).join(' ')
 }

@@ -76,7 +76,7 @@ const probeSectionsHelp: HelpTable = {
 }
 
 /** Sections and list items of the control-plane pods, which the wizard has no fields for. */
-export const statefulSetHelp: HelpTable = nestHelp('controlPlane.statefulSet', {
+export const controlPlanePodSectionsHelp: HelpTable = nestHelp('controlPlane.statefulSet', {
   '': { title: 'Control-plane pods', help: 'The StatefulSet or Deployment that runs the control plane.' },
   highAvailability: {
     title: 'Availability',

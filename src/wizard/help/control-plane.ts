@@ -114,7 +114,7 @@ export const controlPlaneAdvancedHelp: HelpTable = nestHelp('controlPlane.advanc
   ...nestHelp('globalMetadata', globalMetadataHelp),
   ...nestHelp('headlessService', {
     '': { title: 'Headless Service', help: 'Gives each StatefulSet replica its own DNS name.' },
-    ...buildMetadataHelp({ object: 'headless Service', wins: 'own' }),
+    ...buildMetadataHelp({ object: 'headless Service', annotationPrecedence: 'own' }),
   }),
   ...nestHelp('konnectivity', konnectivityHelp),
   ...nestHelp('kubeVip', kubeVipHelp),
@@ -252,7 +252,7 @@ const apiServerServiceHelp: HelpTable = {
   kubeletNodePort: {
     help: 'Fixed node port for kubelet requests, for type NodePort. With 0, Kubernetes assigns one.',
   },
-  ...buildMetadataHelp({ object: 'Service', wins: 'global' }),
+  ...buildMetadataHelp({ object: 'Service', annotationPrecedence: 'global' }),
 }
 
 const ingressHelp: HelpTable = {
@@ -274,7 +274,7 @@ const ingressHelp: HelpTable = {
   'spec.ingressClassName': {
     help: 'Ingress controller that serves the API. If empty, the default class of the host cluster applies.',
   },
-  ...buildMetadataHelp({ object: 'Ingress', wins: 'own' }),
+  ...buildMetadataHelp({ object: 'Ingress', annotationPrecedence: 'own' }),
   annotations: {
     help: 'Annotations of the Ingress. The defaults enable TLS passthrough in ingress-nginx; other controllers need their own.',
   },
@@ -300,7 +300,7 @@ const tlsRouteHelp: HelpTable = {
     title: 'Route spec',
     help: 'Additional fields. Gateways, host names and rules here replace those generated from the other settings.',
   },
-  ...buildMetadataHelp({ object: 'TLSRoute', wins: 'own' }),
+  ...buildMetadataHelp({ object: 'TLSRoute', annotationPrecedence: 'own' }),
 }
 
 const apiProxyHelp: HelpTable = {

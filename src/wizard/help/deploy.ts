@@ -133,9 +133,9 @@ export const deployHelp: HelpTable = nestHelp('deploy', {
   ...nestHelp('ingressNginx', {
     ...buildSwitchHelp({
       title: 'ingress-nginx',
-      about: 'An Ingress controller in the virtual cluster.',
-      action: 'Deploy ingress-nginx',
-      effect:
+      sectionHelp: 'An Ingress controller in the virtual cluster.',
+      switchTitle: 'Deploy ingress-nginx',
+      switchHelp:
         'Deploys ingress-nginx into the virtual cluster. Deprecated since chart 0.31, because the project is retired.',
     }),
     defaultIngressClass: {
@@ -147,18 +147,18 @@ export const deployHelp: HelpTable = nestHelp('deploy', {
     'metricsServer',
     buildSwitchHelp({
       title: 'Metrics server',
-      about: 'Metrics of nodes and pods.',
-      action: 'Deploy a metrics server',
-      effect: 'Deploys a metrics server into the virtual cluster.',
+      sectionHelp: 'Metrics of nodes and pods.',
+      switchTitle: 'Deploy a metrics server',
+      switchHelp: 'Deploys a metrics server into the virtual cluster.',
     }),
   ),
   ...nestHelp(
     'volumeSnapshotController',
     buildSwitchHelp({
       title: 'Snapshot controller',
-      about: 'The controller for volume snapshots.',
-      action: 'Deploy the controller',
-      effect:
+      sectionHelp: 'The controller for volume snapshots.',
+      switchTitle: 'Deploy the controller',
+      switchHelp:
         'Deploys the controller for volume snapshots into the virtual cluster. Rejected since chart 0.36.',
     }),
   ),

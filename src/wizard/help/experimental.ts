@@ -80,17 +80,17 @@ export const experimentalDockerHelp: HelpTable = nestHelp('experimental.docker',
     'registryProxy',
     buildSwitchHelp({
       title: 'Registry proxy',
-      about: 'Images from the local Docker daemon.',
-      action: 'Use local images',
-      effect: 'Uses images from the local Docker daemon, which must use the containerd image store.',
+      sectionHelp: 'Images from the local Docker daemon.',
+      switchTitle: 'Use local images',
+      switchHelp: 'Uses images from the local Docker daemon, which must use the containerd image store.',
     }),
   ),
   ...nestHelp('loadBalancer', {
     ...buildSwitchHelp({
       title: 'Load balancer',
-      about: 'Services of type LoadBalancer.',
-      action: 'Serve LoadBalancer Services',
-      effect: 'Assigns an address to LoadBalancer Services.',
+      sectionHelp: 'Services of type LoadBalancer.',
+      switchTitle: 'Serve LoadBalancer Services',
+      switchHelp: 'Assigns an address to LoadBalancer Services.',
     }),
     forwardPorts: {
       title: 'Forward ports',

@@ -24,16 +24,16 @@ import { autoNodesHelp, privateNodesHelp } from './nodes.ts'
 import { generalHelp } from './general.ts'
 import { integrationsHelp } from './integrations.ts'
 import { networkingHelp } from './networking.ts'
-import { platformHelp } from './platform.ts'
+import { vclusterPlatformHelp } from './platform.ts'
 import { centralAdmissionHelp, limitsHelp, networkPolicyHelp } from './policies.ts'
 import { rbacHelp } from './rbac.ts'
 import { pluginsHelp } from './plugins.ts'
 import { availabilityHelp, volumeHelp, placementHelp, podHelp } from './pods.ts'
 import { legacySnapshotsHelp, snapshotsHelp } from './snapshots.ts'
-import { controlPlaneSectionsHelp, statefulSetHelp } from './control-plane-sections.ts'
-import { backingStoreHelp, storeSettingsHelp } from './stores.ts'
-import { syncFromHostHelp, syncGatewaysHelp } from './sync-from-host.ts'
-import { syncGatewayApiHelp, syncPodsHelp, syncToHostHelp } from './sync.ts'
+import { controlPlaneSectionsHelp, controlPlanePodSectionsHelp } from './control-plane-sections.ts'
+import { backingStoreSectionsHelp, backingStoreFieldsHelp } from './stores.ts'
+import { syncFromHostHelp, gatewaysFromHostHelp } from './sync-from-host.ts'
+import { gatewayApiToHostHelp, syncPodsHelp, syncToHostHelp } from './sync.ts'
 export { type HelpTable, type SettingHelp } from '../form/step.ts'
 
 /**
@@ -44,14 +44,14 @@ export { type HelpTable, type SettingHelp } from '../form/step.ts'
 export const helpTables: readonly HelpTable[] = [
   controlPlaneSectionsHelp,
   kubernetesComponentsHelp,
-  storeSettingsHelp,
+  backingStoreFieldsHelp,
   availabilityHelp,
   placementHelp,
   volumeHelp,
   podHelp,
   distroHelp,
-  backingStoreHelp,
-  statefulSetHelp,
+  backingStoreSectionsHelp,
+  controlPlanePodSectionsHelp,
   corednsHelp,
   exposureHelp,
   controlPlaneAdvancedHelp,
@@ -62,9 +62,9 @@ export const helpTables: readonly HelpTable[] = [
   centralAdmissionHelp,
   syncToHostHelp,
   syncPodsHelp,
-  syncGatewayApiHelp,
+  gatewayApiToHostHelp,
   syncFromHostHelp,
-  syncGatewaysHelp,
+  gatewaysFromHostHelp,
   rbacHelp,
   exportKubeConfigHelp,
   integrationsHelp,
@@ -72,7 +72,7 @@ export const helpTables: readonly HelpTable[] = [
   autoNodesHelp,
   deployHelp,
   pluginsHelp,
-  platformHelp,
+  vclusterPlatformHelp,
   snapshotsHelp,
   legacySnapshotsHelp,
   generalHelp,

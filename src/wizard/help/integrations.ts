@@ -1,7 +1,7 @@
 import type { HelpTable } from '../form/step.ts'
 import {
   buildApiServiceHelp,
-  buildLabelMapHelp,
+  buildSelectorLabelsHelp,
   buildLabelSelectorHelp,
   buildSwitchHelp,
   nestHelp,
@@ -53,11 +53,11 @@ const certManagerHelp: HelpTable = {
   ...nestHelp('sync.fromHost.clusterIssuers', {
     ...buildSwitchHelp({
       title: 'ClusterIssuers',
-      about: 'How ClusterIssuers are synced from the host cluster to the virtual cluster.',
-      action: 'Sync ClusterIssuers',
-      effect: 'Syncs ClusterIssuers to the virtual cluster. Needs permissions in the whole host cluster.',
+      sectionHelp: 'How ClusterIssuers are synced from the host cluster to the virtual cluster.',
+      switchTitle: 'Sync ClusterIssuers',
+      switchHelp: 'Syncs ClusterIssuers to the virtual cluster. Needs permissions in the whole host cluster.',
     }),
-    ...buildLabelMapHelp('ClusterIssuers', 'Which ClusterIssuers are synced. Empty means all of them.'),
+    ...buildSelectorLabelsHelp('ClusterIssuers', 'Which ClusterIssuers are synced. Empty means all of them.'),
   }),
 }
 
@@ -88,9 +88,9 @@ const kubeVirtHelp: HelpTable = {
     'webhook',
     buildSwitchHelp({
       title: 'Webhooks',
-      about: 'Admission webhooks of KubeVirt.',
-      action: 'Apply the webhooks',
-      effect: 'Applies the admission webhooks of KubeVirt in the virtual cluster.',
+      sectionHelp: 'Admission webhooks of KubeVirt.',
+      switchTitle: 'Apply the webhooks',
+      switchHelp: 'Applies the admission webhooks of KubeVirt in the virtual cluster.',
     }),
   ),
   sync: { title: 'Sync', help: 'Which KubeVirt objects are synced.' },
@@ -108,9 +108,10 @@ const kubeVirtHelp: HelpTable = {
 
 const clusterSecretStoresHelp = buildSwitchHelp({
   title: 'ClusterSecretStores',
-  about: 'How ClusterSecretStores are synced from the host cluster to the virtual cluster.',
-  action: 'Sync ClusterSecretStores',
-  effect: 'Syncs ClusterSecretStores to the virtual cluster. Needs permissions in the whole host cluster.',
+  sectionHelp: 'How ClusterSecretStores are synced from the host cluster to the virtual cluster.',
+  switchTitle: 'Sync ClusterSecretStores',
+  switchHelp:
+    'Syncs ClusterSecretStores to the virtual cluster. Needs permissions in the whole host cluster.',
 })
 
 const externalSecretsHelp: HelpTable = {
@@ -127,9 +128,9 @@ const externalSecretsHelp: HelpTable = {
     'webhook',
     buildSwitchHelp({
       title: 'Webhooks',
-      about: "The operator's admission webhooks.",
-      action: 'Apply the webhooks',
-      effect: "Applies the operator's admission webhooks in the virtual cluster.",
+      sectionHelp: "The operator's admission webhooks.",
+      switchTitle: 'Apply the webhooks',
+      switchHelp: "Applies the operator's admission webhooks in the virtual cluster.",
     }),
   ),
   sync: { title: 'Sync', help: 'Which objects of the operator are synced.' },
@@ -162,7 +163,7 @@ const externalSecretsHelp: HelpTable = {
   }),
   ...nestHelp('sync.clusterStores', {
     ...clusterSecretStoresHelp,
-    ...buildLabelMapHelp(
+    ...buildSelectorLabelsHelp(
       'ClusterSecretStores',
       'Which ClusterSecretStores are synced. Empty means all of them.',
     ),
@@ -223,9 +224,9 @@ export const integrationsHelp: HelpTable = nestHelp('integrations', {
 function buildSyncSwitchHelp({ path, pluralName, title = pluralName }: SyncSwitchTexts): HelpTable {
   const sectionHelp = buildSwitchHelp({
     title,
-    about: `How ${pluralName} are synced from the virtual cluster to the host cluster.`,
-    action: `Sync ${pluralName}`,
-    effect: `Syncs ${pluralName} to the host cluster.`,
+    sectionHelp: `How ${pluralName} are synced from the virtual cluster to the host cluster.`,
+    switchTitle: `Sync ${pluralName}`,
+    switchHelp: `Syncs ${pluralName} to the host cluster.`,
   })
   return nestHelp(path, sectionHelp)
 }
@@ -233,5 +234,5 @@ function buildSyncSwitchHelp({ path, pluralName, title = pluralName }: SyncSwitc
 /** Builds the help for the label selector that limits which objects of one kind are synced. */
 function buildSyncSelectorHelp(pluralName: string): HelpTable {
   const help = `Which ${pluralName} are synced. Empty means all of them.`
-  return nestHelp('selector', buildLabelSelectorHelp({ objects: pluralName, help }))
+  return nestHelp('selector', buildLabelSelectorHelp({ pluralName, help }))
 }

@@ -57,7 +57,7 @@ export const buildDeployedPodsHelp = (componentName: string): HelpTable => ({
 })
 
 /** The keys `selector` and `selector.labels`: vCluster's own simple selector, which has no expressions. */
-export const buildLabelMapHelp = (pluralName: string, selectorHelp: string): HelpTable => ({
+export const buildSelectorLabelsHelp = (pluralName: string, selectorHelp: string): HelpTable => ({
   selector: { title: 'Selector', help: selectorHelp },
   'selector.labels': { title: 'Labels', help: `Selects only ${pluralName} with all of these labels.` },
 })
@@ -65,20 +65,24 @@ export const buildLabelMapHelp = (pluralName: string, selectorHelp: string): Hel
 interface SelectorTexts {
   readonly title?: string
   /** What is selected, such as "StorageClasses". */
-  readonly objects: string
+  readonly pluralName: string
   /** A sentence about the whole selector. */
   readonly help: string
 }
 
 /** A Kubernetes label selector, with `matchLabels` and `matchExpressions`. */
-export const buildLabelSelectorHelp = ({ title = 'Selector', objects, help }: SelectorTexts): HelpTable => ({
+export const buildLabelSelectorHelp = ({
+  title = 'Selector',
+  pluralName,
+  help,
+}: SelectorTexts): HelpTable => ({
   '': { title, help },
-  matchLabels: { title: 'Labels', help: `Selects only ${objects} with all of these labels.` },
+  matchLabels: { title: 'Labels', help: `Selects only ${pluralName} with all of these labels.` },
   matchExpressions: {
     title: 'Label conditions',
-    help: `Selects only ${objects} whose labels meet all of these conditions.`,
+    help: `Selects only ${pluralName} whose labels meet all of these conditions.`,
   },
-  'matchExpressions[]': { title: 'Label condition', help: `One condition on a label of ${objects}.` },
+  'matchExpressions[]': { title: 'Label condition', help: `One condition on a label of ${pluralName}.` },
   'matchExpressions[].key': { title: 'Label', help: 'Key of the label to check.' },
   'matchExpressions[].operator': { title: 'Operator', help: 'In, NotIn, Exists or DoesNotExist.' },
   'matchExpressions[].values': {
@@ -91,16 +95,16 @@ interface MetadataOwner {
   /** The name of the object in a sentence, such as "Ingress" or "service account". */
   readonly object: string
   /** Which annotation applies if a global one has the same key. The chart's templates differ in this. */
-  readonly wins: 'own' | 'global'
+  readonly annotationPrecedence: 'own' | 'global'
 }
 
 /** Labels and annotations of an object that the chart creates. */
-export const buildMetadataHelp = ({ object, wins }: MetadataOwner): HelpTable => ({
+export const buildMetadataHelp = ({ object, annotationPrecedence }: MetadataOwner): HelpTable => ({
   labels: { title: 'Labels', help: `Labels added to the built-in ones of the ${object}.` },
   annotations: {
     title: 'Annotations',
     help:
-      wins === 'own'
+      annotationPrecedence === 'own'
         ? `Annotations of the ${object}. They override global annotations with the same key.`
         : `Annotations of the ${object}. Global annotations with the same key override them.`,
   },
@@ -120,8 +124,8 @@ export const buildNameMappingsHelp = (pluralName: string): HelpTable => ({
 
 interface TrafficDirection {
   /** Whose traffic the rules are about: "the control plane" or "workloads". */
-  readonly who: string
-  readonly key: 'ingress' | 'egress'
+  readonly subject: string
+  readonly direction: 'ingress' | 'egress'
 }
 
 /**
@@ -133,7 +137,7 @@ const buildPeerHelp = (accessPhrase: string): HelpTable => ({
     'podSelector',
     buildLabelSelectorHelp({
       title: 'Pods',
-      objects: 'pods',
+      pluralName: 'pods',
       help: `Pods that are ${accessPhrase}, by their labels.`,
     }),
   ),
@@ -141,7 +145,7 @@ const buildPeerHelp = (accessPhrase: string): HelpTable => ({
     'namespaceSelector',
     buildLabelSelectorHelp({
       title: 'Namespaces',
-      objects: 'namespaces',
+      pluralName: 'namespaces',
       help: `Namespaces whose pods are ${accessPhrase}, by their labels.`,
     }),
   ),
@@ -159,16 +163,16 @@ const networkPortsHelp: HelpTable = {
 }
 
 /** NetworkPolicy rules for one direction, added to those of the chart. */
-export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): HelpTable => {
-  const isIngress = key === 'ingress'
+export const buildNetworkRulesHelp = ({ subject, direction }: TrafficDirection): HelpTable => {
+  const isIngress = direction === 'ingress'
   const peersKey = isIngress ? 'from' : 'to'
   const accessPhrase = isIngress ? 'allowed in' : 'reachable'
-  return nestHelp(key, {
+  return nestHelp(direction, {
     '': {
       title: isIngress ? 'Incoming traffic' : 'Outgoing traffic',
       help: isIngress
-        ? `Rules that allow more traffic to ${who}.`
-        : `Rules that allow ${who} to reach more destinations.`,
+        ? `Rules that allow more traffic to ${subject}.`
+        : `Rules that allow ${subject} to reach more destinations.`,
     },
     '[]': {
       title: 'Rule',
@@ -235,7 +239,7 @@ export const buildPatchesHelp = (pluralName: string): HelpTable => ({
 })
 
 /** The RBAC rules that a plugin adds to the "Role" or "ClusterRole" of the control plane. */
-export const buildPolicyRulesHelp = (roleKind: string): HelpTable => ({
+export const buildPluginRbacHelp = (roleKind: string): HelpTable => ({
   '': {
     title: `Extra permissions in the ${roleKind}`,
     help: `Permissions that the plugin adds to the ${roleKind} of the control plane.`,
@@ -297,43 +301,53 @@ export const buildServiceAccountHelp = ({ usedBy, defaultNamePrefix }: ServiceAc
   },
   'imagePullSecrets[]': { title: 'Pull secret', help: 'One Secret with credentials for an image registry.' },
   'imagePullSecrets[].name': { title: 'Secret', help: 'Name of the Secret in the host namespace.' },
-  ...buildMetadataHelp({ object: 'service account', wins: 'own' }),
+  ...buildMetadataHelp({ object: 'service account', annotationPrecedence: 'own' }),
 })
 
 interface SectionWithSwitchTexts {
   readonly title: string
-  readonly about: string
+  readonly sectionHelp: string
   /** A text such as "Deploy MetalLB". */
-  readonly action: string
-  readonly effect: string
+  readonly switchTitle: string
+  readonly switchHelp: string
 }
 
 /** A section and its switch, the setting `enabled`. */
-export const buildSwitchHelp = ({ title, about, action, effect }: SectionWithSwitchTexts): HelpTable => ({
-  '': { title, help: about },
-  enabled: { title: action, help: effect },
+export const buildSwitchHelp = ({
+  title,
+  sectionHelp,
+  switchTitle,
+  switchHelp,
+}: SectionWithSwitchTexts): HelpTable => ({
+  '': { title, help: sectionHelp },
+  enabled: { title: switchTitle, help: switchHelp },
 })
 
 interface SyncedKindTexts {
   readonly title: string
   /** The name of the kind in a sentence, such as "Ingresses". */
-  readonly objects: string
+  readonly pluralName: string
   /** Whether the objects are synced to or from the host cluster. */
   readonly direction: 'to' | 'from'
-  readonly enabled: string
+  readonly switchHelp: string
 }
 
 /** Help for one synced kind: its section, switch and patches. */
-export const buildSyncedKindHelp = ({ title, objects, direction, enabled }: SyncedKindTexts): HelpTable => ({
+export const buildSyncedKindHelp = ({
+  title,
+  pluralName,
+  direction,
+  switchHelp,
+}: SyncedKindTexts): HelpTable => ({
   '': {
     title,
     help:
       direction === 'to'
-        ? `How ${objects} are synced from the virtual cluster to the host cluster.`
-        : `How ${objects} are synced from the host cluster to the virtual cluster.`,
+        ? `How ${pluralName} are synced from the virtual cluster to the host cluster.`
+        : `How ${pluralName} are synced from the host cluster to the virtual cluster.`,
   },
-  enabled: { title: `Sync ${objects}`, help: enabled },
-  ...buildPatchesHelp(objects),
+  enabled: { title: `Sync ${pluralName}`, help: switchHelp },
+  ...buildPatchesHelp(pluralName),
 })
 
 /** The items of a list of volume mounts, in what a phrase such as "the control-plane container" names. */
@@ -414,7 +428,7 @@ const buildWebhookHelp = (allowedAction: string): HelpTable => ({
 })
 
 /** A list of ValidatingWebhookConfigurations or MutatingWebhookConfigurations. */
-export const buildWebhooksHelp = ({ webhookType, allowedAction }: WebhookTexts): HelpTable => ({
+export const buildWebhookConfigurationsHelp = ({ webhookType, allowedAction }: WebhookTexts): HelpTable => ({
   '': {
     title: `Webhooks: ${webhookType}`,
     help: `Configurations of webhooks that ${allowedAction} objects of the virtual cluster.`,

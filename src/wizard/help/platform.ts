@@ -69,7 +69,7 @@ const legacyWakeupHelp: HelpTable = {
 }
 
 /** The connection to vCluster Platform, sleep and deletion, each also under its older keys. */
-export const platformHelp: HelpTable = {
+export const vclusterPlatformHelp: HelpTable = {
   ...nestHelp('platform', {
     '': { title: 'Platform', help: 'The connection to vCluster Platform.' },
     ...connectionHelp,

@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp, buildPolicyRulesHelp } from './object-settings.ts'
+import { nestHelp, buildPluginRbacHelp } from './object-settings.ts'
 
 // The help texts for the plugins of the control plane. Each table maps the dotted path of a setting to its
 // title and help. `*` stands for the name of a plugin, and the key `''` for the section itself.
@@ -38,8 +38,8 @@ const pluginSettingsHelp: HelpTable = {
     help: 'Mounts of the container, replacing the one that the plugin is copied to.',
   },
   rbac: { title: 'Permissions', help: 'What the plugin allows the control plane to do in the host cluster.' },
-  ...nestHelp('rbac.role', buildPolicyRulesHelp('Role')),
-  ...nestHelp('rbac.clusterRole', buildPolicyRulesHelp('ClusterRole')),
+  ...nestHelp('rbac.role', buildPluginRbacHelp('Role')),
+  ...nestHelp('rbac.clusterRole', buildPluginRbacHelp('ClusterRole')),
 }
 
 /** Settings that only older kinds of plugins have. */

@@ -1,5 +1,10 @@
 import type { HelpTable } from '../form/step.ts'
-import { buildMetadataHelp, buildNetworkRulesHelp, buildWebhooksHelp, nestHelp } from './object-settings.ts'
+import {
+  buildMetadataHelp,
+  buildNetworkRulesHelp,
+  buildWebhookConfigurationsHelp,
+  nestHelp,
+} from './object-settings.ts'
 
 // The help texts for the section `policies` of the values: admission webhooks, resource limits and network
 // policies. Each table maps the dotted path of a setting to its title and help. The key `''` stands for the
@@ -13,11 +18,11 @@ export const centralAdmissionHelp: HelpTable = nestHelp('policies.centralAdmissi
   },
   ...nestHelp(
     'validatingWebhooks',
-    buildWebhooksHelp({ webhookType: 'validating', allowedAction: 'reject' }),
+    buildWebhookConfigurationsHelp({ webhookType: 'validating', allowedAction: 'reject' }),
   ),
   ...nestHelp(
     'mutatingWebhooks',
-    buildWebhooksHelp({ webhookType: 'mutating', allowedAction: 'change or reject' }),
+    buildWebhookConfigurationsHelp({ webhookType: 'mutating', allowedAction: 'change or reject' }),
   ),
   'mutatingWebhooks[].webhooks[].reinvocationPolicy': {
     title: 'Reinvocation',
@@ -47,7 +52,7 @@ const limitRangeHelp: HelpTable = {
   min: { help: 'Containers with lower requests are rejected.' },
   ...buildResourceAmountsHelp('default', 'The limit for containers that do not set their own.'),
   ...buildResourceAmountsHelp('defaultRequest', 'The request for containers that do not set their own.'),
-  ...buildMetadataHelp({ object: 'LimitRange', wins: 'global' }),
+  ...buildMetadataHelp({ object: 'LimitRange', annotationPrecedence: 'global' }),
 }
 
 const resourceQuotaHelp: HelpTable = {
@@ -67,7 +72,7 @@ const resourceQuotaHelp: HelpTable = {
     title: 'Scope selector',
     help: 'Restricts the quota to pods that meet conditions, such as a priority class.',
   },
-  ...buildMetadataHelp({ object: 'ResourceQuota', wins: 'global' }),
+  ...buildMetadataHelp({ object: 'ResourceQuota', annotationPrecedence: 'global' }),
 }
 
 /** Resource limits and the pod security standard. */
@@ -136,11 +141,11 @@ export const networkPolicyHelp: HelpTable = nestHelp('policies.networkPolicy', {
     help: 'Annotations of the network policies. Global annotations with the same key override them.',
   },
   controlPlane: { title: 'Control plane', help: 'Additional rules for the control plane.' },
-  ...nestHelp('controlPlane', buildNetworkRulesHelp({ who: 'the control plane', key: 'ingress' })),
-  ...nestHelp('controlPlane', buildNetworkRulesHelp({ who: 'the control plane', key: 'egress' })),
+  ...nestHelp('controlPlane', buildNetworkRulesHelp({ subject: 'the control plane', direction: 'ingress' })),
+  ...nestHelp('controlPlane', buildNetworkRulesHelp({ subject: 'the control plane', direction: 'egress' })),
   workload: { title: 'Workloads', help: 'Additional rules for the pods of the virtual cluster.' },
-  ...nestHelp('workload', buildNetworkRulesHelp({ who: 'workloads', key: 'ingress' })),
-  ...nestHelp('workload', buildNetworkRulesHelp({ who: 'workloads', key: 'egress' })),
+  ...nestHelp('workload', buildNetworkRulesHelp({ subject: 'workloads', direction: 'ingress' })),
+  ...nestHelp('workload', buildNetworkRulesHelp({ subject: 'workloads', direction: 'egress' })),
   ...nestHelp('workload.publicEgress', publicEgressHelp),
   ...legacyNetworkPolicyHelp,
 })

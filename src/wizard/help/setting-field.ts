@@ -52,7 +52,7 @@ export function findWizardField(path: Path, { config, view }: FormState): FieldE
  * Builds a form field for a setting that no wizard step has. If we have no texts for the setting, the title
  * is its last key, and the help is the description from the chart's schema.
  */
-export function buildGenericField({ path, type, description = '' }: ChartSetting): FieldEntry {
+export function buildFallbackField({ path, type, description = '' }: ChartSetting): FieldEntry {
   const lastKey = path.at(-1) ?? ''
   const field: FieldEntry = {
     path: formatFullPath(path),

@@ -8,7 +8,7 @@ import { buildResourcesHelp, buildVolumeMountsHelp, nestHelp } from './object-se
 /**
  * The single settings of each backing store. They have no titles, because their form fields provide those.
  */
-export const storeSettingsHelp: HelpTable = nestHelp('controlPlane.backingStore', {
+export const backingStoreFieldsHelp: HelpTable = nestHelp('controlPlane.backingStore', {
   'database.embedded.dataSource': {
     help: 'Location and options of the SQLite file. For any other database, use the external database instead.',
   },
@@ -212,7 +212,7 @@ const etcdSectionsHelp: HelpTable = {
 }
 
 /** Switches and sections of the backing stores, which the wizard has no fields for. */
-export const backingStoreHelp: HelpTable = nestHelp('controlPlane.backingStore', {
+export const backingStoreSectionsHelp: HelpTable = nestHelp('controlPlane.backingStore', {
   '': {
     title: 'Backing store',
     help: 'Where the virtual cluster stores its objects. Only one store can be on.',

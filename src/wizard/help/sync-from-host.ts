@@ -24,9 +24,9 @@ interface FromHostKindTexts {
 const nodesHelp: HelpTable = {
   ...buildSyncedKindHelp({
     title: 'Nodes',
-    objects: 'nodes',
+    pluralName: 'nodes',
     direction: 'from',
-    enabled:
+    switchHelp:
       'Syncs the real nodes of the host cluster instead of pseudo nodes. Tenants see their labels, capacity and image names. The control plane can then read all pods of the host cluster.',
   }),
   selector: {
@@ -173,18 +173,18 @@ const allowedRoutesHelp: HelpTable = {
 }
 
 /** Gateways synced from the host cluster. */
-export const syncGatewaysHelp: HelpTable = nestHelp('sync.fromHost.gateways', {
+export const gatewaysFromHostHelp: HelpTable = nestHelp('sync.fromHost.gateways', {
   ...buildSyncedKindHelp({
     title: 'Gateways',
-    objects: 'Gateways',
+    pluralName: 'Gateways',
     direction: 'from',
-    enabled:
+    switchHelp:
       'Syncs the mapped Gateways to the virtual cluster, so that its routes can use them. Needs mappings.',
   }),
   ...nestHelp(
     'selector',
     buildLabelSelectorHelp({
-      objects: 'Gateways',
+      pluralName: 'Gateways',
       help: 'Which of the mapped Gateways are synced. Empty means all of them.',
     }),
   ),
@@ -211,9 +211,9 @@ export const syncGatewaysHelp: HelpTable = nestHelp('sync.fromHost.gateways', {
 function buildFromHostKindHelp({ path, pluralName, switchHelp }: FromHostKindTexts): HelpTable {
   const sectionHelp = buildSyncedKindHelp({
     title: pluralName,
-    objects: pluralName,
+    pluralName,
     direction: 'from',
-    enabled: switchHelp,
+    switchHelp,
   })
   return nestHelp(path, sectionHelp)
 }
@@ -222,7 +222,7 @@ function buildFromHostKindHelp({ path, pluralName, switchHelp }: FromHostKindTex
 function buildKindWithSelectorHelp(texts: FromHostKindTexts): HelpTable {
   const { path, pluralName } = texts
   const selectorHelp = buildLabelSelectorHelp({
-    objects: pluralName,
+    pluralName,
     help: `Which ${pluralName} are synced to the virtual cluster. Empty means all of them.`,
   })
   return { ...buildFromHostKindHelp(texts), ...nestHelp(`${path}.selector`, selectorHelp) }
@@ -242,7 +242,7 @@ function buildNamespacePolicyHelp(gatewaysPhrase: string): HelpTable {
     ...nestHelp(
       'selector',
       buildLabelSelectorHelp({
-        objects: 'namespaces',
+        pluralName: 'namespaces',
         help: 'Which namespaces of the virtual cluster, if you choose Selector.',
       }),
     ),

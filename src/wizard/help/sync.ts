@@ -15,12 +15,12 @@ interface ToHostKindTexts {
 }
 
 /** Gateway API objects synced to the host cluster. */
-export const syncGatewayApiHelp: HelpTable = nestHelp('sync.toHost.gatewayApi', {
+export const gatewayApiToHostHelp: HelpTable = nestHelp('sync.toHost.gatewayApi', {
   ...buildSyncedKindHelp({
     title: 'Gateway API',
-    objects: 'Gateway API objects',
+    pluralName: 'Gateway API objects',
     direction: 'to',
-    enabled:
+    switchHelp:
       'Syncs Gateways and HTTPRoutes to the host cluster, and GatewayClasses from it. Needs Gateway API 1.5 or later and a controller there. TLSRoutes have their own switch; other routes are never synced.',
   }),
   ...buildToHostKindHelp({
@@ -70,9 +70,9 @@ const hostsInitContainerHelp: HelpTable = {
 export const syncPodsHelp: HelpTable = nestHelp('sync.toHost.pods', {
   ...buildSyncedKindHelp({
     title: 'Pods',
-    objects: 'pods',
+    pluralName: 'pods',
     direction: 'to',
-    enabled: 'Syncs pods to the host cluster, where they run.',
+    switchHelp: 'Syncs pods to the host cluster, where they run.',
   }),
   translateImage: {
     help: 'Images in pod specs, and the images that run instead. The whole text must match: nginx does not replace nginx:1.27.',
@@ -263,9 +263,9 @@ export const syncToHostHelp: HelpTable = {
 function buildToHostKindHelp({ path, pluralName, switchHelp }: ToHostKindTexts): HelpTable {
   const sectionHelp = buildSyncedKindHelp({
     title: pluralName,
-    objects: pluralName,
+    pluralName,
     direction: 'to',
-    enabled: switchHelp,
+    switchHelp,
   })
   return nestHelp(path, sectionHelp)
 }

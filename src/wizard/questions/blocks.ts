@@ -1,29 +1,33 @@
 import {
   formatChartTitle,
-  resolveDeploymentMode,
-  isAtLeast,
+  resolveHostlessMode,
+  isMinorAtLeast,
   chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { workloadPaths, getReplicasPath } from '../form/components.ts'
+import { podComponentPaths, getReplicasPath } from '../form/components.ts'
 import { readDistroId, distros, platforms } from '../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../form/field.ts'
 import { defaultImageRegistryPath } from '../form/images.ts'
 import type { AnswerOption, ConfigCondition, ConfigWithView } from '../form/step.ts'
 import { listOnOffAnswers } from '../form/switch.ts'
-import { hasSchemeAnnotations, schemeQuestionEntry } from '../steps/access/load-balancer.ts'
+import { canChooseLoadBalancerScheme, loadBalancerSchemeEntry } from '../steps/access/load-balancer.ts'
 import { findAccessMethod } from '../steps/access/methods.ts'
 import { backingStoreQuestion, describeBackingStore } from '../steps/backing-store/choice.ts'
 import { backingStores } from '../steps/backing-store/stores.ts'
-import { distributionQuestion, describeDistro } from '../steps/distro/distribution.ts'
-import { toChartVersionAnswer, toDistroVersionAnswer, versionQuestion } from '../steps/distro/version.ts'
-import { listFigureEdits, describeReplicaCounts } from '../steps/figures.ts'
+import { distributionQuestion, describeDistroAndVersion } from '../steps/distro/distribution.ts'
 import {
-  toFailuresAnswer,
+  toChartVersionAnswer,
+  toDistroVersionAnswer,
+  chartAndDistroQuestion,
+} from '../steps/distro/version.ts'
+import { listSummarisedReplicasAndVolumes, describeReplicaCounts } from '../steps/figures.ts'
+import {
+  convertCardToFailuresAnswer,
   describeAvailability,
   nodeFailuresQuestion,
 } from '../steps/high-availability/choice.ts'
-import { readFailuresAnswer } from '../steps/high-availability/failures.ts'
+import { readToleratedFailuresAnswer } from '../steps/high-availability/failures.ts'
 import { hardeningQuestion } from '../steps/isolation/choice.ts'
 import {
   buildOptionQuestion,
@@ -33,7 +37,7 @@ import {
   switchPlatform,
 } from '../steps/start/choices.ts'
 import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
-import { readStartAnswer, readStartAnswers } from '../steps/start/promises.ts'
+import { readSelectedPresetAnswer, readPresetCardAnswers } from '../steps/start/promises.ts'
 import {
   buildDelegatingQuestion,
   defineEntryQuestion,
@@ -59,10 +63,10 @@ interface AnswerRow {
 const backingStorePath = 'controlPlane.backingStore'
 
 /** The sections that configure the pods of the control plane, its store and CoreDNS. */
-const componentPaths = [workloadPaths.controlPlane, backingStorePath, 'controlPlane.coredns']
+const componentPaths = [podComponentPaths.controlPlane, backingStorePath, 'controlPlane.coredns']
 
 /** The deployment mode is `docker` or `standalone`, or null on a host cluster. */
-const hasHostCluster: ConfigCondition = (config) => resolveDeploymentMode(config) === null
+const hasHostCluster: ConfigCondition = (config) => resolveHostlessMode(config) === null
 const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(config, view)
 
 /**
@@ -72,7 +76,7 @@ const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(conf
 const deploymentModeQuestion = defineQuestion({
   behaviour: {
     id: 'mode',
-    read: ({ config }) => resolveDeploymentMode(config) ?? '',
+    read: ({ config }) => resolveHostlessMode(config) ?? '',
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
     // Switching the mode also answers the question about the starting point, so a click calls it directly.
     applyCombinedAnswer: switchDeploymentMode,
@@ -96,7 +100,8 @@ const startingPointQuestion = defineQuestion({
   paths: [],
   dependsOnPaths: [...componentPaths, 'privateNodes'],
   answers: listStartingPointAnswers,
-  describeForStepList: (state) => findAnswerTitle(allPresets, readStartAnswer(state)) || t`Your own values`,
+  describeForStepList: (state) =>
+    findAnswerTitle(allPresets, readSelectedPresetAnswer(state)) || t`Your own values`,
 })
 
 const hostPlatformQuestion = defineQuestion({
@@ -117,7 +122,7 @@ const hostPlatformQuestion = defineQuestion({
 const displayByPresetOption = {
   offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
   rootless: {
-    paths: [`${workloadPaths.controlPlane}.security`, `${workloadPaths.etcd}.security`],
+    paths: [`${podComponentPaths.controlPlane}.security`, `${podComponentPaths.etcd}.security`],
     dependsOnPaths: componentPaths,
     answers: listOnOffAnswers,
   },
@@ -139,7 +144,7 @@ const kubernetesDistroQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'distro',
     read: ({ config }) => readDistroId(config.overrides),
-    targetQuestion: versionQuestion,
+    targetQuestion: chartAndDistroQuestion,
     toTargetAnswer: toDistroVersionAnswer,
   }),
   step: 'distro',
@@ -147,14 +152,14 @@ const kubernetesDistroQuestion = defineQuestion({
   paths: distributionQuestion.paths,
   dependsOnPaths: componentPaths,
   answers: (state) => listAvailableAnswers(distros, state),
-  describeForStepList: describeDistro,
+  describeForStepList: describeDistroAndVersion,
 })
 
 const chartVersionQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'chart',
     read: ({ config }) => config.chart,
-    targetQuestion: versionQuestion,
+    targetQuestion: chartAndDistroQuestion,
     toTargetAnswer: toChartVersionAnswer,
   }),
   step: 'distro',
@@ -170,8 +175,8 @@ const storeQuestion = defineQuestion({
   behaviour: backingStoreQuestion,
   step: 'backing-store',
   title: 'Backing store',
-  paths: backingStores.map(({ enabled: switchPath }) => switchPath),
-  dependsOnPaths: [workloadPaths.controlPlane, backingStorePath],
+  paths: backingStores.map(({ enabledPath: switchPath }) => switchPath),
+  dependsOnPaths: [podComponentPaths.controlPlane, backingStorePath],
   answers: (state) => listAvailableAnswers(backingStores, state),
   describe: describeBackingStore,
   describeForStepList: describeBackingStore,
@@ -180,13 +185,16 @@ const storeQuestion = defineQuestion({
 const availabilityQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'failures',
-    read: readFailuresAnswer,
+    read: readToleratedFailuresAnswer,
     targetQuestion: nodeFailuresQuestion,
-    toTargetAnswer: toFailuresAnswer,
+    toTargetAnswer: convertCardToFailuresAnswer,
   }),
   step: 'high-availability',
   title: 'Nodes that may fail',
-  summary: { listEditsShownInStepRow: listFigureEdits, formatStepNote: describeReplicaCounts },
+  summary: {
+    listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
+    formatStepNote: describeReplicaCounts,
+  },
   paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
   dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
   when: [hasHostCluster],
@@ -217,7 +225,7 @@ const sharedNodesQuestion = defineQuestion({
 /**
  * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
  */
-export const blockQuestions: readonly DisplayedQuestion[] = [
+export const mainQuestions: readonly DisplayedQuestion[] = [
   deploymentModeQuestion,
   startingPointQuestion,
   hostPlatformQuestion,
@@ -229,8 +237,8 @@ export const blockQuestions: readonly DisplayedQuestion[] = [
   sharedNodesQuestion,
 ]
 
-const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effective }) =>
-  findAccessMethod(effective)?.id === 'load-balancer' && hasSchemeAnnotations(cluster.platform)
+const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>
+  findAccessMethod(effectiveValues)?.id === 'load-balancer' && canChooseLoadBalancerScheme(cluster.platform)
 
 /**
  * Asks whether the load balancer is public or internal. It is not in the list above, because it can be
@@ -238,7 +246,7 @@ const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effective })
  */
 export const loadBalancerSchemeQuestion = defineEntryQuestion({
   step: 'access',
-  entry: { ...schemeQuestionEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
+  entry: { ...loadBalancerSchemeEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
   outerConditions: [usesKnownCloudLoadBalancer],
 })
 
@@ -247,10 +255,10 @@ export const loadBalancerSchemeQuestion = defineEntryQuestion({
  * values.
  */
 function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[] {
-  const currentMode = resolveDeploymentMode(state.config)
+  const currentMode = resolveHostlessMode(state.config)
   const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === currentMode)
   const presetAnswers = listAvailableAnswers(presets, state)
-  const { own: ownValuesAnswer } = readStartAnswers(state)
+  const { ownValuesAnswer } = readPresetCardAnswers(state)
   if (!ownValuesAnswer) return presetAnswers
   return [...presetAnswers, { value: ownValuesAnswer, title: t`Your own values` }]
 }
@@ -259,7 +267,7 @@ function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[
 function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOption[] {
   const minChartMinor = allPresets.find(({ id }) => id === config.start.presetId)?.minChartMinor
   return chartMinorsNewestFirst
-    .filter((minor) => !minChartMinor || isAtLeast(minor, minChartMinor))
+    .filter((minor) => !minChartMinor || isMinorAtLeast(minor, minChartMinor))
     .map((minor) => ({ value: minor, title: minor }))
 }
 
@@ -269,7 +277,7 @@ function listAvailableAnswers(
   { config }: ConfigWithView,
 ): readonly AnswerOption[] {
   return rows
-    .filter(({ minChartMinor }) => minChartMinor === undefined || isAtLeast(config.chart, minChartMinor))
+    .filter(({ minChartMinor }) => minChartMinor === undefined || isMinorAtLeast(config.chart, minChartMinor))
     .map(({ id, title }) => ({ value: id, title: translate(title) }))
 }
 

@@ -1,6 +1,6 @@
 import { distributionQuestion } from '../steps/distro/distribution.ts'
 import { allFieldSets } from '../steps/field-index.ts'
-import { blockQuestions, loadBalancerSchemeQuestion } from './blocks.ts'
+import { mainQuestions, loadBalancerSchemeQuestion } from './blocks.ts'
 import { defineEntryQuestion, type DisplayedQuestion } from './question.ts'
 
 // The list of all questions that the wizard asks: the main ones, which have their own React component, and
@@ -8,7 +8,7 @@ import { defineEntryQuestion, type DisplayedQuestion } from './question.ts'
 
 /** All questions, in an order in which they can be answered. */
 export const questions: readonly DisplayedQuestion[] = [
-  ...blockQuestions,
+  ...mainQuestions,
   ...listQuestionsOfStepForms(),
   // No form has this as an entry. It depends on the access method, which is among the questions above.
   loadBalancerSchemeQuestion,

@@ -9,7 +9,7 @@ import type {
   MultiSettingTextInput,
 } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
-import type { Config } from '../../core/config.ts'
+import type { Config } from '../../core/index.ts'
 
 // Helpers for declaring a question of the wizard, such as "Which backing store?". A complete question has two
 // halves: `Question` reads the answer from the config and writes a new one, and `QuestionDisplay` says where
@@ -31,7 +31,7 @@ interface QuestionPresentation extends Pick<
   /** Lists the answers to offer. */
   readonly answers: (state: FormState) => readonly AnswerOption[]
   /** The text inputs that belong to the question, such as the address for the answer "Ingress". */
-  readonly texts?: readonly MultiSettingTextInput[]
+  readonly textInputs?: readonly MultiSettingTextInput[]
 }
 
 /** Where and how a question is shown. The list of steps, the summary and the search use it. */
@@ -102,7 +102,7 @@ export function defineEntryQuestion({
   // that set-up.
   const setUp = setUps.find(({ question }) => question?.questionId === entry.questionId)
   if (!setUp?.textInputs) return defineQuestion(declaration)
-  return defineQuestion({ ...declaration, texts: setUp.textInputs })
+  return defineQuestion({ ...declaration, textInputs: setUp.textInputs })
 }
 
 interface DelegatingQuestionDeclaration {
@@ -137,7 +137,7 @@ function describeCurrentAnswer(declaration: QuestionDeclaration, state: FormStat
   const currentAnswer = declaration.behaviour.read(state)
   const currentOption = declaration.answers(state).find(({ value }) => value === currentAnswer)
   const answerTitle = currentOption?.title ?? t`Custom`
-  const shownInputs = (declaration.texts ?? []).filter((input) => isMet(input.when, state))
+  const shownInputs = (declaration.textInputs ?? []).filter((input) => isMet(input.when, state))
   const enteredTexts = shownInputs.map((input) => input.read(state))
   return [answerTitle, ...enteredTexts].filter(Boolean).join(', ')
 }

@@ -16,12 +16,12 @@ import { listStepFields, valueEditingSteps } from '../steps/field-index.ts'
 export interface TreeNode {
   readonly path: Path
   /** False for a mere section, which only groups other settings. */
-  readonly isField: boolean
+  readonly acceptsValue: boolean
   readonly children: ReadonlyMap<string, TreeNode>
 }
 
 interface MutableTreeNode extends TreeNode {
-  isField: boolean
+  acceptsValue: boolean
   readonly children: Map<string, MutableTreeNode>
 }
 
@@ -29,7 +29,7 @@ interface MutableTreeNode extends TreeNode {
  * Returns all settings of a chart version as a tree in schema order. The result is cached for each catalog.
  */
 export const buildCatalogTree = memoizePerObject((catalog: Catalog): TreeNode => {
-  const root: MutableTreeNode = { path: [], isField: false, children: new Map() }
+  const root: MutableTreeNode = { path: [], acceptsValue: false, children: new Map() }
   for (const { path } of listChartSettings(catalog)) {
     addSetting(root, path, { canNewParentsHoldValues: false })
   }
@@ -51,12 +51,12 @@ function addSetting(
   for (const key of path) {
     let child = node.children.get(key)
     if (!child) {
-      child = { path: [...node.path, key], isField: canNewParentsHoldValues, children: new Map() }
+      child = { path: [...node.path, key], acceptsValue: canNewParentsHoldValues, children: new Map() }
       node.children.set(key, child)
     }
     node = child
   }
-  node.isField = true
+  node.acceptsValue = true
 }
 
 /** Lists the paths of the wizard's form fields that this chart version has. */

@@ -1,5 +1,5 @@
 import { type SearchGoal, searchGoals } from './need-phrases.ts'
-import { isFillerWord, normaliseQueryWords, splitWords, toSingular } from './query.ts'
+import { isFillerWord, normaliseQueryWords, splitCamelCaseWords, toSingular } from './query.ts'
 
 // Finds the goals that a search query describes. A goal is something that users want, in their own words
 // ("expose app"), together with the setting that provides it (`sync.toHost.ingresses`).
@@ -58,7 +58,7 @@ export function findGoalsInQuery(query: string): readonly GoalMatch[] {
 }
 
 /** Returns the ID of a lint rule if its explanation answers the query better than any setting. */
-export function findAnsweringRuleId(query: string): string | undefined {
+export function findRuleIdForSearchQuery(query: string): string | undefined {
   const [bestMatch] = findGoalsInQuery(query)
   return bestMatch?.goal.ruleId
 }
@@ -71,7 +71,7 @@ function parseQueryWords(query: string): readonly QueryWord[] {
   const typedWords = normaliseQueryWords(query)
   return typedWords.flatMap((typedWord) => {
     const isFiller = isFillerWord(typedWord, { queryWordCount: typedWords.length })
-    return splitWords(typedWord).map((text) => ({ text, isFiller }))
+    return splitCamelCaseWords(typedWord).map((text) => ({ text, isFiller }))
   })
 }
 

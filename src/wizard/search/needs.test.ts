@@ -16,7 +16,7 @@ const texts = (query: string): string[] => searchSettings([index], query).map(({
 
 test('every need names settings that exist', () => {
   const paths = searchGoals.flatMap((goal) => goal.paths)
-  expect(paths.filter((path) => !index.docs.has(path) && !path.startsWith('set-up/'))).toEqual([])
+  expect(paths.filter((path) => !index.entriesByPath.has(path) && !path.startsWith('set-up/'))).toEqual([])
 })
 
 test.each([

@@ -5,7 +5,7 @@
  * Splits a text into lowercase words: `highAvailability` into high and availability, `etcd-io/v3` into etcd,
  * io and v3.
  */
-export const splitWords = (text: string): readonly string[] =>
+export const splitCamelCaseWords = (text: string): readonly string[] =>
   text
     // `highAvailability` becomes `high Availability`.
     .replaceAll(/([a-z\d])([A-Z])/g, '$1 $2')
@@ -41,7 +41,7 @@ export function toSingular(word: string): string {
 export const maxQueryLength = 200
 
 /** Returns the lowercase words of a query as they were typed, for highlighting them in the results. */
-export const splitQueryWords = (query: string): readonly string[] =>
+export const listWordsToHighlight = (query: string): readonly string[] =>
   query.slice(0, maxQueryLength).toLowerCase().split(/\s+/).filter(Boolean)
 
 const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))

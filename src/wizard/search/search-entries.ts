@@ -12,7 +12,7 @@ import { translate } from '../../i18n/index.ts'
 import { buildCatalogTree, type TreeNode } from './catalog-tree.ts'
 import { findHelpText } from '../help/index.ts'
 import { findTranslatedSettingTitle } from '../help/setting-title.ts'
-import { steps } from '../steps/index.ts'
+import { wizardStepOutlines } from '../steps/index.ts'
 import { findQuestionByPath, findFirstFormLocation, lensFieldsByElementId } from '../steps/field-index.ts'
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
@@ -108,7 +108,7 @@ function findStepTitle(path: Path): string | null {
   // The places of synced kinds are built anew on each lookup, so they cannot be compared.
   const hasField = Boolean(parseSyncedKind(path)) || findFirstFormLocation(madeUpChildPath) === fieldPlace
   if (!hasField) return null
-  return translate(steps.find(({ id }) => id === fieldPlace.stepId)?.title ?? '')
+  return translate(wizardStepOutlines.find(({ id }) => id === fieldPlace.stepId)?.title ?? '')
 }
 
 /** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */

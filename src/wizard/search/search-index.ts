@@ -2,7 +2,7 @@ import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
 import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
 import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
 import { computeSearchEntryWeight } from './entry-weight.ts'
-import { splitWords, toSingular } from './query.ts'
+import { splitCamelCaseWords, toSingular } from './query.ts'
 import {
   buildCatalogSearchEntries,
   buildUserPathSearchEntries,
@@ -10,14 +10,14 @@ import {
   type LoadedLifetimes,
   type SearchEntry,
 } from './search-entries.ts'
-import { listUpstreamTerms, synonyms } from './synonyms.ts'
+import { joinDocumentationTerms, synonymsByPath } from './synonyms.ts'
 
 // Builds the full-text index of the settings with the library MiniSearch, and looks up words in it. An entry
 // of the index is a setting, a section, or a guide such as a chapter of the runbook. A "field" here is one of
 // the indexed texts of an entry, as in MiniSearch.
 
 export interface SearchIndex {
-  readonly docs: ReadonlyMap<string, SearchEntry>
+  readonly entriesByPath: ReadonlyMap<string, SearchEntry>
   readonly fullTextIndex: MiniSearch
 }
 
@@ -96,7 +96,7 @@ export function buildUserPathIndex(
   values: JsonObject,
   chartIndex: SearchIndex,
 ): SearchIndex {
-  return indexEntries(buildUserPathSearchEntries(catalog, values, chartIndex.docs))
+  return indexEntries(buildUserPathSearchEntries(catalog, values, chartIndex.entriesByPath))
 }
 
 /**
@@ -119,7 +119,7 @@ function indexEntries(entries: readonly SearchEntry[]): SearchIndex {
     tokenize: splitFieldIntoTerms,
     processTerm: (term) => toSingular(term.toLowerCase()),
     searchOptions: {
-      tokenize: (query) => [...splitWords(query)],
+      tokenize: (query) => [...splitCamelCaseWords(query)],
       combineWith: 'AND',
       prefix: true,
       fuzzy: (term) => (term.length > maxTypoFreeLength ? 1 : false),
@@ -131,7 +131,7 @@ function indexEntries(entries: readonly SearchEntry[]): SearchIndex {
     },
   })
   fullTextIndex.addAll(entries.map(toIndexedFields))
-  return { docs: entriesByPath, fullTextIndex }
+  return { entriesByPath, fullTextIndex }
 }
 
 function toIndexedFields({ pathText, path, title, help, guide }: SearchEntry): Record<string, string> {
@@ -141,9 +141,9 @@ function toIndexedFields({ pathText, path, title, help, guide }: SearchEntry): R
     path: path.join(' '),
     title,
     help,
-    synonyms: guide?.keywords ?? synonyms[pathText] ?? '',
+    synonyms: guide?.keywords ?? synonymsByPath[pathText] ?? '',
     formerPaths: formerPathsByPath.get(pathText) ?? '',
-    documentationTerms: listUpstreamTerms(`${title} ${help}`),
+    documentationTerms: joinDocumentationTerms(`${title} ${help}`),
   }
 }
 
@@ -151,7 +151,7 @@ function toIndexedFields({ pathText, path, title, help, guide }: SearchEntry): R
 function splitFieldIntoTerms(text: string, field?: string): string[] {
   const holdsKeys = field === 'lastKey' || field === 'path'
   const wholeKeys = holdsKeys ? text.toLowerCase().split(' ') : []
-  return [...splitWords(text), ...wholeKeys]
+  return [...splitCamelCaseWords(text), ...wholeKeys]
 }
 
 function searchIndex(
@@ -161,7 +161,7 @@ function searchIndex(
 ): readonly FullTextHit[] {
   const results = index.fullTextIndex.search(query, requiresAllWords ? {} : anyWordOptions)
   return results.map((result) => {
-    const entry = index.docs.get(String(result.id)) as SearchEntry
+    const entry = index.entriesByPath.get(String(result.id)) as SearchEntry
     const matchedWordCount = new Set(result.queryTerms).size
     // One word of the query can match several terms of the index, because it may be unfinished or have a
     // typo.
@@ -189,7 +189,7 @@ function countTermsInNames({ match: fieldsByTerm }: SearchResult): number {
 /** Checks whether the synonyms of an entry contain the words of the query, complete and in the same order. */
 function isQueryAmongSynonyms({ pathText, guide }: SearchEntry, query: string): boolean {
   if (query === '') return false
-  const synonymText = guide ? `${guide.title} ${guide.keywords}` : (synonyms[pathText] ?? '')
+  const synonymText = guide ? `${guide.title} ${guide.keywords}` : (synonymsByPath[pathText] ?? '')
   // The spaces around both texts keep the query from matching only a part of a word.
   return ` ${synonymText.toLowerCase()} `.includes(` ${query.toLowerCase()} `)
 }

@@ -13,7 +13,7 @@ export interface FoundSetting extends SearchEntry {
   /**
    * Set if the result has exactly the path or key of the query, or meets the goal that the query describes.
    */
-  readonly isAnswer?: true
+  readonly isDirectMatch?: true
 }
 
 type EntryFilter = (entry: SearchEntry) => boolean
@@ -57,7 +57,7 @@ export function searchSettings(
 }
 
 function markAsDirectMatch(entry: SearchEntry): FoundSetting {
-  return { ...entry, isAnswer: true }
+  return { ...entry, isDirectMatch: true }
 }
 
 /**
@@ -65,7 +65,7 @@ function markAsDirectMatch(entry: SearchEntry): FoundSetting {
  */
 function findFlagSettings(indexes: readonly SearchIndex[], query: string): readonly SearchEntry[] {
   const [flagName = ''] = query.split(/[=\s]/)
-  const allEntries = indexes.flatMap((index) => [...index.docs.values()])
+  const allEntries = indexes.flatMap((index) => [...index.entriesByPath.values()])
   // The entry for a single flag has it after a slash: `…extraArgs/--oidc-client-id`.
   const flagEntries = allEntries.filter(({ pathText }) => pathText.includes(`/${flagName}`))
   const argumentListEntries = allEntries.filter(
@@ -80,7 +80,7 @@ function findFlagSettings(indexes: readonly SearchIndex[], query: string): reado
  */
 function findBestEntry(indexes: readonly SearchIndex[], paths: readonly string[]): SearchEntry | undefined {
   const candidates = paths
-    .flatMap((path) => indexes.map((index) => index.docs.get(path)))
+    .flatMap((path) => indexes.map((index) => index.entriesByPath.get(path)))
     .filter((entry) => entry !== undefined)
   const currentEntry = candidates.find(
     ({ onlyInOtherVersions, isDeprecated }) => !onlyInOtherVersions && !isDeprecated,
@@ -158,7 +158,7 @@ function removeRepeats(
     const matchesOnlyThroughParent =
       !pathsMatchingOwnKey.has(pathText) && hasAncestorAmong(result, keptResultsByPath)
     const isRedundant = isItemOfFoundList || matchesOnlyThroughParent
-    if (result.isAnswer || !isRedundant) keptResultsByPath.set(pathText, result)
+    if (result.isDirectMatch || !isRedundant) keptResultsByPath.set(pathText, result)
   }
   return [...keptResultsByPath.values()]
 }
@@ -174,7 +174,7 @@ function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly F
     if (isSectionWithSwitch) sectionsBySwitchPath.set(formatFullPath(result.editedPath), result)
   }
   return results.map((result) => {
-    if (result.isAnswer) return result
+    if (result.isDirectMatch) return result
     return sectionsBySwitchPath.get(result.pathText) ?? result
   })
 }

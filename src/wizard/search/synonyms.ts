@@ -5,7 +5,7 @@
  * term may repeat words of the path, because a query that equals a synonym ranks higher. A key with a slash
  * stands for one flag in a list of arguments: `extraArgs/--max-requests-inflight`.
  */
-export const synonyms: Readonly<Record<string, string>> = {
+export const synonymsByPath: Readonly<Record<string, string>> = {
   controlPlane: 'tenant cluster virtual cluster',
   'controlPlane.advanced.defaultImageRegistry':
     'private registry mirror air gapped offline harbor proxy cache airgap airgapped',
@@ -124,7 +124,7 @@ const documentationTerms = [
 ]
 
 /** Returns the documentation's terms for those of our terms that occur in a text, separated by spaces. */
-export function listUpstreamTerms(text: string): string {
+export function joinDocumentationTerms(text: string): string {
   return documentationTerms
     .filter(({ ourTermPattern }) => ourTermPattern.test(text))
     .map(({ documentationTerm }) => documentationTerm)

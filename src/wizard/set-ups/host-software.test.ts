@@ -1,17 +1,16 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
 import { derive } from '../../core/derive.ts'
-import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
+import { type DownloadFormatId, getDownloadFormat } from '../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../core/exchange/installers/shared/install.ts'
-import { defaultConfig, type JsonObject, chartMinorsNewestFirst } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, chartMinorsNewestFirst, type Config } from '../../core/index.ts'
 import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { joinScriptParts } from '../../core/text/shell/script.ts'
 import { setUps } from './index.ts'
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
@@ -19,9 +18,9 @@ async function install(
   platform: Platform,
   places: JsonObject,
   rest: Partial<Config> = {},
-  target: TargetId = 'helm',
+  target: DownloadFormatId = 'helm',
 ) {
-  const version = await loadVersion('0.36')
+  const version = await loadChartOfMinor('0.36')
   if (!version) throw new Error('no chart')
   const config: Config = {
     ...defaultConfig,
@@ -33,7 +32,7 @@ async function install(
   }
   const view = derive(config, version, { setUps })
   const wanted = { ...view, config, setUps, chart: '0.36.1', files: ['values.yaml'], hasSecrets: false }
-  const steps = buildInstallSteps(getTarget(target), wanted)
+  const steps = buildInstallSteps(getDownloadFormat(target), wanted)
   const remedies = steps
     .flatMap((step) => step.checklist ?? [])
     .flatMap((row) => row.remedies)
@@ -133,7 +132,9 @@ test('the host path mapper is installed after the virtual cluster, unless it is 
 test.each(endsOf(chartMinorsNewestFirst))(
   'in %s, only the central mapper is marked as licensed',
   async (minor) => {
-    const marked = (await loadVersion(minor))?.catalog.pro.filter((path) => path.includes('hostPathMapper'))
+    const marked = (await loadChartOfMinor(minor))?.catalog.pro.filter((path) =>
+      path.includes('hostPathMapper'),
+    )
     expect(marked).toEqual(['controlPlane.hostPathMapper.central'])
   },
 )

@@ -1,8 +1,12 @@
-import { listCompanionChecks, listNetworkPolicyTestSteps, listHostPathMapperSteps } from '../../core/index.ts'
+import {
+  listMapperAndAgentChecks,
+  listNetworkPolicyTestSteps,
+  listHostPathMapperSteps,
+} from '../../core/index.ts'
 import { auditLogSetUp } from '../steps/access/audit.ts'
 import { apiAccessSetUp } from '../steps/access/set-up.ts'
 import { oidcSetUp } from '../steps/access/sign-in.ts'
-import { etcdClientMount } from '../steps/backing-store/client-certificate.ts'
+import { etcdClientMountSetUp } from '../steps/backing-store/client-certificate.ts'
 import { fipsSetUp } from '../steps/distro/fips.ts'
 import { prometheusAlertsSetUp } from '../steps/high-availability/alerts.ts'
 import { disruptionBudgetsSetUp } from '../steps/high-availability/budgets.ts'
@@ -24,7 +28,7 @@ const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyT
  * agent of vCluster Platform. This set-up checks for both, and has the steps that install the mapper.
  */
 const hostSoftwareSetUp: SetUp = {
-  listHostChecks: listCompanionChecks,
+  listHostChecks: listMapperAndAgentChecks,
   listPostInstallSteps: listHostPathMapperSteps,
 }
 
@@ -37,7 +41,7 @@ const hostSoftwareSetUp: SetUp = {
  */
 export const setUps: readonly SetUp[] = [
   fipsSetUp,
-  etcdClientMount,
+  etcdClientMountSetUp,
   disruptionBudgetsSetUp,
   etcdBackupsSetUp,
   prometheusAlertsSetUp,

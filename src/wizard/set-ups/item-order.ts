@@ -30,7 +30,7 @@ export function getListItemRank(listPath: string, item: KeyedItem, values: JsonO
  * Moves the manifests for the host cluster that `oldValues` did not have into the order of `setUps`. For
  * example, a new backup job goes before existing alerts.
  */
-export function withItemsInOrder(oldValues: JsonObject, newValues: JsonObject): JsonObject {
+export function sortNewHostManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
   const oldText = getDottedValue(oldValues, hostManifestsPath)
   const newText = getDottedValue(newValues, hostManifestsPath)
   if (oldText === newText) return newValues

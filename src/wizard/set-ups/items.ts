@@ -3,7 +3,7 @@ import {
   type Json,
   type JsonObject,
   asList,
-  parseNamedArgs,
+  parseFlagList,
   readEmbeddedManifest,
   splitManifestTexts,
 } from '../../core/index.ts'
@@ -30,7 +30,7 @@ function getElementKey(element: Json): string {
 /** Splits the value of the setting at a dotted path into its items. */
 export function splitSettingIntoItems(path: string, value: Json | undefined): readonly KeyedItem[] {
   if (path.endsWith('.extraArgs'))
-    return parseNamedArgs(asList(value)).map(({ name, items }) => ({ key: name, elements: items }))
+    return parseFlagList(asList(value)).map(({ name, items }) => ({ key: name, elements: items }))
   if (!isManifestsPath(path))
     return asList(value).map((element) => ({ key: getElementKey(element), elements: [element] }))
   return splitManifestTexts(typeof value === 'string' ? value : '').map((text) => ({

@@ -27,7 +27,7 @@ type OverridesUpdater = (oldState: FormState, newState: FormState) => JsonObject
  * Creates the `updateAfterChange` function of a set-up (a feature that takes several settings). It applies
  * the differences between the old and the new required values, but never overwrites a value of the user.
  */
-export function keepValuesUpdated(getRequiredValues: RequiredValuesGetter): OverridesUpdater {
+export function createRequiredValuesUpdater(getRequiredValues: RequiredValuesGetter): OverridesUpdater {
   return (oldState, newState) => {
     const { overrides } = newState.config
     const newRequiredValues = getRequiredValues(newState)

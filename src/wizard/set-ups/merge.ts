@@ -60,7 +60,7 @@ interface ListMerge {
  * Example: with base `{a: 1, b: 1}`, incoming `{a: 2, b: 2}` and current `{a: 1, b: 5}`, the result is
  * `{a: 2, b: 5}`.
  */
-export function mergeChanges({
+export function mergeValuesThreeWay({
   current,
   base,
   incoming,
@@ -74,7 +74,7 @@ export function mergeChanges({
 }
 
 /** Checks whether set-ups own some items of the list at `path`, while the user may add others. */
-export function isSharedList(path: Path): boolean {
+export function isListSharedWithSetUps(path: Path): boolean {
   return setUps.some(({ ownsItemByListPath }) => ownsItemByListPath?.[path.join('.')])
 }
 
@@ -83,7 +83,8 @@ function mergeSetting(change: PathChange, merge: Merge): JsonObject {
   const { path, before: baseValue, after: incomingValue } = change
   const { current } = merge
   const hasConflict = !isSameJson(getAtPath(current, path), baseValue)
-  if (hasConflict && isSharedList(path)) return withValue(current, path, mergeSharedList(change, merge))
+  if (hasConflict && isListSharedWithSetUps(path))
+    return withValue(current, path, mergeSharedList(change, merge))
   const shouldWrite = hasConflict ? merge.mayOverwrite(change) : canSetPath(current, path)
   return shouldWrite ? withValue(current, path, incomingValue) : current
 }

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../core/chart/load-version.ts'
-import { modelInstallation, judgeWorstCaseSurvival } from '../../core/cluster/failures/index.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
+import { buildInstallationModel, judgeWorstCaseSurvival } from '../../core/cluster/failures/index.ts'
 import { derive } from '../../core/derive.ts'
 import {
-  apply,
+  applyPatch,
   type Finding,
   listActionableFindings,
   assessReadiness,
   type DerivedView,
+  type Config,
 } from '../../core/index.ts'
 import {
   allCombinations,
@@ -21,9 +22,8 @@ import {
 import { judge, type JudgedComponent, type JudgedFault, type JudgedPart } from './judge.fixture.ts'
 import { summariseStep } from './summaries.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
-import type { Config } from '../../core/config.ts'
 
-const versions = await Promise.all(combinationCharts.map((chart) => loadVersion(chart)))
+const versions = await Promise.all(combinationCharts.map((chart) => loadChartOfMinor(chart)))
 
 function viewOf(config: Config): DerivedView {
   const version = versions[combinationCharts.indexOf(config.chart)]
@@ -109,7 +109,7 @@ function ofStatus({ config, view, parts, fatal }: Tried): readonly string[] {
 }
 
 function ofPicture({ config, view, parts, failures }: Tried): readonly string[] {
-  const installation = modelInstallation(config, view)
+  const installation = buildInstallationModel(config, view)
   const worst = installation && judgeWorstCaseSurvival(installation)
   const isSingle = parts[0]?.replicas === 1 && !parts.some(({ faults }) => faults.includes('crowded'))
   let tone = failures > 0 ? 'ok' : 'warning'
@@ -174,7 +174,7 @@ function ofFix({ config, parts, findings }: Tried): readonly string[] {
   return findingsAt(findings, only.part, only.fault).flatMap((finding) => {
     if (!finding.fix) return [`no fix for ${finding.rule}`]
     const known = findings.filter((candidate) => candidate !== finding).map(idOf)
-    const left = faultsIn(viewOf(apply(config, finding.fix.patch))).filter(
+    const left = faultsIn(viewOf(applyPatch(config, finding.fix.patch))).filter(
       (fault) => !known.includes(idOf(fault)),
     )
     return left.map(({ rule }) => `"${finding.fix?.title}" leaves ${rule}`)

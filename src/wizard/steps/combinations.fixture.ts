@@ -1,17 +1,18 @@
 import { buildExampleConfig } from '../../core/checks/engine/example-config.ts'
-import { buildZonalExampleNodes } from '../../core/checks/rules/host-cluster/host-nodes.ts'
+import { buildExampleNodePerZone } from '../../core/checks/rules/host-cluster/host-nodes.ts'
 import {
   affinityListKeys,
-  apply,
+  applyPatch,
   defaultConfig,
   getCorednsLabels,
   type Json,
   type JsonObject,
   buildOnePodPerNodeTerm,
+  type Edit,
+  type Config,
 } from '../../core/index.ts'
 import type { JudgedNodes, JudgedPart } from './judge.fixture.ts'
-import { writeStartingPoint } from './start/write.ts'
-import type { Edit, Config } from '../../core/config.ts'
+import { generateStartingPointFile } from './start/write.ts'
 
 const stores = {
   sqlite: {},
@@ -203,9 +204,9 @@ const starts = new Map<string, Config>()
 
 /** The starting point "Highly available", whose file has comments that make promises. */
 function startOn(chart: string): Config {
-  const blank = apply(defaultConfig, { chart, cluster: { platform: 'eks' } })
-  const { text, values } = writeStartingPoint({ presetId: 'ha', presetOptions: [] }, blank)
-  const start = apply(blank, { text, overrides: values })
+  const blank = applyPatch(defaultConfig, { chart, cluster: { platform: 'eks' } })
+  const { text, values } = generateStartingPointFile({ presetId: 'ha', presetOptions: [] }, blank)
+  const start = applyPatch(blank, { text, overrides: values })
   starts.set(chart, start)
   return start
 }
@@ -231,10 +232,11 @@ export function configOfCombination(combination: Combination): Config {
     ...(isClaiming ? [claim('controlPlane', { enabled: true })] : []),
   ]
   const cluster = zones ? { nodes: zones.length, zones: new Set(zones.filter(Boolean)).size } : {}
-  const config = apply(starts.get(chart) ?? startOn(chart), { edits, cluster })
+  const config = applyPatch(starts.get(chart) ?? startOn(chart), { edits, cluster })
   if (host !== '2 pasted nodes') return config
   return {
     ...config,
-    host: buildExampleConfig({}, { host: { nodes: buildZonalExampleNodes(...combinationHosts[host]) } }).host,
+    host: buildExampleConfig({}, { host: { nodes: buildExampleNodePerZone(...combinationHosts[host]) } })
+      .host,
   }
 }

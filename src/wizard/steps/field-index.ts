@@ -19,7 +19,7 @@ import { podsAndImageStep } from './pods/step.ts'
 import { schedulingStep } from './scheduling/step.ts'
 import { workloadsStep } from './workloads/step.ts'
 import { backingStores } from './backing-store/stores.ts'
-import { parseSyncedKind, buildSyncedKindQuestion, syncedTableTitles } from './workloads/synced-kinds.ts'
+import { parseSyncedKind, buildSyncedKindQuestion, syncedKindsTableTitles } from './workloads/synced-kinds.ts'
 
 // Collects the forms of all wizard steps, and indexes them so that a link can lead from a setting to the
 // field that edits it.
@@ -166,7 +166,7 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
     index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
   }
   for (const store of backingStores) {
-    addLocation(store.enabled, {
+    addLocation(store.enabledPath, {
       stepId: 'backing-store',
       fieldSetId: null,
       anchor: 'stores',
@@ -241,7 +241,7 @@ function findSyncedKindLocations(path: Path): readonly FormLocation[] {
   const group = workloadsStep.groups.find(({ customComponent }) => customComponent === 'synced')
   if (!kind || !group) return []
   const entry = buildSyncedKindQuestion(kind)
-  const fieldSetId = buildFieldSetId(group, syncedTableTitles.title)
+  const fieldSetId = buildFieldSetId(group, syncedKindsTableTitles.title)
   return [
     {
       stepId: workloadsStep.id,

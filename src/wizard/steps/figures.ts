@@ -1,9 +1,13 @@
-import { findViewComponents, describeDataVolumes, resolveDeploymentMode } from '../../core/index.ts'
+import {
+  findRenderedClusterWorkloads,
+  getDataVolumeFacts,
+  resolveHostlessMode,
+  type Edit,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { workloadPaths, getReplicasPath } from '../form/components.ts'
+import { podComponentPaths, getReplicasPath } from '../form/components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import type { FormState } from '../form/step.ts'
-import type { Edit } from '../../core/config.ts'
 
 // The settings that the summary shows in its rows for High availability and Persistence: replica counts,
 // volume size and storage class.
@@ -35,8 +39,8 @@ export function describeReplicaCounts(state: FormState): string {
  * Lists the settings whose values those rows show, so that the summary does not list them again. Each has the
  * form of the edit that would set it. Standalone and Docker have none.
  */
-export function listFigureEdits(state: FormState): readonly Edit[] {
-  const hasHostCluster = resolveDeploymentMode(state.config) === null
+export function listSummarisedReplicasAndVolumes(state: FormState): readonly Edit[] {
+  const hasHostCluster = resolveHostlessMode(state.config) === null
   if (!hasHostCluster) return []
   const replicaSettings = listReplicaCounts(state).map(({ path, count }) => buildSetOrUnsetEdit(path, count))
   return [...replicaSettings, ...listVolumeSettings(state)]
@@ -44,7 +48,7 @@ export function listFigureEdits(state: FormState): readonly Edit[] {
 
 /** Lists the replicas of each component that has pods of its own. */
 function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[] {
-  const workloads = findViewComponents(config.chart, view)
+  const workloads = findRenderedClusterWorkloads(config.chart, view)
   const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
   const replicaCounts: ReplicaCount[] = []
   for (const component of ['controlPlane', 'etcd', 'coredns'] as const) {
@@ -60,9 +64,9 @@ function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[]
  * exactly as it is written.
  */
 function listVolumeSettings({ config, view }: FormState): readonly Edit[] {
-  const workloads = findViewComponents(config.chart, view)
-  const dataVolumes = describeDataVolumes(workloads)
-  const storeWorkloadPath = workloads.etcd ? workloadPaths.etcd : workloadPaths.controlPlane
+  const workloads = findRenderedClusterWorkloads(config.chart, view)
+  const dataVolumes = getDataVolumeFacts(workloads)
+  const storeWorkloadPath = workloads.etcd ? podComponentPaths.etcd : podComponentPaths.controlPlane
   const claimPath = `${storeWorkloadPath}.persistence.volumeClaim`
   const settings = [
     { path: `${claimPath}.size`, shownValue: dataVolumes.size, pattern: plainSizePattern },
@@ -70,6 +74,6 @@ function listVolumeSettings({ config, view }: FormState): readonly Edit[] {
   ]
   return settings
     .filter(({ shownValue, pattern }) => pattern.test(shownValue))
-    .filter(({ path, shownValue }) => getDottedValue(view.effective, path) === shownValue)
+    .filter(({ path, shownValue }) => getDottedValue(view.effectiveValues, path) === shownValue)
     .map(({ path, shownValue }) => buildSetOrUnsetEdit(path, shownValue))
 }

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
+import { buildInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import { buildExampleConfig } from '../../core/derive.ts'
-import { apply, defaultConfig, type Json, type JsonObject, setAtPath } from '../../core/index.ts'
+import { applyPatch, defaultConfig, type Json, type JsonObject, setAtPath } from '../../core/index.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
-import { workloadPaths, getReplicasPath } from '../form/components.ts'
+import { podComponentPaths, getReplicasPath } from '../form/components.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
-import { buildZonalExampleNodes } from '../../core/checks/rules/host-cluster/host-nodes.ts'
+import { buildExampleNodePerZone } from '../../core/checks/rules/host-cluster/host-nodes.ts'
 import { placePods } from '../../core/cluster/failures/placement.ts'
 import { summariseStep } from './summaries.ts'
 
@@ -42,7 +42,7 @@ const hosts = fc
   .tuple(fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 5 }), fc.boolean())
   .map(([zones, isRead]) => ({
     cluster: { nodes: zones.length, zones: new Set(zones).size },
-    host: isRead ? buildExampleConfig({}, { host: { nodes: buildZonalExampleNodes(...zones) } }).host : null,
+    host: isRead ? buildExampleConfig({}, { host: { nodes: buildExampleNodePerZone(...zones) } }).host : null,
   }))
 
 const valuesWith = (settings: JsonObject) =>
@@ -59,18 +59,20 @@ test('the rules and the picture agree on what stays Pending, and on what shares 
     (part, replicas, rules, host, isByTenants) => {
       const overrides = valuesWith({
         'controlPlane.backingStore.etcd.deploy.enabled': true,
-        [part === 'coredns' ? workloadPaths.coredns : `${workloadPaths[part]}.scheduling`]: { ...rules },
-        [`${workloadPaths[part]}.pods.labels`]: labelSelector.matchLabels,
+        [part === 'coredns' ? podComponentPaths.coredns : `${podComponentPaths[part]}.scheduling`]: {
+          ...rules,
+        },
+        [`${podComponentPaths[part]}.pods.labels`]: labelSelector.matchLabels,
         [getReplicasPath(part)]: replicas,
         ...(part === 'coredns' &&
           isByTenants && {
-            [`${workloadPaths.coredns}.nodeSelector`]: {},
+            [`${podComponentPaths.coredns}.nodeSelector`]: {},
             'sync.fromHost.nodes.selector.labels': rules.nodeSelector,
           }),
       })
-      const config = apply(defaultConfig, { ...host, overrides })
+      const config = applyPatch(defaultConfig, { ...host, overrides })
       const view = viewOf(config)
-      const { nodes = [], workloads = [] } = modelInstallation(config, view) ?? {}
+      const { nodes = [], workloads = [] } = buildInstallationModel(config, view) ?? {}
       const says = (ids: RegExp) => view.findings.some(({ rule }) => ids.test(rule))
       const isPending = placePods(nodes, workloads).some(({ node }) => node === null)
       expect(workloads.find((workload) => workload.component === part)?.replicaCount).toBe(replicas)
@@ -98,11 +100,11 @@ test.each<[JsonObject, string, boolean]>([
   [ownVolume({ emptyDir: {} }), 'No volumes', false],
   [{ volumeClaim: { enabled: false } }, 'No volumes', false],
 ])('the step list, the rules and What if agree on where the data is: %j', (persistence, words, lasts) => {
-  const config = apply(defaultConfig, { overrides: { controlPlane: { statefulSet: { persistence } } } })
+  const config = applyPatch(defaultConfig, { overrides: { controlPlane: { statefulSet: { persistence } } } })
   const view = viewOf(config)
   expect(
     [view, { ...view, manifests: [] }].map((shown) => summariseStep('persistence', shown, config)),
   ).toEqual([words, words])
-  expect(modelInstallation(config, view)?.workloads[0]?.persistentVolumeScope !== 'none').toBe(lasts)
+  expect(buildInstallationModel(config, view)?.workloads[0]?.persistentVolumeScope !== 'none').toBe(lasts)
   expect(view.findings.some(({ rule }) => rule === 'persistence-off-sqlite')).toBe(!lasts)
 })

@@ -1,6 +1,6 @@
-import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
-import type { Config } from '../../core/config.ts'
+import { buildInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import {
+  type Config,
   asMap,
   type DerivedView,
   deriveTopology,
@@ -9,9 +9,9 @@ import {
   poolLabels,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { describeNodeSpread, workloadPaths } from '../form/components.ts'
+import { describeNodeSpread, podComponentPaths } from '../form/components.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { toTextOrFallback } from '../form/words.ts'
+import { toNonEmptyTextOr } from '../form/words.ts'
 
 // Writes the short summary of the Scheduling step, which says on which nodes the pods of vCluster run.
 
@@ -35,11 +35,11 @@ interface Spread {
  * `pool=infra, one per node`.
  */
 export function summarisePodPlacement(view: DerivedView, config: Config): string {
-  const { hasEtcdStatefulSet } = deriveTopology(view.effective, config.chart)
+  const { hasEtcdStatefulSet } = deriveTopology(view.effectiveValues, config.chart)
   const components: readonly MainComponent[] = hasEtcdStatefulSet
     ? ['controlPlane', 'etcd']
     : ['controlPlane']
-  const selectorTexts = listNodeSelectorTexts(view.effective, components)
+  const selectorTexts = listNodeSelectorTexts(view.effectiveValues, components)
   const spread = analyseSpread(view, config, components)
   if (selectorTexts.length === 0) return summariseSpread(spread, view)
 
@@ -54,9 +54,9 @@ function listNodeSelectorTexts(
   effective: JsonObject,
   components: readonly MainComponent[],
 ): readonly string[] {
-  const schedulingPaths = components.map((component) => `${workloadPaths[component]}.scheduling`)
+  const schedulingPaths = components.map((component) => `${podComponentPaths[component]}.scheduling`)
   const texts = new Set<string>()
-  for (const sectionPath of [...schedulingPaths, workloadPaths.coredns]) {
+  for (const sectionPath of [...schedulingPaths, podComponentPaths.coredns]) {
     const nodeSelector = asMap(getDottedValue(effective, `${sectionPath}.nodeSelector`))
     for (const [key, value] of Object.entries(nodeSelector)) {
       texts.add(describeNodeLabel(key, value))
@@ -66,7 +66,7 @@ function listNodeSelectorTexts(
 }
 
 function describeNodeLabel(key: string, value: Json): string {
-  const valueText = toTextOrFallback(value, '')
+  const valueText = toNonEmptyTextOr(value, '')
   const isNodePoolLabel = poolLabels.includes(key)
   if (!isNodePoolLabel) return `${key}=${valueText}`
   return valueText === '' ? t`A node pool` : t`Pool ${valueText}`
@@ -78,7 +78,7 @@ function analyseSpread(view: DerivedView, config: Config, components: readonly M
   const describeComponent = (component: MainComponent): string => {
     const maxPods = maxPodsByComponent.get(component)
     const arePodsAlwaysApart = maxPods !== undefined && maxPods <= 1
-    return arePodsAlwaysApart ? onePerNodeText : describeNodeSpread(view.effective, component)
+    return arePodsAlwaysApart ? onePerNodeText : describeNodeSpread(view.effectiveValues, component)
   }
   // `describeNodeSpread` returns only words, so the kinds of spread are told apart by their texts.
   const text = describeComponent('controlPlane')
@@ -99,7 +99,7 @@ function analyseSpread(view: DerivedView, config: Config, components: readonly M
  * map is empty if no manifests are rendered.
  */
 function countMaxPodsOnOneNode(view: DerivedView, config: Config): ReadonlyMap<string, number> {
-  const { workloads = [], nodes = [] } = modelInstallation(config, view) ?? {}
+  const { workloads = [], nodes = [] } = buildInstallationModel(config, view) ?? {}
   const replicatedWorkloads = workloads.filter(({ replicaCount }) => replicaCount > 1)
   return new Map(
     replicatedWorkloads.map((workload) => [

@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import { findChartSetting, type ChartSetting } from '../../core/chart/catalog/fields.ts'
 import { findHelpText } from '../help/index.ts'
-import { steps } from './index.ts'
+import { wizardStepOutlines } from './index.ts'
 import { getEntryElementId, listStepFields, valueEditingSteps, findFirstFormLocation } from './field-index.ts'
 import type { FieldEntry, Step } from '../form/step.ts'
 import { backingStores } from './backing-store/stores.ts'
@@ -25,7 +25,7 @@ const factsOf = (path: string): ChartSetting[] =>
   catalogs.flatMap((catalog) => findChartSetting(catalog, keysOf(path)) ?? [])
 
 test('steps are in order', () => {
-  expect(steps.map(({ id }) => id)).toEqual([
+  expect(wizardStepOutlines.map(({ id }) => id)).toEqual([
     'start',
     'distro',
     'backing-store',
@@ -50,7 +50,10 @@ const titlesOf = ({ groups }: Step): string[] =>
   ])
 
 test('titles begin with a letter, and have no full stop', () => {
-  for (const title of [...steps.map((step) => step.title), ...valueEditingSteps.flatMap(titlesOf)])
+  for (const title of [
+    ...wizardStepOutlines.map((step) => step.title),
+    ...valueEditingSteps.flatMap(titlesOf),
+  ])
     expect.soft(title).toMatch(/^[A-Za-z].*[^.]$/)
 })
 
@@ -101,7 +104,7 @@ test('every setting is edited in one step', () => {
   expect([...places].filter(([, found]) => found.size > 1).map(([path]) => path)).toEqual([])
 })
 
-const storePaths = backingStores.flatMap(({ enabled, path }) => [enabled, path])
+const storePaths = backingStores.flatMap(({ enabledPath, settingsPath }) => [enabledPath, settingsPath])
 
 test.each(storePaths)('%s exists in a catalog', (path) => {
   expect(factsOf(path)).not.toEqual([])

@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
-import { defaultConfig, loadCatalog, type Json, type JsonObject } from '../../core/index.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
+import { defaultConfig, loadCatalog, type Json, type JsonObject, type Config } from '../../core/index.ts'
+import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { setAtPath } from '../../core/text/values/tree.ts'
-import { workloadPaths } from '../form/components.ts'
+import { podComponentPaths } from '../form/components.ts'
 import { withDottedValue } from '../form/conditions.ts'
-import { steps } from './index.ts'
+import { wizardStepOutlines } from './index.ts'
 import { countToleratedFailures } from './high-availability/failures.ts'
 import { describeOwnValues, summariseStep } from './summaries.ts'
-import type { Config } from '../../core/config.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version || !(await loadCatalog('0.36'))) throw new Error('No chart 0.36')
 
 const spread = (app: string): JsonObject => ({
@@ -55,7 +54,7 @@ const inputOf = (overrides: JsonObject) => {
 
 const linesOf = (overrides: JsonObject): Record<string, string> => {
   const { config, view } = inputOf(overrides)
-  return Object.fromEntries(steps.map(({ id }) => [id, summariseStep(id, view, config)]))
+  return Object.fromEntries(wizardStepOutlines.map(({ id }) => [id, summariseStep(id, view, config)]))
 }
 
 test('summarises the values of each step', () => {
@@ -130,14 +129,14 @@ test.each<[volume: JsonObject, line: string]>([
   [{ nfs: { server: 'files.example', path: '/data' } }, 'Your own volume'],
 ])('the data volume %j reads "%s"', (volume, line) => {
   const persistence = { dataVolume: [{ name: 'data', ...volume }], volumeClaim: { enabled: false } }
-  expect(lineOf('persistence', { [`${workloadPaths.controlPlane}.persistence`]: persistence })).toBe(line)
+  expect(lineOf('persistence', { [`${podComponentPaths.controlPlane}.persistence`]: persistence })).toBe(line)
 })
 
 const pool = { 'eks.amazonaws.com/nodegroup': 'infra' }
-const etcdApart = { [`${workloadPaths.etcd}.scheduling.affinity`]: {} }
-const dnsTogether = { [workloadPaths.coredns]: { replicas: 2, topologySpreadConstraints: [] } }
+const etcdApart = { [`${podComponentPaths.etcd}.scheduling.affinity`]: {} }
+const dnsTogether = { [podComponentPaths.coredns]: { replicas: 2, topologySpreadConstraints: [] } }
 const selecting = (nodeSelector: JsonObject) => ({
-  [`${workloadPaths.controlPlane}.scheduling.nodeSelector`]: nodeSelector,
+  [`${podComponentPaths.controlPlane}.scheduling.nodeSelector`]: nodeSelector,
 })
 
 test.each<[line: string, settings: Record<string, Json>]>([
@@ -149,8 +148,8 @@ test.each<[line: string, settings: Record<string, Json>]>([
     'Pool infra, disk=ssd, dns=yes, one per node',
     {
       ...selecting(pool),
-      [`${workloadPaths.etcd}.scheduling.nodeSelector`]: { ...pool, disk: 'ssd' },
-      [`${workloadPaths.coredns}.nodeSelector`]: { dns: 'yes' },
+      [`${podComponentPaths.etcd}.scheduling.nodeSelector`]: { ...pool, disk: 'ssd' },
+      [`${podComponentPaths.coredns}.nodeSelector`]: { dns: 'yes' },
     },
   ],
 ])('the placement of several components reads "%s"', (line, settings) =>
@@ -165,7 +164,7 @@ test('a required topology spread also keeps replicas on different nodes', () => 
     labelSelector: { matchLabels: { app: 'vcluster' } },
   }
   const settings = {
-    [`${workloadPaths.controlPlane}.scheduling`]: { topologySpreadConstraints: [constraint] },
+    [`${podComponentPaths.controlPlane}.scheduling`]: { topologySpreadConstraints: [constraint] },
   }
   expect(lineOf('scheduling', settings, highlyAvailable)).toBe('One replica per node')
 })
@@ -174,8 +173,8 @@ test('CoreDNS is mentioned only if it alone may share a node', () =>
   expect(lineOf('scheduling', dnsTogether)).toBe('Any node'))
 
 test('counts the settings of pods and images', () => {
-  const image = { [`${workloadPaths.controlPlane}.image.registry`]: 'registry.example' }
-  const both = { ...image, [`${workloadPaths.controlPlane}.imagePullPolicy`]: 'Always' }
+  const image = { [`${podComponentPaths.controlPlane}.image.registry`]: 'registry.example' }
+  const both = { ...image, [`${podComponentPaths.controlPlane}.imagePullPolicy`]: 'Always' }
   expect([{}, image, both].map((settings) => lineOf('pods-and-image', settings))).toEqual([
     'Defaults',
     '1 setting',

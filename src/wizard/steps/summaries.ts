@@ -1,8 +1,9 @@
 import {
-  findViewComponents,
-  describeDataVolumes,
-  resolveDeploymentMode,
+  findRenderedClusterWorkloads,
+  getDataVolumeFacts,
+  resolveHostlessMode,
   type DerivedView,
+  type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { getDottedValue } from '../form/conditions.ts'
@@ -14,7 +15,6 @@ import { summariseWorkloads } from './workloads/step.ts'
 import { describeBackingStore } from './backing-store/choice.ts'
 import { formatQuantityWithSpace } from '../form/words.ts'
 import { describeReplicas } from './high-availability/choice.ts'
-import type { Config } from '../../core/config.ts'
 import { summarisePodPlacement } from './placement-summary.ts'
 import { describeAccess } from './access/access-question.ts'
 
@@ -51,15 +51,15 @@ export function summariseStep(stepId: string, view: DerivedView, config: Config)
 /** Describes the config for the row "Your own values" on Start: `SQLite · One replica · 50 Gi, gp3`. */
 export function describeOwnValues(view: DerivedView, config: Config): string {
   const storeTitle = describeBackingStore({ config, view })
-  const hasHostCluster = resolveDeploymentMode(config) === null
+  const hasHostCluster = resolveHostlessMode(config) === null
   if (!hasHostCluster) return storeTitle
   return [storeTitle, describeReplicas(view, config), summariseDataVolumes(view, config)].join(' · ')
 }
 
 /** Summarises the volumes that store the state: `3 × 10 Gi, gp3`. */
 function summariseDataVolumes(view: DerivedView, config: Config): string {
-  const workloads = findViewComponents(config.chart, view)
-  const { location, count, size, storageClass } = describeDataVolumes(workloads)
+  const workloads = findRenderedClusterWorkloads(config.chart, view)
+  const { location, count, size, storageClass } = getDataVolumeFacts(workloads)
   if (location.kind === 'emptyDir') return t`No volumes`
   if (location.kind === 'hostPath') return t`${location.path} on the node`
   if (location.kind === 'claim') return `${t`Existing claim`} ${location.name}`

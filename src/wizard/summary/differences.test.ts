@@ -31,7 +31,7 @@ const side = (answer: string, values: JsonObject, listed: readonly string[]) =>
   summaryWith({
     answers: [rowOf('answer', answer)],
     values,
-    alsoSet: listed.map((path) => buildSettingRow({ path: path.split('.'), value: 1 }, {})),
+    unexplainedSettings: listed.map((path) => buildSettingRow({ path: path.split('.'), value: 1 }, {})),
   })
 const [x, y] = ['a.b.x: 1 > 2', 'y: 1 > 2']
 
@@ -65,7 +65,10 @@ test.each([
     },
   })
   const alsoSet = [buildSettingRow({ path, ...part, value: '' }, {})]
-  const changes = compareSummaries(side('On', values('1'), []), { ...side('Off', values('2'), []), alsoSet })
+  const changes = compareSummaries(side('On', values('1'), []), {
+    ...side('Off', values('2'), []),
+    unexplainedSettings: alsoSet,
+  })
   expect(changes.map(({ after }) => after.title)).toEqual(['answer', ...titles])
 })
 

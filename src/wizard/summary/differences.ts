@@ -2,7 +2,7 @@ import { redact } from '../../core/cluster/secrets/index.ts'
 import { getAtPath, type JsonObject } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { SummaryRow } from './row.ts'
-import { listDifferingParts, getSettingPartId, buildSettingRow } from './settings.ts'
+import { listDifferingSettingsAndManifests, getSettingRowId, buildSettingRow } from './settings.ts'
 import type { ConfigSummary } from './summarise.ts'
 
 // Compares the summaries of two configs row by row, to show what has changed in the terms of the form. A
@@ -22,7 +22,7 @@ export function compareSummaries(before: ConfigSummary, after: ConfigSummary): r
   const settingChanges = listSettingChanges(before, after)
   const canAnswersExplainChanges = answerChanges.length > 0 && !hasPartialSetUp(before, after, settingChanges)
   if (!canAnswersExplainChanges) return [...answerChanges, ...settingChanges]
-  const unexplainedIds = collectIds([...before.alsoSet, ...after.alsoSet])
+  const unexplainedIds = collectIds([...before.unexplainedSettings, ...after.unexplainedSettings])
   const unexplainedChanges = settingChanges.filter((change) =>
     isSettingOrParentListed(change.after, unexplainedIds),
   )
@@ -89,7 +89,7 @@ function listDifferingRows(
   summary: ConfigSummary,
   { baseline }: { readonly baseline: ConfigSummary },
 ): readonly SummaryRow[] {
-  const settings = listDifferingParts(baseline.values, summary.values)
+  const settings = listDifferingSettingsAndManifests(baseline.values, summary.values)
   return settings.map((setting) => buildSettingRow(setting, summary.defaults))
 }
 
@@ -104,8 +104,8 @@ function hasPartialSetUp(
   settingChanges: readonly RowChange[],
 ): boolean {
   const changedIds = collectIds(settingChanges.map((change) => change.after))
-  const unexplainedIdsBefore = collectIds(before.alsoSet)
-  const unexplainedIdsAfter = collectIds(after.alsoSet)
+  const unexplainedIdsBefore = collectIds(before.unexplainedSettings)
+  const unexplainedIdsAfter = collectIds(after.unexplainedSettings)
   return [...unexplainedIdsBefore, ...unexplainedIdsAfter].some((id) => {
     const isUnexplainedInBoth = unexplainedIdsBefore.has(id) && unexplainedIdsAfter.has(id)
     return !isUnexplainedInBoth && !changedIds.has(id)
@@ -114,7 +114,7 @@ function hasPartialSetUp(
 
 function isSettingOrParentListed({ id, path = [] }: SummaryRow, listedIds: ReadonlySet<string>): boolean {
   const pathPrefixes = path.map((_, index) => path.slice(0, index + 1))
-  return listedIds.has(id) || pathPrefixes.some((prefix) => listedIds.has(getSettingPartId({ path: prefix })))
+  return listedIds.has(id) || pathPrefixes.some((prefix) => listedIds.has(getSettingRowId({ path: prefix })))
 }
 
 function collectIds(rows: readonly SummaryRow[]): ReadonlySet<string> {

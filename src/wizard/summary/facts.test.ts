@@ -1,12 +1,21 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
-import { buildFactRows, listReleaseNames } from './facts.ts'
-import type { ConfigPatch, Fleet } from '../../core/config.ts'
+import {
+  applyPatch,
+  defaultConfig,
+  emptyStartingPoint,
+  type ConfigPatch,
+  type Fleet,
+} from '../../core/index.ts'
+import { buildInstallationRows, listReleaseNames } from './facts.ts'
 
 const configOf = (patch: ConfigPatch) =>
-  apply(defaultConfig, { start: emptyStartingPoint, release: { name: 'shop', namespace: 'team' }, ...patch })
+  applyPatch(defaultConfig, {
+    start: emptyStartingPoint,
+    release: { name: 'shop', namespace: 'team' },
+    ...patch,
+  })
 const rowsOf = (patch: ConfigPatch) =>
-  buildFactRows(configOf(patch)).map(({ id, stepId, title, valueText, secondaryText }) =>
+  buildInstallationRows(configOf(patch)).map(({ id, stepId, title, valueText, secondaryText }) =>
     [id, stepId, `${title}: ${valueText}`, secondaryText].filter(Boolean),
   )
 

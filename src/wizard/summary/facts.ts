@@ -1,14 +1,14 @@
 import {
-  resolveDeploymentMode,
-  getActiveFleet,
+  resolveHostlessMode,
+  getFleetIfSupported,
   resolveInstaller,
   installerTraitsById,
+  type Config,
 } from '../../core/index.ts'
 import { pluralSuffix, t, translate } from '../../i18n/index.ts'
 import { intents, licences, platforms } from '../form/conditions.ts'
 import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
 import type { SummaryRow } from './row.ts'
-import type { Config } from '../../core/config.ts'
 
 // Describes for the summary what a config holds besides its Helm values: the names of the virtual clusters,
 // the host cluster, the installer, the starting point and the accepted findings.
@@ -19,7 +19,7 @@ interface TitledOption {
 }
 
 /** Builds the rows for the summary's section "Installation". Rows without a value are left out. */
-export function buildFactRows(config: Config): readonly SummaryRow[] {
+export function buildInstallationRows(config: Config): readonly SummaryRow[] {
   const { cluster } = config
   const installerTitle = installerTraitsById[resolveInstaller(config).tool].title
   const isPurposeConfirmed = cluster.confirmed?.includes('purpose')
@@ -51,14 +51,14 @@ export function buildFactRows(config: Config): readonly SummaryRow[] {
  * share the values.
  */
 export function listReleaseNames({ cluster, release }: Config): readonly string[] {
-  const fleet = getActiveFleet(cluster)
+  const fleet = getFleetIfSupported(cluster)
   const hasListedNames = fleet?.kind === 'several' && fleet.names.length > 0
   return hasListedNames ? fleet.names : [release.name]
 }
 
 function buildNamesRow(config: Config): SummaryRow {
   const { name, namespace } = config.release
-  const fleet = getActiveFleet(config.cluster)
+  const fleet = getFleetIfSupported(config.cluster)
   if (!fleet) {
     return {
       id: 'names',
@@ -76,7 +76,7 @@ function buildNamesRow(config: Config): SummaryRow {
 function describeHost(config: Config): string {
   const { platform, kubeVersion, nodes: nodeCount, zones: zoneCount } = config.cluster
   // Standalone and Docker have no host cluster, so the platform does not apply.
-  const hasHostCluster = resolveDeploymentMode(config) === null
+  const hasHostCluster = resolveHostlessMode(config) === null
   const parts: string[] = []
   if (hasHostCluster) parts.push(translateOptionTitle(platforms, platform))
   if (kubeVersion) parts.push(kubeVersion)

@@ -1,14 +1,20 @@
 import { expect, test } from 'vitest'
 import { redact } from '../../core/cluster/secrets/index.ts'
-import { apply, decodeLink, defaultConfig, encodeLink, type JsonObject } from '../../core/index.ts'
+import {
+  applyPatch,
+  decodeLink,
+  defaultConfig,
+  encodeLink,
+  type JsonObject,
+  type Config,
+} from '../../core/index.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
-import { withOwnSecrets } from './keep-secrets.ts'
-import type { Config } from '../../core/config.ts'
+import { fillReceivedWithLocalSecrets } from './keep-secrets.ts'
 
 const secret = 'x7Kq92LmPz4w'
 const configOf = (overrides: JsonObject): Config => ({ ...defaultConfig, overrides })
 const taken = (link: JsonObject, own: JsonObject): JsonObject =>
-  withOwnSecrets(configOf(link), configOf(own)).overrides
+  fillReceivedWithLocalSecrets(configOf(link), configOf(own)).overrides
 
 test.each<(host: string) => JsonObject>([
   (host) => ({ dataSource: `mysql://u:${secret}@${host}/d` }),
@@ -36,7 +42,7 @@ test('a link cannot make a secret public', () => {
     text: 'a:\n  password: &a REPLACE-ME\nlabel: *a\n',
     notSecret: [{ path: ['a', 'password'], value: 'REPLACE-ME' }],
   }
-  const config = withOwnSecrets(marked, configOf(own))
+  const config = fillReceivedWithLocalSecrets(marked, configOf(own))
   expect(config.overrides).toEqual({ a: { password: secret }, label: 'REPLACE-ME' })
   expect(viewOf(config).valuesYaml).not.toContain('*a')
   const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
@@ -61,9 +67,9 @@ test('the address of a secret in a list is that list, not its section', () => {
 test('the running release gets its own secrets back, if the reader has it too', () => {
   const [values, wanted] = [{ a: { password: secret } }, { a: { password: 'Yk8tiger3z' } }]
   const running = (previous: JsonObject, overrides: JsonObject) =>
-    apply(configOf(overrides), { cluster: { previous: { chart: '0.35', values: previous } } })
+    applyPatch(configOf(overrides), { cluster: { previous: { chart: '0.35', values: previous } } })
   const link = running(redact(values).values, redact(wanted).values)
-  expect(withOwnSecrets(link, running(values, wanted))).toEqual(running(values, wanted))
-  expect(withOwnSecrets(link, configOf(wanted))).toEqual(running(redact(values).values, wanted))
-  expect(withOwnSecrets(configOf({}), running(values, wanted)).cluster.previous).toBeNull()
+  expect(fillReceivedWithLocalSecrets(link, running(values, wanted))).toEqual(running(values, wanted))
+  expect(fillReceivedWithLocalSecrets(link, configOf(wanted))).toEqual(running(redact(values).values, wanted))
+  expect(fillReceivedWithLocalSecrets(configOf({}), running(values, wanted)).cluster.previous).toBeNull()
 })

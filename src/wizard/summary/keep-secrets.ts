@@ -1,14 +1,14 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
 import {
-  apply,
+  applyPatch,
   applyEditToValues,
   isSameJson,
   getAtPath,
   type JsonObject,
   type Path,
   toSetOrUnsetEdit,
+  type Config,
 } from '../../core/index.ts'
-import type { Config } from '../../core/config.ts'
 
 // A share link has placeholders instead of secrets. When the user opens a link that comes back to them, this
 // puts their own secrets in again. It does so only where the surrounding settings are unchanged, so that a
@@ -72,7 +72,7 @@ function copyLocalSecretsIfRedactable(
 /**
  * Replaces the placeholders in a received config by the secrets of the local config, wherever that is safe.
  */
-export function withOwnSecrets(receivedConfig: Config, localConfig: Config): Config {
+export function fillReceivedWithLocalSecrets(receivedConfig: Config, localConfig: Config): Config {
   const notSecretMarks = localConfig.notSecret
   const overrides = copyLocalSecretsIfRedactable(
     receivedConfig.overrides,
@@ -80,10 +80,10 @@ export function withOwnSecrets(receivedConfig: Config, localConfig: Config): Con
     notSecretMarks,
   )
   const runningRelease = receivedConfig.cluster.previous
-  if (!runningRelease) return apply(receivedConfig, { overrides })
+  if (!runningRelease) return applyPatch(receivedConfig, { overrides })
 
   // The values of the release that is running now may have secrets, too.
   const localRunningValues = localConfig.cluster.previous?.values ?? {}
   const values = copyLocalSecretsIfRedactable(runningRelease.values, localRunningValues, notSecretMarks)
-  return apply(receivedConfig, { overrides, cluster: { previous: { ...runningRelease, values } } })
+  return applyPatch(receivedConfig, { overrides, cluster: { previous: { ...runningRelease, values } } })
 }

@@ -42,7 +42,7 @@ test('only YAML of several lines becomes a code block, inside its list item', ()
     rowOf('Size', '5Gi', { isCode: true }),
     rowOf('Text', 'a\nb'),
   ]
-  expect(formatSummaryMarkdown(summaryWith({ alsoSet }))).toBe(`## shop
+  expect(formatSummaryMarkdown(summaryWith({ unexplainedSettings: alsoSet }))).toBe(`## shop
 
 ### Also set
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../core/index.ts'
+import { applyPatch, type Config } from '../../core/index.ts'
 import {
   acted,
   charts,
@@ -10,10 +10,9 @@ import {
   typed,
   typedText,
 } from '../actions/wander.fixture.ts'
-import { writeLensValue } from '../form/field-value.ts'
+import { buildLensEdits } from '../form/field-value.ts'
 import { questions } from '../questions/index.ts'
 import { replayAnswers } from './replay.ts'
-import type { Config } from '../../core/config.ts'
 
 const start = clicked(firstVisit(), 'platform: eks')
 
@@ -23,7 +22,7 @@ const start = clicked(firstVisit(), 'platform: eks')
 function filled(config: Config, title: string, text: string): Config {
   const entry = shownEntries(inputOf(config)).find((other) => other.title === title)
   if (!entry || !('path' in entry)) throw new Error(`No field ${title}`)
-  return acted(config, { type: 'field', edits: (input) => writeLensValue(entry, input, text) })
+  return acted(config, { type: 'field', edits: (input) => buildLensEdits(entry, input, text) })
 }
 
 /** The rows that a summary would show. Fails unless the replay reproduces the values. */
@@ -62,14 +61,14 @@ test("the step's line states the node pool, but not its taint", () => {
 })
 
 test('the texts of an answer are replayed', () => {
-  const [host] = questions.find(({ id }) => id === 'api-access')?.texts ?? []
+  const [host] = questions.find(({ id }) => id === 'api-access')?.textInputs ?? []
   const ingress = host && typedText(clicked(start, 'api-access: ingress'), host, 'api.shop.example')
   expect(ingress && statedIn(ingress)).toEqual([expect.stringMatching(/^API access: .*api\.shop\.example/)])
 })
 
 test('the replay leaves out what no row describes, also from the text of the file', () => {
   const own = typed(start, 'policies.resourceQuota.quota', { 'requests.cpu': 3 })
-  const config = apply(own, { text: 'logging:\n  encoding: json\n' })
+  const config = applyPatch(own, { text: 'logging:\n  encoding: json\n' })
   const { result, rows } = replayAnswers(inputOf(config), charts)
   expect(result.view.minimalOverrides).toEqual(inputOf(start).view.minimalOverrides)
   expect(rows.filter(({ id }) => id === 'preset' || id.startsWith('policies.'))).toEqual([])

@@ -1,17 +1,16 @@
-import { isSameJson } from '../../core/index.ts'
+import { isSameJson, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../actions/question-input.ts'
 import { writeAnswer } from '../actions/choose.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { writeLensValue } from '../form/field-value.ts'
+import { buildLensEdits } from '../form/field-value.ts'
 import type { ConfigCondition, FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
-import { writeStartingPoint } from '../steps/start/write.ts'
+import { generateStartingPointFile } from '../steps/start/write.ts'
 import type { SummaryRow } from './row.ts'
 import { formatSettingValue, withComponentPrefix } from './settings.ts'
-import type { Config } from '../../core/config.ts'
 
 // Finds out how much of a config the wizard's answers explain. It starts again from the starting point (the
 // ready-made configuration that the user began with), and gives the same answers. The summary then lists each
@@ -28,7 +27,7 @@ interface ReplayAction {
 }
 
 type Question = (typeof questions)[number]
-type QuestionTextInput = NonNullable<Question['texts']>[number]
+type QuestionTextInput = NonNullable<Question['textInputs']>[number]
 
 /** All fields of the form, each with the summary options of its question. */
 const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
@@ -63,7 +62,7 @@ export function replayAnswers(
 }
 
 function resetToStartingPoint(config: Config): Config {
-  const { text, values } = writeStartingPoint(config.start, config)
+  const { text, values } = generateStartingPointFile(config.start, config)
   // A starting point remembers the file that it produced, which is also the current file here.
   const start = { ...config.start, text }
   return { ...config, overrides: values, text, start }
@@ -122,7 +121,7 @@ function listAnswerChanges(
   userState: FormState,
   charts: LoadedCharts,
 ): readonly ConfigChange[] {
-  const { read: readAnswer, summary: summaryOptions, texts: textInputs = [] } = question
+  const { read: readAnswer, summary: summaryOptions, textInputs = [] } = question
   const answer = readAnswer(userState)
   const repeatAnswer: ConfigChange = (replayState) => {
     if (answer === null || readAnswer(replayState) === answer) return replayState.config
@@ -168,7 +167,7 @@ function buildLensAction(
   const repeatFieldValue: ConfigChange = (replayState) => {
     const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
     if (isSameJson(replayedValue, fieldValue)) return replayState.config
-    return applyEditsToConfig(replayState, writeLensValue(field, replayState, fieldValue))
+    return applyEditsToConfig(replayState, buildLensEdits(field, replayState, fieldValue))
   }
   const row = {
     id: getEntryElementId(field),

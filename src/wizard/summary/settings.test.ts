@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Json, JsonObject } from '../../core/index.ts'
 import { withDottedValue } from '../form/conditions.ts'
-import { listDifferingParts, buildSettingRow, withComponentPrefix } from './settings.ts'
+import { listDifferingSettingsAndManifests, buildSettingRow, withComponentPrefix } from './settings.ts'
 
 test('the differing parts are changed, added and removed values', () =>
-  expect(listDifferingParts({ a: 1, b: [1], c: 'x', d: 'x' }, { a: 2, b: [1, 2], d: 'x', e: null })).toEqual([
+  expect(
+    listDifferingSettingsAndManifests({ a: 1, b: [1], c: 'x', d: 'x' }, { a: 2, b: [1, 2], d: 'x', e: null }),
+  ).toEqual([
     { path: ['a'], value: 2 },
     { path: ['b'], value: [1, 2] },
     { path: ['e'], value: null },
@@ -16,7 +18,7 @@ describe('a text of manifests', () => {
   const [a = '', b = '', c = ''] = ['a', 'b', 'c'].map((name) => `kind: Job\nmetadata:\n  name: ${name}\n`)
   const edited = `${b}spec: {}\n`
   const partsOf = (before: string, after: string) =>
-    listDifferingParts({ deploy: { manifests: before } }, { deploy: { manifests: after } })
+    listDifferingSettingsAndManifests({ deploy: { manifests: before } }, { deploy: { manifests: after } })
 
   test.each([`${edited}---\n${c}`, `---\n${edited}---\n${c.trim()}`])('is compared by document: %j', (text) =>
     expect(partsOf(`${a}---\n${b}---\n${c}`, text)).toEqual([

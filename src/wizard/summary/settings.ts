@@ -18,7 +18,7 @@ import type { SummaryRow } from './row.ts'
 // manifests is split, so that only the manifests that differ are shown.
 
 /** What one row shows: a whole setting, or one manifest of a setting that holds several. */
-export interface SettingPart {
+export interface SettingOrManifest {
   readonly path: Path
   /** The kind and name of the manifest: `CronJob/backup`. Unset for a whole setting. */
   readonly manifestKey?: string
@@ -29,11 +29,11 @@ export interface SettingPart {
 const kindEndPattern = /[/\n]/
 
 /** Builds the row for a setting or manifest. */
-export function buildSettingRow(setting: SettingPart, defaults: JsonObject): SummaryRow {
+export function buildSettingRow(setting: SettingOrManifest, defaults: JsonObject): SummaryRow {
   const { path, manifestKey, value } = setting
   const field = findFormField(path)
   const row = {
-    id: getSettingPartId(setting),
+    id: getSettingRowId(setting),
     title: formatRowTitle(setting, field),
     valueText: value === undefined ? describeUnsetValue(path, defaults) : formatSettingValue(value),
     stepId: field?.stepId ?? 'settings',
@@ -44,7 +44,7 @@ export function buildSettingRow(setting: SettingPart, defaults: JsonObject): Sum
   return field ? { ...row, secondaryText: manifestKey ?? formatPath(path) } : row
 }
 
-export function getSettingPartId({ path, manifestKey }: Omit<SettingPart, 'value'>): string {
+export function getSettingRowId({ path, manifestKey }: Omit<SettingOrManifest, 'value'>): string {
   return JSON.stringify([path, manifestKey])
 }
 
@@ -52,7 +52,10 @@ export function getSettingPartId({ path, manifestKey }: Omit<SettingPart, 'value
  * Lists the settings and manifests of `actual` that differ from `expected`. Whatever `actual` lacks is listed
  * with the value undefined.
  */
-export function listDifferingParts(expected: JsonObject, actual: JsonObject): readonly SettingPart[] {
+export function listDifferingSettingsAndManifests(
+  expected: JsonObject,
+  actual: JsonObject,
+): readonly SettingOrManifest[] {
   return diffValues(expected, actual).flatMap(({ path, before: expectedValue, after: actualValue }) => {
     const actualSetting = { path, value: actualValue }
     const differences = compareManifests({ path, value: expectedValue }, actualSetting)
@@ -62,10 +65,13 @@ export function listDifferingParts(expected: JsonObject, actual: JsonObject): re
 }
 
 /** Lists the changed and removed manifests, and then the added ones. */
-function compareManifests(expectedSetting: SettingPart, actualSetting: SettingPart): readonly SettingPart[] {
+function compareManifests(
+  expectedSetting: SettingOrManifest,
+  actualSetting: SettingOrManifest,
+): readonly SettingOrManifest[] {
   const expectedById = indexManifests(expectedSetting)
   const actualById = indexManifests(actualSetting)
-  const differences: SettingPart[] = []
+  const differences: SettingOrManifest[] = []
   for (const [id, expected] of expectedById) {
     const actualValue = actualById.get(id)?.value
     if (!isSameJson(expected.value, actualValue)) differences.push({ ...expected, value: actualValue })
@@ -78,17 +84,17 @@ function compareManifests(expectedSetting: SettingPart, actualSetting: SettingPa
 }
 
 /** Returns the manifests of a setting by row ID. A setting that cannot be split is its own only entry. */
-function indexManifests(setting: SettingPart): ReadonlyMap<string, SettingPart> {
+function indexManifests(setting: SettingOrManifest): ReadonlyMap<string, SettingOrManifest> {
   const manifests = splitIntoManifests(setting)
   const entries = manifests.length > 0 ? manifests : [setting]
-  return new Map(entries.map((entry) => [getSettingPartId(entry), entry]))
+  return new Map(entries.map((entry) => [getSettingRowId(entry), entry]))
 }
 
 /**
  * Splits a text into its manifests. Returns none unless their keys are unique and they add up to the whole
  * text.
  */
-function splitIntoManifests({ path, value }: SettingPart): readonly SettingPart[] {
+function splitIntoManifests({ path, value }: SettingOrManifest): readonly SettingOrManifest[] {
   if (typeof value !== 'string') return []
   const manifests = splitSettingIntoItems(path.join('.'), value)
   const areKeysUnique = new Set(manifests.map(({ key }) => key)).size === manifests.length
@@ -126,7 +132,7 @@ function findFormField(settingPath: Path): FormField | null {
  * Starts with the field's title, or else the path. The keys below the field and the kind of the manifest
  * follow: `Extra host manifests: CronJob`.
  */
-function formatRowTitle({ path, manifestKey }: SettingPart, field: FormField | null): string {
+function formatRowTitle({ path, manifestKey }: SettingOrManifest, field: FormField | null): string {
   const titleParts: string[] = []
   if (field) {
     const keysBelowField = path.slice(field.path.length)

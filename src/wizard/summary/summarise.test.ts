@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   diffValues,
   type Json,
   emptyStartingPoint,
   toSetOrUnsetEdit,
+  type Config,
 } from '../../core/index.ts'
 import { isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
 import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
@@ -13,7 +14,6 @@ import { getDottedValue } from '../form/conditions.ts'
 import { compareSummaries } from './differences.ts'
 import { formatSummaryMarkdown } from './markdown.ts'
 import { summariseConfig } from './summarise.ts'
-import type { Config } from '../../core/config.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'
@@ -30,7 +30,7 @@ const changes = (from: Config, to: Config): readonly string[] =>
 test('says what was decided, also to a reader who has only the values', () => {
   const hourly = typed(backedUp, manifests, template.replace('0 3 * * *', '0 * * * *'))
   const fleet = { kind: 'several', names: ['payments', 'search'], repository: '' } as const
-  expect(textOf(apply(hourly, { start: emptyStartingPoint, cluster: { tool: 'flux', fleet } })))
+  expect(textOf(applyPatch(hourly, { start: emptyStartingPoint, cluster: { tool: 'flux', fleet } })))
     .toMatchInlineSnapshot(`
     "## payments, search
 
@@ -80,7 +80,7 @@ test("an answer that equals its step's line is stated once", () => {
 })
 
 test.each(['docker', 'standalone'] as const)('with %s, steps about pods have no line', (tool) => {
-  const hostless = apply(defaultConfig, { cluster: { tool } })
+  const hostless = applyPatch(defaultConfig, { cluster: { tool } })
   expect(statedIn(hostless).filter((id) => id.startsWith('step/'))).toEqual(
     ['distro', 'backing-store', 'workloads', 'isolation'].map((step) => `step/${step}`),
   )
@@ -88,7 +88,7 @@ test.each(['docker', 'standalone'] as const)('with %s, steps about pods have no 
 
 test('a running virtual cluster has the summary of a new one', () => {
   const previous = { chart: '0.35', values: {} }
-  const running = apply(backedUp, { release: { isUpgrade: true }, cluster: { previous } })
+  const running = applyPatch(backedUp, { release: { isUpgrade: true }, cluster: { previous } })
   expect(summaryOf(running)).toEqual(summaryOf(backedUp))
 })
 
@@ -100,7 +100,7 @@ test('the answers explain all that a click writes', () => {
         // One replica is closest to a starting point with fewer resources, so those are listed.
         .filter((answer) => answer !== chosen && `${name}: ${answer}` !== 'failures: none')
         .flatMap((answer) =>
-          summaryOf(click(backedUp, answer)).alsoSet.map(({ id }) => `${name}: ${answer}: ${id}`),
+          summaryOf(click(backedUp, answer)).unexplainedSettings.map(({ id }) => `${name}: ${answer}: ${id}`),
         ),
     )
   expect(unexplained).toEqual([])
@@ -118,7 +118,7 @@ test('different values never have the same summary, and a comparison lists the c
   const seen = new Map([[formatSummaryMarkdown(original), resultOf(config)]])
   for (const { path, after: value } of sampleOf(diffValues({}, config.overrides), 4))
     for (const after of [otherThan(value), undefined]) {
-      const changed = apply(config, { edits: [toSetOrUnsetEdit({ path, after })] })
+      const changed = applyPatch(config, { edits: [toSetOrUnsetEdit({ path, after })] })
       const summary = summaryOf(changed)
       const text = formatSummaryMarkdown(summary)
       expect(seen.get(text) ?? resultOf(changed)).toEqual(resultOf(changed))
@@ -133,18 +133,18 @@ test('an edited backup job is not called ours, and nothing hides between manifes
   expect(edited.answers.filter(({ valueText }) => valueText.startsWith('Your own manifest'))).toMatchObject([
     { id: 'etcd-backups', secondaryText: 'Daily at 03:00 to S3, 14 kept', isImplied: false },
   ])
-  expect(edited.alsoSet.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
+  expect(edited.unexplainedSettings.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
   const hidden = template.replace('\n---\n', '\n--- {kind: Hidden}\n').replace('Forbid', 'Allow')
   expect(textOf(typed(backedUp, manifests, hidden))).toContain('kind: Hidden')
 })
 
 test("a manifest of the user beside ours does not make ours the user's own", () => {
   const own = `${template}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ours\n`
-  const { answers, alsoSet } = summaryOf(
+  const { answers, unexplainedSettings } = summaryOf(
     typed(typed(backedUp, manifests, own), 'plugin.ours.config.copy', template.replace('Forbid', 'Allow')),
   )
   expect(answers).toEqual(summaryOf(backedUp).answers)
-  expect(alsoSet.map(({ title }) => title)).toEqual([
+  expect(unexplainedSettings.map(({ title }) => title)).toEqual([
     'Extra host manifests: ConfigMap',
     expect.stringContaining('copy'),
   ])
@@ -156,7 +156,10 @@ test('differences are answers, and the settings that those do not explain', () =
   )
   const changed = typed(clicked(backedUp, 'failures: two', 'zones-etcd: always'), 'telemetry.enabled', false)
   expect(
-    changes(apply(backedUp, { cluster: { tool: 'argo-cd' } }), apply(changed, { cluster: { tool: 'flux' } })),
+    changes(
+      applyPatch(backedUp, { cluster: { tool: 'argo-cd' } }),
+      applyPatch(changed, { cluster: { tool: 'flux' } }),
+    ),
   ).toMatchInlineSnapshot(`
     [
       "High availability: One node may fail > Two nodes may fail",

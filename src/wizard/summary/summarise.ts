@@ -1,23 +1,23 @@
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import {
-  resolveDeploymentMode,
+  resolveHostlessMode,
   isUneditedManifest,
   type JsonObject,
   memoizePerObject,
+  type Config,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { type LoadedCharts, buildFormState } from '../actions/question-input.ts'
 import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { splitSettingIntoItems } from '../set-ups/items.ts'
-import { steps } from '../steps/index.ts'
-import { findNearestStart } from '../steps/start/recognise.ts'
+import { wizardStepOutlines } from '../steps/index.ts'
+import { findNearestPreset } from '../steps/start/recognise.ts'
 import { summariseStep } from '../steps/summaries.ts'
-import { listReleaseNames, buildFactRows } from './facts.ts'
+import { listReleaseNames, buildInstallationRows } from './facts.ts'
 import { replayAnswers } from './replay.ts'
 import type { SummaryRow } from './row.ts'
-import { listDifferingParts, type SettingPart, buildSettingRow } from './settings.ts'
-import type { Config } from '../../core/config.ts'
+import { listDifferingSettingsAndManifests, type SettingOrManifest, buildSettingRow } from './settings.ts'
 
 // Summarises a config for a reviewer. It lists the answers that the user gave in the wizard, and under "Also
 // set" every setting that those answers do not explain. An answer that follows from other answers or from the
@@ -26,13 +26,13 @@ import type { Config } from '../../core/config.ts'
 /** A config described in the terms of the form, without secrets. */
 export interface ConfigSummary {
   readonly title: string
-  readonly count: number
+  readonly clusterCount: number
   readonly answers: readonly SummaryRow[]
   /**
    * The settings that the answers do not explain, including those that an answer would write but the values
    * lack.
    */
-  readonly alsoSet: readonly SummaryRow[]
+  readonly unexplainedSettings: readonly SummaryRow[]
   /** The summarised values, and the chart defaults. */
   readonly values: JsonObject
   readonly defaults: JsonObject
@@ -64,16 +64,16 @@ export function summariseConfig(
 
   // Replay the answers on the starting point. What still differs afterwards is not explained by the answers.
   const { result: replayedState, rows: replayedRows } = replayAnswers(state, charts)
-  const unexplainedSettings = listDifferingParts(replayedState.view.minimalOverrides, values)
+  const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
 
   const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
-  const installationRows = buildFactRows({ ...config, start: state.config.start })
+  const installationRows = buildInstallationRows({ ...config, start: state.config.start })
   const names = listReleaseNames(config)
   return {
     title: names.join(', '),
-    count: names.length,
+    clusterCount: names.length,
     answers: [...withStepRows(state, answerRows), ...installationRows],
-    alsoSet: unexplainedSettings.map((setting) => buildSettingRow(setting, defaults)),
+    unexplainedSettings: unexplainedSettings.map((setting) => buildSettingRow(setting, defaults)),
     values,
     defaults,
   }
@@ -86,13 +86,13 @@ export function groupSummaryRows(summary: ConfigSummary): readonly SummarySectio
     title,
     rows: listedAnswers.filter((row) => getSectionTitle(row) === title),
   }))
-  const sections = [...answerSections, { title: t`Also set`, rows: summary.alsoSet }]
+  const sections = [...answerSections, { title: t`Also set`, rows: summary.unexplainedSettings }]
   return sections.filter(({ rows }) => rows.length > 0)
 }
 
 function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
   if (installationStepIds.has(stepId)) return t`Installation`
-  const isStepOptional = steps.find((step) => step.id === stepId)?.isOptional
+  const isStepOptional = wizardStepOutlines.find((step) => step.id === stepId)?.isOptional
   return isStepOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
 }
 
@@ -113,7 +113,7 @@ function asNewCluster(config: Config): Config {
     cluster: { ...config.cluster, previous: null },
   }
   // The replay generates the file of the starting point itself, so no text is needed here.
-  const startingPoint = { ...findNearestStart(newClusterConfig), text: '' }
+  const startingPoint = { ...findNearestPreset(newClusterConfig), text: '' }
   return { ...newClusterConfig, start: startingPoint }
 }
 
@@ -123,7 +123,7 @@ function asNewCluster(config: Config): Config {
  */
 function refineAnswerRows(
   rows: readonly SummaryRow[],
-  unexplainedSettings: readonly SettingPart[],
+  unexplainedSettings: readonly SettingOrManifest[],
 ): readonly SummaryRow[] {
   const listedGroups = collectListedGroups(rows)
   return rows.map((row) => {
@@ -165,7 +165,7 @@ function toEditedManifestRow(row: SummaryRow): SummaryRow {
  * Checks whether the user has edited a manifest that a question generates, such as the CronJob for backups,
  * so that no version of the wizard would write it like this.
  */
-function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingPart[]): boolean {
+function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingOrManifest[]): boolean {
   // A set-up is a feature that takes several settings. For each setting, it can tell which manifests are its
   // own.
   const setUp = setUps.find(({ question }) => question?.questionId === questionId)
@@ -184,9 +184,9 @@ function hasEditedManifest(questionId: string, unexplainedSettings: readonly Set
 /** Orders the answers by wizard step, and puts the step row in front of each step's answers. */
 function withStepRows(state: FormState, answerRows: readonly SummaryRow[]): readonly SummaryRow[] {
   const rows: SummaryRow[] = []
-  for (const step of steps) {
+  for (const step of wizardStepOutlines) {
     const stepAnswers = answerRows.filter((row) => row.stepId === step.id)
-    const lacksRequiredHost = step.needsHost && resolveDeploymentMode(state.config) !== null
+    const lacksRequiredHost = step.needsHostCluster && resolveHostlessMode(state.config) !== null
     if (stepIdsWithoutStepRow.has(step.id) || lacksRequiredHost) {
       rows.push(...stepAnswers)
       continue
@@ -202,7 +202,7 @@ function withStepRows(state: FormState, answerRows: readonly SummaryRow[]): read
 }
 
 function buildStepRow(
-  { id, title }: (typeof steps)[number],
+  { id, title }: (typeof wizardStepOutlines)[number],
   stepAnswers: readonly SummaryRow[],
   state: FormState,
 ): SummaryRow {

@@ -12,9 +12,9 @@ export const rowOf = (id: string, words: string, rest: Partial<SummaryRow> = {})
 
 export const summaryWith = (parts: Partial<ConfigSummary>): ConfigSummary => ({
   title: 'shop',
-  count: 1,
+  clusterCount: 1,
   answers: [],
-  alsoSet: [],
+  unexplainedSettings: [],
   values: {},
   defaults: {},
   ...parts,

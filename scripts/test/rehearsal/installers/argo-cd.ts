@@ -1,11 +1,11 @@
 import { deepStrictEqual, equal } from 'node:assert/strict'
 import { parse, stringify } from 'yaml'
-import { getInstallerOfDownload } from '../../../../src/core/exchange/installers/tools.ts'
+import { getConfiguredInstaller } from '../../../../src/core/exchange/installers/tools.ts'
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import {
-  apply,
+  applyPatch,
   applyEditToValues,
-  toFleetNamespace,
+  addVclusterPrefix,
   type Json,
   type JsonObject,
   toSetOrUnsetEdit,
@@ -17,7 +17,7 @@ import { splitDottedPath } from '../../../../src/core/text/values/tree.ts'
 import { typed, viewOf } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
 import { allPresets } from '../../../../src/wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../../../../src/wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../../../src/wizard/steps/start/write.ts'
 import { waitFor } from '../programs.ts'
 import { assertSynced, commitAll, installTeams, runningState } from './argo-user.ts'
 import {
@@ -66,7 +66,9 @@ async function installOne(checkout: Checkout, form: Config): Promise<string> {
 
 /** Sets each value that the user must fill in, such as the name of a volume claim, to a dummy. */
 const withOpenValues = (form: Config): Config =>
-  apply(form, { edits: viewOf(form).valuesToFill.map(({ path }) => ({ op: 'set', path, value: 'own' })) })
+  applyPatch(form, {
+    edits: viewOf(form).valuesToFill.map(({ path }) => ({ op: 'set', path, value: 'own' })),
+  })
 
 /**
  * A scenario in which the Application of each form must become Synced. All forms are published before the
@@ -165,7 +167,7 @@ spec:
 `
 
 const memberOf = (form: Config, name: string): Config =>
-  apply(formFor(form, name), {
+  applyPatch(formFor(form, name), {
     cluster: { tool: 'argo-cd', fleet: { kind: 'several', names: [name], repository: '' } },
   })
 
@@ -176,7 +178,7 @@ export const argoScenarios: InstallerScenarios = {
       .map(({ id }) => ({
         ...small,
         text: '',
-        overrides: writeStartingPoint({ presetId: id, presetOptions: [] }, small).values,
+        overrides: generateStartingPointFile({ presetId: id, presetOptions: [] }, small).values,
       }))
       .map(withOpenValues),
   ),
@@ -201,7 +203,7 @@ export const argoScenarios: InstallerScenarios = {
     const [name = '', ...others] = ['a', 'b', 'c'].map(checkout.newName)
     const form = withPassword(exposed({ spec: { type: 'NodePort' } }))
     await installTeams(checkout, form, [name, ...others])
-    for (const team of [name, ...others]) await assertSynced(checkout, toFleetNamespace(team))
+    for (const team of [name, ...others]) await assertSynced(checkout, addVclusterPrefix(team))
     const assertOthersUnchanged = await rememberObjects(checkout.client, others, kindsInUse)
     const { sections } = buildRunbook(await runbookCase(olderChart, memberOf(form, name)))
     const paste = reader(checkout)
@@ -236,11 +238,11 @@ export const argoScenarios: InstallerScenarios = {
     )
     deepStrictEqual(await states(), [`${older} 20Gi`, `${older} 6Gi`, `${older} 6Gi`])
     equal(
-      await followApply(checkout, first, (config) => apply(config, { chart: newerChart }), true),
+      await followApply(checkout, first, (config) => applyPatch(config, { chart: newerChart }), true),
       teams.map((team) => `1\t1\tvclusters/clusters/${team}.yaml`).join('\n'),
     )
     deepStrictEqual(await states(), [`${newer} 20Gi`, `${newer} 6Gi`, `${newer} 6Gi`])
-    for (const team of teams) await assertSynced(checkout, toFleetNamespace(team))
+    for (const team of teams) await assertSynced(checkout, addVclusterPrefix(team))
   },
 
   /**
@@ -254,7 +256,7 @@ export const argoScenarios: InstallerScenarios = {
     const spec = {
       project: 'default',
       source: { repoURL: gitPlaceholder, targetRevision: 'HEAD', path: 'tenant' },
-      destination: { server: 'https://kubernetes.default.svc', namespace: toFleetNamespace(name) },
+      destination: { server: 'https://kubernetes.default.svc', namespace: addVclusterPrefix(name) },
       syncPolicy: { syncOptions: ['CreateNamespace=true'] },
     }
     const objects = {
@@ -277,7 +279,7 @@ echo charts > .gitignore; helm dependency update tenant`)
     await commitOwnFiles(checkout)
     await sh(`${pipeline}; argocd app sync ${name}`)
     await upgradeTwiceAndRollBack(checkout, name, { pipeline })
-    equal(await sh(`helm list --short --namespace=${toFleetNamespace(name)}`), '')
+    equal(await sh(`helm list --short --namespace=${addVclusterPrefix(name)}`), '')
   },
 
   /** The rollback applies the old Application file, which still has selfHeal and so ends the pause. */
@@ -305,11 +307,11 @@ echo charts > .gitignore; helm dependency update tenant`)
     await installTeams(checkout, small, [name])
     edit(checkout, file, 'spec.template.spec.syncPolicy.automated', selfHeal)
     await checkout.sh(`kubectl apply -f ${file}`)
-    const ignored = [{ name: toFleetNamespace(name), jsonPointers: ['/spec/syncPolicy'] }]
+    const ignored = [{ name: addVclusterPrefix(name), jsonPointers: ['/spec/syncPolicy'] }]
     await upgradeAndGoBack(checkout, {
       name,
       file,
-      installer: getInstallerOfDownload(memberOf(small, name)),
+      installer: getConfiguredInstaller(memberOf(small, name)),
       setVersion: (version) => edit(checkout, `vclusters/clusters/${name}.yaml`, 'version', version),
       async setPaused(isPaused) {
         edit(checkout, file, 'spec.ignoreApplicationDifferences', isPaused ? ignored : undefined)

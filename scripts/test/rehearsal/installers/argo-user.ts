@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict'
-import { toFleetNamespace } from '../../../../src/core/index.ts'
+import { addVclusterPrefix } from '../../../../src/core/index.ts'
 import { retry } from '../programs.ts'
 import { type Checkout, followSteps } from './checkout.ts'
 import { filesForTeams, printedCommands } from './form.ts'
@@ -21,7 +21,7 @@ export async function assertSynced({ sh }: Checkout, application: string): Promi
  */
 export async function runningState({ sh }: Checkout, name: string): Promise<readonly string[]> {
   const get = (kind: string, field: string) =>
-    `kubectl get ${kind} -n ${toFleetNamespace(name)} -o 'jsonpath={.items[*].${field}} '`
+    `kubectl get ${kind} -n ${addVclusterPrefix(name)} -o 'jsonpath={.items[*].${field}} '`
   const size = 'spec.resources.requests.storage'
   const output = await sh(
     [
@@ -40,7 +40,7 @@ export async function installTeams(
   teams: readonly string[],
 ): Promise<void> {
   const delivery = filesForTeams(form, 'argo-cd', teams)
-  const applications = teams.map(toFleetNamespace).join(' ')
+  const applications = teams.map(addVclusterPrefix).join(' ')
   await checkout.publish(form, teams)
   await followSteps(checkout, delivery)
   await retry(() => checkout.sh(`kubectl get applications -n argocd ${applications}`))

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { getFleetRepositoryUrl } from '../../../../src/core/exchange/installers/fleet/writer.ts'
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
@@ -41,7 +41,7 @@ export const gitPlaceholder = getFleetRepositoryUrl({ kind: 'several', names: []
 export type InstallerScenarios = Readonly<Record<string, (checkout: Checkout) => Promise<void>>>
 
 async function removeClusters(client: LabClient, names: readonly string[]): Promise<void> {
-  const namespaces = names.map(toFleetNamespace)
+  const namespaces = names.map(addVclusterPrefix)
   for (const namespace of namespaces) await removeNamespace(client, namespace)
   for (const kind of ['clusterroles', 'clusterrolebindings']) {
     const path = `/apis/rbac.authorization.k8s.io/v1/${kind}`

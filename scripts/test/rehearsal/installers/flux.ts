@@ -1,6 +1,6 @@
 import { deepStrictEqual, equal, match, rejects } from 'node:assert/strict'
 import { parse, parseAllDocuments } from 'yaml'
-import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
 import { blocksOfStep, planBetween } from '../../../../src/core/operate/plan/plan-between.fixture.ts'
 import { commandsIn } from '../../../../src/core/operate/runbook/stores/stand-ins.fixture.ts'
@@ -54,7 +54,7 @@ async function assertRelease(
   object: string,
   chart = config.chart,
 ): Promise<void> {
-  const namespace = `--namespace=${toFleetNamespace(name)}`
+  const namespace = `--namespace=${addVclusterPrefix(name)}`
   assertFormValues(
     parse(await sh(`flux debug helmrelease ${object} ${namespace} --show-values`)),
     config,

@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict'
-import type { TargetId } from '../../../../src/core/exchange/installers/index.ts'
+import type { DownloadFormatId } from '../../../../src/core/exchange/installers/index.ts'
 import {
   acted,
   charts,
@@ -44,7 +44,7 @@ export const formFor = (config: Config, name: string): Config => acted(config, {
 /** The download that the page offers by default for a fleet with these names. */
 export const filesForTeams = (
   config: Config,
-  target: TargetId,
+  target: DownloadFormatId,
   names: readonly string[],
   kind: Fleet['kind'] = 'several',
 ): Delivery => delivered(config, target, { fleet: { kind, names, repository: '' } })

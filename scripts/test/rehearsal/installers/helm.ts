@@ -1,7 +1,7 @@
 import { deepStrictEqual, doesNotMatch, equal, notDeepStrictEqual, ok, rejects } from 'node:assert/strict'
 import { parse } from 'yaml'
-import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
-import { paths } from '../../../../src/core/cluster/topology/paths.ts'
+import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
+import { valuePaths } from '../../../../src/core/cluster/topology/paths.ts'
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import { getAtPath } from '../../../../src/core/text/values/tree.ts'
 import { typed } from '../../../../src/wizard/actions/wander.fixture.ts'
@@ -99,7 +99,7 @@ export const helmScenarios: InstallerScenarios = {
   async 'own-script'(checkout) {
     const { newName, publish, write, sh } = checkout
     const name = newName('team')
-    const place = `--namespace ${toFleetNamespace(name)}`
+    const place = `--namespace ${addVclusterPrefix(name)}`
     const chart = `vcluster --repo ${chartSource.repository} --version ${exactVersion(olderChart)}`
     const install = `helm install ${name} ${chart} ${place} --create-namespace --set telemetry.enabled=false`
     await publish(sqliteForm, [name])
@@ -129,7 +129,7 @@ export const helmScenarios: InstallerScenarios = {
     await sh(apply)
     await stillRuns()
     const replicas = (await revisionsOf(client, name)).map(({ config }) =>
-      getAtPath(config, paths.controlPlaneReplicas),
+      getAtPath(config, valuePaths.controlPlaneReplicas),
     )
     deepStrictEqual(replicas, [1, 1, 3, 3])
   },
@@ -151,7 +151,7 @@ export const helmScenarios: InstallerScenarios = {
     deepStrictEqual(await objectIdentities(client, [name], claimKinds), claims)
 
     await runJob(checkout, 'remove', name)
-    equal(await client.get(`/api/v1/namespaces/${toFleetNamespace(name)}`), undefined)
+    equal(await client.get(`/api/v1/namespaces/${addVclusterPrefix(name)}`), undefined)
     doesNotMatch(await sh('kubectl get clusterroles,clusterrolebindings --output=name'), new RegExp(name))
     // A pull request may be closed without ever having had a virtual cluster.
     await runJob(checkout, 'remove', name)

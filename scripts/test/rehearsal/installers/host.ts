@@ -2,8 +2,8 @@ import { deepStrictEqual, equal, rejects } from 'node:assert/strict'
 import { gunzipSync } from 'node:zlib'
 import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
 import type { ResourceQuota, Secret } from 'kubernetes-types/core/v1.js'
-import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
-import type { TargetId } from '../../../../src/core/exchange/installers/index.ts'
+import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
+import type { DownloadFormatId } from '../../../../src/core/exchange/installers/index.ts'
 import type { JsonObject } from '../../../../src/core/index.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { waitFor } from '../programs.ts'
@@ -26,7 +26,7 @@ interface Revision {
 }
 
 const pathOf = (name: string, kind: string): string =>
-  `${['statefulsets', 'deployments'].includes(kind) ? '/apis/apps/v1' : '/api/v1'}/namespaces/${toFleetNamespace(name)}/${kind}`
+  `${['statefulsets', 'deployments'].includes(kind) ? '/apis/apps/v1' : '/api/v1'}/namespaces/${addVclusterPrefix(name)}/${kind}`
 
 /** Helm's history, oldest first. */
 export async function revisionsOf(client: LabClient, name: string): Promise<readonly Revision[]> {
@@ -76,7 +76,7 @@ export async function assertInstalled(
  * a colleague's clone, must fail instead of removing the password.
  */
 export const threeTeamsWithPassword =
-  (target: TargetId) =>
+  (target: DownloadFormatId) =>
   async (checkout: Checkout): Promise<void> => {
     const { client, newName, publish, sh } = checkout
     const [form, teams] = [withPassword(sqliteForm), ['a', 'b', 'c'].map(newName)]
@@ -132,7 +132,7 @@ export async function rememberObjects(
  */
 export async function forbidServices(client: LabClient, name: string): Promise<() => Promise<unknown>> {
   const quotas = pathOf(name, 'resourcequotas')
-  await client.send('POST', '/api/v1/namespaces', { metadata: { name: toFleetNamespace(name) } })
+  await client.send('POST', '/api/v1/namespaces', { metadata: { name: addVclusterPrefix(name) } })
   equal(
     await client.send('POST', quotas, { metadata: { name: 'full' }, spec: { hard: { services: '0' } } }),
     201,

@@ -1,5 +1,5 @@
 import { deepStrictEqual, ok, rejects } from 'node:assert/strict'
-import { apply } from '../../../../src/core/index.ts'
+import { applyPatch } from '../../../../src/core/index.ts'
 import { isRecoveryStep } from '../../../../src/core/operate/plan/plan.ts'
 import type { RunbookSection } from '../../../../src/core/operate/runbook/runbook.ts'
 import { commandsIn } from '../../../../src/core/operate/runbook/stores/stand-ins.fixture.ts'
@@ -88,7 +88,7 @@ export async function upgradeTwiceAndRollBack(
   label: string,
   { pipeline, beforeUpgrade }: { pipeline?: string; beforeUpgrade?: (command: string) => Promise<unknown> },
 ): Promise<void> {
-  const steps = await planChange(checkout, label, (config) => apply(config, { chart: newerChart }))
+  const steps = await planChange(checkout, label, (config) => applyPatch(config, { chart: newerChart }))
   const findStep = (wanted: string) => steps.find(({ id }) => id === wanted)
   const listCommands = (id: string) =>
     commandsIn(findStep(id)?.blocks ?? []).filter((text) => !text.startsWith('vcluster upgrade'))

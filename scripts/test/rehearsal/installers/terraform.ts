@@ -1,9 +1,9 @@
 import { deepStrictEqual, match, ok, rejects } from 'node:assert/strict'
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
-import { terraformOverride } from '../../../../src/core/exchange/installers/terraform/install.ts'
+import { terraformOverrideCommands } from '../../../../src/core/exchange/installers/terraform/install.ts'
 import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
 import { findProgram } from '../programs.ts'
@@ -103,7 +103,7 @@ export const terraformScenarios: InstallerScenarios = {
       { name: 'live/main.tf', text: tenantsModule },
       {
         name: 'live/staging.tfvars',
-        text: `tenants = {\n  ${name} = { namespace = "${toFleetNamespace(name)}" }\n}\n`,
+        text: `tenants = {\n  ${name} = { namespace = "${addVclusterPrefix(name)}" }\n}\n`,
       },
     ])
     await commitOwnFiles(checkout)
@@ -169,10 +169,10 @@ export const terraformScenarios: InstallerScenarios = {
     const valuesFiles = files.filter(({ language }) => language === 'yaml').map((file) => file.name)
     await publish(config, [name])
     write(files)
-    await sh(terraformOverride.write(valuesFiles, olderChart))
+    await sh(terraformOverrideCommands.write(valuesFiles, olderChart))
     await sh('terraform init\nterraform validate\nterraform fmt -check\nterraform apply')
     deepStrictEqual((await objectIdentities(client, [name], ['pods'])).length, 1)
-    await sh(`${terraformOverride.remove()}\nterraform apply\nterraform plan -detailed-exitcode`)
+    await sh(`${terraformOverrideCommands.remove()}\nterraform apply\nterraform plan -detailed-exitcode`)
     await assertInstalled(client, config, [name])
     const dataIsKept = await rememberObjects(client, [name], claimKinds)
     raiseVersion('main.tf')

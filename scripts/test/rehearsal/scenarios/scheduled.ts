@@ -79,7 +79,7 @@ async function installJob(stage: Stage<Etcd>, job: Partial<BackupJob>) {
     overrides: store.values as JsonObject,
   })
   const preparation = setUps
-    .flatMap(({ listHostChecks }) => listHostChecks?.(input.view.effective, input.config) ?? [])
+    .flatMap(({ listHostChecks }) => listHostChecks?.(input.view.effectiveValues, input.config) ?? [])
     .flatMap(({ help }) =>
       help?.kind === 'preparation'
         ? help.text.replace('YOUR_KEY_ID', bucketKeys.id).replace('YOUR_KEY', bucketKeys.key)

@@ -15,14 +15,14 @@ const messages = {
 
 interface FleetMemberSelectProps {
   /** What is shown until the user selects a virtual cluster. */
-  readonly until: DefaultFleetView
+  readonly defaultView: DefaultFleetView
 }
 
 /**
  * A drop-down that selects which virtual cluster of a fleet is shown. If the default is the values that they
  * all share, those are an option too, with the empty name as its value.
  */
-export function ClusterChoice({ until: defaultView }: FleetMemberSelectProps): React.JSX.Element | null {
+export function FleetMemberSelect({ defaultView }: FleetMemberSelectProps): React.JSX.Element | null {
   const memberNames = useDeepEqualSelector(({ config }) => listFleetNames(config))
   const shownMemberName = useShownMemberName(defaultView)
   if (memberNames.length === 0) return null

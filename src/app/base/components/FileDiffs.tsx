@@ -83,7 +83,11 @@ function ColouredCode({ text }: { readonly text: string }): React.JSX.Element {
 }
 
 /** Instructions for editing the files manually, shown if no automatic edit could be verified. */
-export const Instructions = ({ sentences }: { readonly sentences: readonly string[] }): React.JSX.Element => (
+export const ManualEditInstructions = ({
+  sentences,
+}: {
+  readonly sentences: readonly string[]
+}): React.JSX.Element => (
   <div className={styles['instructions']}>
     <p>{t`There is no patch for this change. Edit your files manually:`}</p>
     <ul>

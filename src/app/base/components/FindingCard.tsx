@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { type Severity, type Finding, type Fix, formatPath } from '../../../core/index.ts'
 import type { UpgradeWorkaround } from '../../../core/cluster/changes/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { Button, classNames } from '../../../ui/Button.tsx'
+import { Button, joinClassNames } from '../../../ui/Button.tsx'
 import { messages, severityNames } from '../../../ui/messages.ts'
 import { Icon } from '../../../ui/Icon.tsx'
 import { FactSources, Tag, VisuallyHidden } from '../../../ui/Text.tsx'
@@ -68,10 +68,10 @@ const renderButtons = (actions: readonly FindingAction[], variant: 'plain' | 'qu
   ))
 
 /** A finding with its severity, reason and fixes. */
-export function FindingNote(props: FindingMessageProps): React.JSX.Element {
+export function FindingMessage(props: FindingMessageProps): React.JSX.Element {
   const { severity, title, message, team, why, docs = [], fixes = [], links = [] } = props
   return (
-    <div className={classNames(styles['note'], styles[severity])} data-severity={severity}>
+    <div className={joinClassNames(styles['note'], styles[severity])} data-severity={severity}>
       <Icon name={severity} />
       <div className={styles['words']}>
         <p className={styles['message']}>
@@ -101,7 +101,7 @@ const FixDialog = createLazyComponent(
 )
 
 /** Returns the label of the button that leads to the upgrade steps, or to the move to a new cluster. */
-export const formatWayForwardTitle = (workaround: UpgradeWorkaround): string =>
+export const formatUpgradeWorkaroundTitle = (workaround: UpgradeWorkaround): string =>
   workaround === 'steps' ? t`Show the steps` : t`Move to a new cluster`
 
 interface FindingCardProps {
@@ -134,7 +134,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
   }))
   return (
     <>
-      <FindingNote
+      <FindingMessage
         severity={finding.severity}
         title={finding.title}
         message={finding.message}
@@ -170,7 +170,7 @@ function addOtherRemedies(
   const actions = [...fixActions]
   if (upgradeWorkaround) {
     const workaroundAction = {
-      title: formatWayForwardTitle(upgradeWorkaround),
+      title: formatUpgradeWorkaroundTitle(upgradeWorkaround),
       onClick: () => navigate('install'),
     }
     // The first button is the recommended one. Upgrade steps come before the fixes, a new cluster after them.

@@ -30,7 +30,7 @@ export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.
     </>
   )
   return (
-    <Dialog title={fix.title} onClose={onClose} actions={actions} wide>
+    <Dialog title={fix.title} onClose={onClose} actions={actions} isWide>
       <p
         className={styles['lead']}
       >{t`Review the changes before you apply them. You can undo them later.`}</p>

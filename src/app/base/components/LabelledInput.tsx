@@ -17,7 +17,7 @@ interface LabelledControlRowProps {
 }
 
 /** A row around any control. The control is passed as `children`, and must have the given `id`. */
-export function LabelledInput(props: LabelledControlRowProps): React.JSX.Element {
+export function LabelledControlRow(props: LabelledControlRowProps): React.JSX.Element {
   const { id, help, error, below, ...rowProps } = props
   const ids = buildFieldIds(id)
   const errorMessage = error && (
@@ -30,23 +30,23 @@ export function LabelledInput(props: LabelledControlRowProps): React.JSX.Element
 }
 
 /** The text, the error and the event handlers of a text input. */
-export interface TextControl {
+export interface TextInputState {
   /** The text that the input shows. */
   readonly content: string
   readonly error: string | null
-  readonly change: (text: string) => void
+  readonly onChange: (text: string) => void
   readonly onBlur?: () => void
 }
 
 /** Converts the result of `useTextField` to the props of an input element. */
-export const buildInputProps = (id: string, input: TextControl) => {
+export const buildInputProps = (id: string, input: TextInputState) => {
   const hasError = input.error !== null
   return {
     id,
     value: input.content,
     invalid: hasError,
     'aria-describedby': buildFieldIds(id).describedBy({ hasError }),
-    onChange: (event: React.ChangeEvent<HTMLInputElement>) => input.change(event.target.value),
+    onChange: (event: React.ChangeEvent<HTMLInputElement>) => input.onChange(event.target.value),
     onBlur: input.onBlur,
   }
 }
@@ -58,16 +58,16 @@ export interface TextFieldAppearance extends Pick<LabelledControlRowProps, 'help
 }
 
 /** A row with a one-line text input. */
-export function LabelledText(
-  props: TextFieldAppearance & { id: string; title: string; input: TextControl },
+export function LabelledTextInput(
+  props: TextFieldAppearance & { id: string; title: string; input: TextInputState },
 ): React.JSX.Element {
   const { input, placeholder, isRequired, disabled, ...rowProps } = props
   const appearance = { placeholder, disabled, className: rowProps.wide ? styles['long'] : undefined }
   const isRequiredButEmpty = isRequired === true && input.content === ''
   const isInvalid = input.error !== null || isRequiredButEmpty
   return (
-    <LabelledInput {...rowProps} error={input.error}>
+    <LabelledControlRow {...rowProps} error={input.error}>
       <TextInput mono {...buildInputProps(rowProps.id, input)} {...appearance} invalid={isInvalid} />
-    </LabelledInput>
+    </LabelledControlRow>
   )
 }

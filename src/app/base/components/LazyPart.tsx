@@ -1,7 +1,7 @@
 import { Component, Suspense } from 'react'
 import { Button } from '../../../ui/Button.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
-import { loadFailure, reloadPage, reportLoadFailure } from '../loading/load-failure.ts'
+import { loadFailureMessages, saveWorkThenReload, reportLoadFailure } from '../loading/load-failure.ts'
 import styles from './LazyPart.module.css'
 
 interface LazyPartProps {
@@ -43,9 +43,9 @@ export class LazyPart extends Component<LazyPartProps, { readonly failed: boolea
     return (
       <div role="alert" className={styles['notice']}>
         <Icon name="error" />
-        <div className={styles['words']}>{loadFailure.text()}</div>
-        <Button size="small" onClick={() => reloadPage()}>
-          {loadFailure.reload()}
+        <div className={styles['words']}>{loadFailureMessages.text()}</div>
+        <Button size="small" onClick={() => saveWorkThenReload()}>
+          {loadFailureMessages.reload()}
         </Button>
       </div>
     )

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { t } from '../../../i18n/index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { useWizard } from '../state/store.ts'
-import { LabelledText, type TextControl } from './LabelledInput.tsx'
+import { LabelledTextInput, type TextInputState } from './LabelledInput.tsx'
 import { LazyPart } from './LazyPart.tsx'
 import { createComponentLoadedAfterPaint } from '../loading/lazy-component.tsx'
 
@@ -20,37 +20,37 @@ const fieldTexts = {
 type ReleaseField = keyof typeof fieldTexts
 
 interface ReleaseTextFieldProps {
-  readonly of: ReleaseField
+  readonly field: ReleaseField
 }
 
 const importFormBridge = () => import('../form/connect.ts')
 const TextFieldBridge = createComponentLoadedAfterPaint(importFormBridge)
 
-export function NameField({ of: field }: ReleaseTextFieldProps): React.JSX.Element {
+export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.Element {
   const fieldName = `release-${field}` as const
   const storedText = useWizard(({ config }) => config.release[field])
   // This is undefined until the user types, or until the bridge supplies the state and handlers of the form.
-  const [inputState, setInputState] = useState<TextControl>()
+  const [inputState, setInputState] = useState<TextInputState>()
 
   function handleChangeBeforeFormLoads(text: string): void {
     setInputState({
       content: text,
       error: null,
-      change: handleChangeBeforeFormLoads,
+      onChange: handleChangeBeforeFormLoads,
       // An error shows only if the text is written while the input has no focus, so it is written again.
       onBlur: () => writeReleaseField(field, text),
     })
     writeReleaseField(field, text)
   }
 
-  const initialInputState: TextControl = {
+  const initialInputState: TextInputState = {
     content: storedText,
     error: null,
-    change: handleChangeBeforeFormLoads,
+    onChange: handleChangeBeforeFormLoads,
   }
   return (
     <>
-      <LabelledText id={fieldName} {...fieldTexts[field]()} input={inputState ?? initialInputState} />
+      <LabelledTextInput id={fieldName} {...fieldTexts[field]()} input={inputState ?? initialInputState} />
       <LazyPart shouldHideInlineError>
         <TextFieldBridge name={fieldName} onStateChange={setInputState} />
       </LazyPart>
@@ -61,7 +61,7 @@ export function NameField({ of: field }: ReleaseTextFieldProps): React.JSX.Eleme
 /** Writes the name or namespace as soon as the form has loaded. */
 export function writeReleaseField(field: ReleaseField, text: string): void {
   void importFormBridge().then(
-    ({ enterEarlyText }) => enterEarlyText(`release-${field}`, text),
+    ({ enterTextTypedBeforeLoad }) => enterTextTypedBeforeLoad(`release-${field}`, text),
     reportLoadFailure,
   )
 }

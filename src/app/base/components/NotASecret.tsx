@@ -1,13 +1,12 @@
 import { createSecretsAtPathLookup } from '../../../core/cluster/secrets/index.ts'
-import { listCurrentMarks, createNotSecretMark } from '../../../core/exchange/share/index.ts'
-import { isSameJson, formatPath, memoizePerObject, type Path } from '../../../core/index.ts'
+import { listValidNotSecretMarks, createNotSecretMark } from '../../../core/exchange/share/index.ts'
+import { isSameJson, formatPath, memoizePerObject, type Path, type Config } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { dispatchEdit } from '../state/dispatch.ts'
 import { useWizard } from '../state/store.ts'
 
 import styles from './NotASecret.module.css'
-import type { Config } from '../../../core/config.ts'
 
 // The wizard detects secrets in the user's values. This file lets the user correct a false detection with a
 // "not a secret" mark. A mark has the path and value of a setting, and a `part` if it covers only a piece of
@@ -17,7 +16,7 @@ import type { Config } from '../../../core/config.ts'
  * Returns a function that lists the secrets in the value at a path of the overrides. It is cached for each
  * config.
  */
-export const createSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
+export const getSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
   createSecretsAtPathLookup(overrides, notSecret),
 )
 
@@ -25,16 +24,16 @@ export const createSecretFinder = memoizePerObject(({ overrides, notSecret }: Co
  * Shows each secret in the value at `path`, with a button that marks it as not a secret or removes that mark.
  * Renders nothing if `path` has no string or number, as for a secret in a comment.
  */
-export function NotASecret({ path }: { readonly path: Path }): React.JSX.Element | null {
+export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
   const wholeValueMark = createNotSecretMark(config.overrides, path)
   if (!wholeValueMark) return null
-  const savedMarks = listCurrentMarks(config)
+  const savedMarks = listValidNotSecretMarks(config)
   const text = String(wholeValueMark.value)
   const markedParts = savedMarks
     .filter((mark) => isSameJson(mark.path, path))
     .map((mark) => ({ mark, isMarked: true }))
-  const findSecrets = createSecretFinder(config)
+  const findSecrets = getSecretFinder(config)
   // A part that still counts as a secret comes with the mark that its button would save.
   const secretParts = findSecrets(path).map((part) => ({
     mark: { ...wholeValueMark, part },

@@ -2,12 +2,12 @@ import styles from './Page.module.css'
 
 interface PageProps {
   /** Navigation buttons or a hint. */
-  readonly foot?: React.ReactNode
+  readonly footer?: React.ReactNode
   readonly children: React.ReactNode
 }
 
 /** A view in the middle column with scrollable content and a fixed footer. */
-export function Page({ foot: footer, children }: PageProps): React.JSX.Element {
+export function Page({ footer, children }: PageProps): React.JSX.Element {
   return (
     <>
       <div className={styles['body']}>{children}</div>

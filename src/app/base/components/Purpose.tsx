@@ -1,9 +1,9 @@
-import { confirmFacts, resolvePurpose } from '../../../core/index.ts'
+import { buildConfirmingPatch, resolvePurpose } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { buildFieldIds, SelectInput } from '../../../ui/Field.tsx'
 import { intents } from '../../../wizard/form/conditions.ts'
 import { dispatchEdit } from '../state/dispatch.ts'
-import { LabelledInput } from './LabelledInput.tsx'
+import { LabelledControlRow } from './LabelledInput.tsx'
 import { useWizard } from '../state/store.ts'
 
 // The purpose of a virtual cluster, such as development or production, decides how strict the warnings are.
@@ -14,17 +14,17 @@ export function choosePurpose(purposeId: string): void {
   const purpose = intents.find(({ id }) => id === purposeId)
   if (!purpose) return
   const patch = { cluster: { intent: purpose.id } }
-  dispatchEdit((config) => confirmFacts(config, ['purpose'], patch))
+  dispatchEdit((config) => buildConfirmingPatch(config, ['purpose'], patch))
 }
 
 /**
  * The Purpose field. Until the user selects a purpose, it shows the one that follows from the starting point.
  */
-export function Purpose(): React.JSX.Element {
+export function PurposeField(): React.JSX.Element {
   const id = 'release-purpose'
   const purpose = useWizard(({ config }) => resolvePurpose(config))
   return (
-    <LabelledInput id={id} title={t`Purpose`} help={t`Decides how strict the warnings are.`}>
+    <LabelledControlRow id={id} title={t`Purpose`} help={t`Decides how strict the warnings are.`}>
       <SelectInput
         id={id}
         aria-describedby={buildFieldIds(id).help}
@@ -32,6 +32,6 @@ export function Purpose(): React.JSX.Element {
         options={intents.map(({ id: value, title }) => ({ value, label: translate(title) }))}
         onChange={({ target }) => choosePurpose(target.value)}
       />
-    </LabelledInput>
+    </LabelledControlRow>
   )
 }

@@ -6,9 +6,9 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildFieldIds, SelectInput } from '../../../ui/Field.tsx'
-import { LabelledInput } from './LabelledInput.tsx'
-import { NameField } from './NameField.tsx'
-import { Purpose } from './Purpose.tsx'
+import { LabelledControlRow } from './LabelledInput.tsx'
+import { ReleaseTextField } from './NameField.tsx'
+import { PurposeField } from './Purpose.tsx'
 import { useWizard } from '../state/store.ts'
 import { useDeploymentMode } from '../state/deployment-mode.ts'
 import { dispatchEdit } from '../state/dispatch.ts'
@@ -27,9 +27,9 @@ export function ReleaseFields(): React.JSX.Element {
   const isStandaloneOrDocker = useDeploymentMode() !== null
   return (
     <>
-      <NameField of="name" />
-      {!isStandaloneOrDocker && <NameField of="namespace" />}
-      <Purpose />
+      <ReleaseTextField field="name" />
+      {!isStandaloneOrDocker && <ReleaseTextField field="namespace" />}
+      <PurposeField />
       {isReleaseRunning && <InstallerField />}
     </>
   )
@@ -39,7 +39,7 @@ function InstallerField(): React.JSX.Element {
   const id = 'release-tool'
   const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
   return (
-    <LabelledInput id={id} title={messages.installer()} help={messages.installerHelp()}>
+    <LabelledControlRow id={id} title={messages.installer()} help={messages.installerHelp()}>
       <SelectInput
         id={id}
         aria-describedby={buildFieldIds(id).help}
@@ -47,7 +47,7 @@ function InstallerField(): React.JSX.Element {
         options={installerIds.map((value) => ({ value, label: installerTraitsById[value].title }))}
         onChange={({ target }) => chooseInstaller(target.value)}
       />
-    </LabelledInput>
+    </LabelledControlRow>
   )
 }
 

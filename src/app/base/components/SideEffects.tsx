@@ -18,7 +18,7 @@ export default function AnswerConsequences({
   answer,
   step: stepId,
 }: AnswerConsequencesProps): React.JSX.Element {
-  const { control: controlId, before: stateBefore, after: stateAfter } = answer
+  const { controlId, stateBefore, stateAfter } = answer
   const otherChangesText = useWizard((currentState) =>
     describeSideEffects({ questionId: controlId, stepId, stateBefore, stateAfter, currentState }),
   )

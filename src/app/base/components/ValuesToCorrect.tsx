@@ -1,11 +1,11 @@
 import { t, translate } from '../../../i18n/index.ts'
 import { Group } from '../../../ui/Group.tsx'
-import { steps } from '../../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { applySuggestion, discardInput } from '../form/form.ts'
-import { openInput } from '../routing/open-field.ts'
-import { readCurrentAddress } from '../routing/route.ts'
-import { useValuesToCorrect, type ValueToCorrect } from '../state/invalid-inputs.ts'
-import { FindingNote } from './FindingCard.tsx'
+import { goToInvalidInput } from '../routing/open-field.ts'
+import { readCurrentRoute } from '../routing/route.ts'
+import { useReportedInvalidInputs, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
+import { FindingMessage } from './FindingCard.tsx'
 import { runKeepingFocus } from './keep-focus.ts'
 import styles from './ValuesToCorrect.module.css'
 
@@ -15,45 +15,45 @@ import styles from './ValuesToCorrect.module.css'
 /**
  * Puts the title of the step before that of the field. Fields of the Start step, such as "Name", stand alone.
  */
-function formatFieldTitle({ step: stepId, title }: ValueToCorrect): string {
+function formatFieldTitle({ stepId, title }: ReportedInvalidInput): string {
   if (stepId === 'start') return title
-  const step = steps.find(({ id }) => id === stepId)
+  const step = wizardStepOutlines.find(({ id }) => id === stepId)
   return step ? `${translate(step.title)}: ${title}` : title
 }
 
-function listFixes(input: ValueToCorrect, onLeave: (() => void) | undefined) {
-  const { name, suggestion } = input
+function listFixes(input: ReportedInvalidInput, onLeave: (() => void) | undefined) {
+  const { fieldName, suggestion } = input
   const openFieldOfInput = (): void => {
     onLeave?.()
-    openInput(input)
+    goToInvalidInput(input)
   }
   const goToField = { title: t`Go to the field`, onClick: openFieldOfInput }
   if (suggestion === undefined) return [goToField]
   return [
-    { title: t`Use ${suggestion}`, onClick: () => runKeepingFocus(() => applySuggestion(name)) },
+    { title: t`Use ${suggestion}`, onClick: () => runKeepingFocus(() => applySuggestion(fieldName)) },
     goToField,
   ]
 }
 
 interface InvalidInputWarningsProps {
-  readonly inputs: readonly ValueToCorrect[]
+  readonly inputs: readonly ReportedInvalidInput[]
   /** Closes the dialog that shows the warnings, before a field is opened. */
   readonly onLeave?: () => void
   /** Makes the warnings say that the text is missing from the share link, instead of from the values file. */
-  readonly isForLink?: boolean
+  readonly isInShareDialog?: boolean
 }
 
 /** Shows a warning for each field with invalid text, with a button that opens the field. */
-export const InputNotes = ({
+export const InvalidInputWarnings = ({
   inputs,
   onLeave,
-  isForLink: isInShareDialog,
+  isInShareDialog,
 }: InvalidInputWarningsProps): React.ReactNode =>
   inputs.length > 0 && (
     <div className={styles['stack']}>
       {inputs.map((input) => (
-        <FindingNote
-          key={input.name}
+        <FindingMessage
+          key={input.fieldName}
           severity="warning"
           title={formatFieldTitle(input)}
           message={
@@ -63,7 +63,10 @@ export const InputNotes = ({
           }
           fixes={listFixes(input, onLeave)}
           links={[
-            { title: t`Discard the input`, onClick: () => runKeepingFocus(() => discardInput(input.name)) },
+            {
+              title: t`Discard the input`,
+              onClick: () => runKeepingFocus(() => discardInput(input.fieldName)),
+            },
           ]}
         />
       ))}
@@ -71,15 +74,15 @@ export const InputNotes = ({
   )
 
 /** Lists the fields with invalid text on steps other than the current one. */
-export function ValuesToCorrect(): React.JSX.Element | null {
+export function InvalidInputsOnOtherSteps(): React.JSX.Element | null {
   // A card above its own field would move that field while the user corrects it.
-  const currentStepId = readCurrentAddress()
-  const inputs = useValuesToCorrect().filter(({ step }) => step !== currentStepId)
+  const currentStepId = readCurrentRoute()
+  const inputs = useReportedInvalidInputs().filter(({ stepId }) => stepId !== currentStepId)
   const count = inputs.length
   if (count === 0) return null
   return (
     <Group title={count === 1 ? t`1 value to correct` : t`${count} values to correct`}>
-      <InputNotes inputs={inputs} />
+      <InvalidInputWarnings inputs={inputs} />
     </Group>
   )
 }

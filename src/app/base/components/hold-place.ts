@@ -1,4 +1,4 @@
-import { runAfterMouseRelease } from '../loading/when-released.ts'
+import { deferDuringClick } from '../loading/when-released.ts'
 
 // Keeps the form control that the user works with at the same position on the screen while findings appear or
 // vanish above it. The scroll anchoring of browsers is not enough: Safari has none, and the others stop at
@@ -14,7 +14,7 @@ const settingButtonSelector = '[data-path] button'
  * Spread these props on an element to keep its controls from moving on the screen while they are in use.
  * Clicks are handled too, because a radio button changes the page at its click, before its input event.
  */
-export const holdPlaceHandlers = {
+export const scrollAnchoringHandlers = {
   onInputCapture: (event: React.SyntheticEvent): void => anchorEventTarget(event, 'input, select, textarea'),
   onClickCapture: (event: React.SyntheticEvent): void =>
     anchorEventTarget(event, `input, textarea, ${settingButtonSelector}`),
@@ -109,7 +109,7 @@ class ScrollAnchor {
   readonly #handleBlur = (): void => {
     this.#contentObserver.disconnect()
     // Removing the margin may move the page, which must not happen in the middle of a click.
-    runAfterMouseRelease(() => this.stop())
+    deferDuringClick(() => this.stop())
   }
 
   #restorePosition(): void {

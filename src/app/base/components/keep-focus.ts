@@ -1,4 +1,4 @@
-import { focusAfterAction } from './shortcut-keys.ts'
+import { focusKeepingUndoShortcut } from './shortcut-keys.ts'
 
 // Keeps the keyboard focus nearby when an action, such as a fix, removes the button that triggered it.
 
@@ -34,7 +34,7 @@ function restoreLostFocus(ancestors: readonly Element[], framesLeft: number): vo
   const isFocusLost = document.activeElement === null || document.activeElement === document.body
   if (isFocusLost) {
     const target = findNearestControl(ancestors) ?? document.querySelector<HTMLElement>('main h1')
-    if (target) focusAfterAction(target)
+    if (target) focusKeepingUndoShortcut(target)
   } else if (framesLeft > 0) {
     requestAnimationFrame(() => restoreLostFocus(ancestors, framesLeft - 1))
   }

@@ -12,7 +12,7 @@ const isEditable = (target: EventTarget | null): boolean =>
 let autoFocusedControl: EventTarget | null = null
 
 /** Focuses a control after an action. Until the user types there, Ctrl+Z takes that action back. */
-export function focusAfterAction(control: HTMLElement): void {
+export function focusKeepingUndoShortcut(control: HTMLElement): void {
   control.focus({ preventScroll: true })
   autoFocusedControl = control
   control.addEventListener('input', () => (autoFocusedControl = null), { once: true })
@@ -23,7 +23,7 @@ export const hasOwnUndo = (target: EventTarget | null): boolean =>
   isEditable(target) && target !== autoFocusedControl
 
 /** Checks whether a slash was typed outside text fields, code panes and dialogs. */
-export function isSlashShortcut({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
+export function isSearchShortcut({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
   const isPlainSlash = key === '/' && !ctrlKey && !metaKey && !altKey
   if (!isPlainSlash || isEditable(target)) return false
   const isInDialogOrCodePane =

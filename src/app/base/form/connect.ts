@@ -1,8 +1,8 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
-import type { TextControl } from '../components/LabelledInput.tsx'
+import type { TextInputState } from '../components/LabelledInput.tsx'
 import { buildValidationRules } from './field.ts'
-import { commitInput, pageForm, touchInput } from './form.ts'
-import { findTextField, type TextFieldName } from './text-fields.ts'
+import { writeInputToConfig, pageForm, revealInputError } from './form.ts'
+import { getTextField, type TextFieldName } from './text-fields.ts'
 import { useTextField } from './use-field.ts'
 
 // Connects a text input that was on screen before the form library loaded, such as the release name, to the
@@ -11,7 +11,7 @@ import { useTextField } from './use-field.ts'
 interface TextFieldBridgeProps {
   readonly name: TextFieldName
   /** Receives the text, the error and the event handlers that the existing input should use. */
-  readonly onStateChange: (inputState: TextControl) => void
+  readonly onStateChange: (inputState: TextInputState) => void
 }
 
 /**
@@ -19,13 +19,13 @@ interface TextFieldBridgeProps {
  * that input with a connected one would lose its focus.
  */
 export default function TextFieldBridge({ name, onStateChange }: TextFieldBridgeProps): null {
-  const inputState = useTextField(findTextField(name))
+  const inputState = useTextField(getTextField(name))
   const { content, error } = inputState
   const sendState = useEffectEvent((latestContent: string, latestError: string | null) =>
     onStateChange({
       content: latestContent,
       error: latestError,
-      change: inputState.change,
+      onChange: inputState.onChange,
       onBlur: inputState.onBlur,
     }),
   )
@@ -36,11 +36,11 @@ export default function TextFieldBridge({ name, onStateChange }: TextFieldBridge
 }
 
 /** Validates text that was typed before the form had loaded, and writes it to the config if it is valid. */
-export function enterEarlyText(name: TextFieldName, text: string): void {
-  const field = findTextField(name)
+export function enterTextTypedBeforeLoad(name: TextFieldName, text: string): void {
+  const field = getTextField(name)
   pageForm.register(name, buildValidationRules(field.schema))
   pageForm.setValue(name, text, { shouldValidate: true })
-  commitInput(field, text)
+  writeInputToConfig(field, text)
   const hasUserLeftField = document.activeElement?.id !== name
-  if (hasUserLeftField) touchInput(name)
+  if (hasUserLeftField) revealInputError(name)
 }

@@ -33,7 +33,7 @@ export interface FormField<Content = string, Value extends Json | undefined = Js
    * Each valid keystroke is stored, so typing `50 GB` stores `50` on the way. Once the text is invalid, this
    * returns the action that takes such a partial value back.
    */
-  readonly revert?: () => Action | null
+  readonly undoPartialValue?: () => Action | null
 }
 
 /** Wraps one of our parsers, which the rules and the command line share, in a zod schema. */

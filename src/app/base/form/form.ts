@@ -1,7 +1,7 @@
 import { createFormControl } from 'react-hook-form'
 import { isSameJson, type Json } from '../../../core/index.ts'
 import { dispatch } from '../state/dispatch.ts'
-import { useInvalidInputs, type ValueToCorrect } from '../state/invalid-inputs.ts'
+import { useInvalidInputStore, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
 
@@ -23,14 +23,14 @@ interface FieldEdit {
   readonly field: Pick<FormField<unknown>, 'title' | 'step' | 'path' | 'read' | 'isShown'> &
     Partial<Pick<FormField<unknown>, 'schema' | 'writeSuggestion'>>
   /** True if the input was valid. */
-  readonly isWritten: boolean
+  readonly isWrittenToConfig: boolean
   /** A valid text that the user probably meant, such as `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
   /**
    * The field's value and the chart version right after the edit, used to notice later changes. It is unset
    * until the store has processed the edit, which may first have to load code.
    */
-  baseline?: { readonly value: Json | undefined; readonly chart: string }
+  configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
 }
 
 /** A field with invalid input, in the format in which the browser tab saves it for a reload. */
@@ -38,45 +38,45 @@ interface SavedInvalidInput {
   readonly content: unknown
   /** The value that the config had at the time. */
   readonly value: Json | undefined
-  readonly reminder: ValueToCorrect
+  readonly reminder: ReportedInvalidInput
 }
 
-export const fieldEdits = new Map<string, FieldEdit>()
+export const lastEditsByFieldName = new Map<string, FieldEdit>()
 
 /** The fields that are on screen. `useField` adds and removes them. */
-export const mountedFields = new Set<string>()
+export const mountedFieldNames = new Set<string>()
 
-subscribeBeforePaint(discardStaleInputs)
+subscribeBeforePaint(discardOutdatedInputs)
 pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
 
 /**
  * Writes valid input to the config. Invalid input is only recorded, and the field may take back what earlier
  * keystrokes wrote.
  */
-export function commitInput<Content, Value extends Json | undefined>(
+export function writeInputToConfig<Content, Value extends Json | undefined>(
   field: FormField<Content, Value>,
   content: Content,
 ): void {
   const parseResult = field.schema.safeParse(content)
   const edit: FieldEdit = {
     field,
-    isWritten: parseResult.success,
+    isWrittenToConfig: parseResult.success,
     suggestion: readSuggestion(parseResult.error?.issues[0]),
   }
-  fieldEdits.set(field.name, edit)
+  lastEditsByFieldName.set(field.name, edit)
   const onDone = (): void => {
     const state = getWizardState()
-    edit.baseline = { value: field.read(state), chart: state.config.chart }
+    edit.configAfterEdit = { value: field.read(state), chart: state.config.chart }
     publishInvalidInputs()
   }
-  const action = parseResult.success ? field.write(parseResult.data) : field.revert?.()
+  const action = parseResult.success ? field.write(parseResult.data) : field.undoPartialValue?.()
   // Without an action, an empty list is dispatched, so that `onDone` still runs after the queued actions.
   dispatch(action ?? [], { undoGroup: field.name, onDone })
 }
 
 /** If a field has invalid input, shows its error from now on, and lists it among the values to correct. */
-export function touchInput(name: string): void {
-  const hasInvalidInput = fieldEdits.get(name)?.isWritten === false
+export function revealInputError(name: string): void {
+  const hasInvalidInput = lastEditsByFieldName.get(name)?.isWrittenToConfig === false
   if (!hasInvalidInput) return
   // Only errors of "touched" fields are shown. Setting the same input again marks the field as touched.
   pageForm.setValue(name, pageForm.getValues(name), { shouldTouch: true })
@@ -86,15 +86,15 @@ export function touchInput(name: string): void {
  * Reveals the errors of all fields, and lists them. A field normally reveals its error only after the click
  * that leaves it, which is too late for the handler of that click.
  */
-export function collectValuesToCorrect(): readonly ValueToCorrect[] {
+export function revealAndListInvalidInputs(): readonly ReportedInvalidInput[] {
   // Revealing an error makes the form call `publishInvalidInputs`, which updates the store.
-  for (const name of fieldEdits.keys()) touchInput(name)
-  return useInvalidInputs.getState().toCorrect
+  for (const name of lastEditsByFieldName.keys()) revealInputError(name)
+  return useInvalidInputStore.getState().reportedInputs
 }
 
 /** Replaces the invalid input of a field with its suggestion. The field need not be on screen. */
 export function applySuggestion(name: string): void {
-  const { field, suggestion } = fieldEdits.get(name) ?? {}
+  const { field, suggestion } = lastEditsByFieldName.get(name) ?? {}
   if (!field?.writeSuggestion || suggestion === undefined) return
   dispatch(field.writeSuggestion(suggestion))
   discardInput(name)
@@ -102,30 +102,30 @@ export function applySuggestion(name: string): void {
 
 /** Forgets the input of a field, which then shows the value from the config again. */
 export function discardInput(name: string): void {
-  const hadInput = fieldEdits.delete(name)
+  const hadInput = lastEditsByFieldName.delete(name)
   if (hadInput) pageForm.resetField(name, { defaultValue: null })
 }
 
-export function discardInputs(): void {
-  const editedFieldNames = [...fieldEdits.keys()]
+export function discardAllInputs(): void {
+  const editedFieldNames = [...lastEditsByFieldName.keys()]
   for (const name of editedFieldNames) discardInput(name)
 }
 
 /** Forgets input that no longer applies, for example because Undo has changed the value of its field. */
-export function discardStaleInputs(): void {
-  for (const [name, edit] of fieldEdits) {
+export function discardOutdatedInputs(): void {
+  for (const [name, edit] of lastEditsByFieldName) {
     if (isInputOutdated(name, edit, getWizardState())) discardInput(name)
   }
 }
 
 function isInputOutdated(name: string, edit: FieldEdit, state: WizardState): boolean {
-  const configAfterEdit = edit.baseline
+  const configAfterEdit = edit.configAfterEdit
   if (!configAfterEdit) return false
   const hasValueChanged = !isSameJson(edit.field.read(state), configAfterEdit.value)
   if (hasValueChanged) return true
-  if (!edit.isWritten) return isInvalidInputOutdated(name, edit, state)
+  if (!edit.isWrittenToConfig) return isInvalidInputOutdated(name, edit, state)
   const hasChartChanged = state.config.chart !== configAfterEdit.chart
-  return hasChartChanged || !mountedFields.has(name)
+  return hasChartChanged || !mountedFieldNames.has(name)
 }
 
 /** Invalid input is kept even when its field is off screen, as long as the user can return to that field. */
@@ -133,7 +133,7 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
   // Another setting can make the input valid. It would then show no error, although it was never written.
   const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
   if (hasBecomeValid) return true
-  if (mountedFields.has(name)) return false
+  if (mountedFieldNames.has(name)) return false
   const isInClosedDialog = !field.step
   if (isInClosedDialog) return true
   const isRemovedFromStep = state.areRulesLoaded && field.isShown?.(state) === false
@@ -141,38 +141,41 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
 }
 
 /**
- * Copies the form's errors to the store `useInvalidInputs`, which is available before the form has loaded.
+ * Copies the form's errors to the store `useInvalidInputStore`, which is available before the form has
+ * loaded.
  */
 function publishInvalidInputs(): void {
   const invalidInputs = listInvalidInputs()
-  const inputsByFieldName = Object.fromEntries(invalidInputs.map((input) => [input.reminder.name, input]))
-  useInvalidInputs.setState({
-    toCorrect: listRevealedErrors(invalidInputs),
-    saved: invalidInputs.length > 0 ? inputsByFieldName : undefined,
+  const inputsByFieldName = Object.fromEntries(
+    invalidInputs.map((input) => [input.reminder.fieldName, input]),
+  )
+  useInvalidInputStore.setState({
+    reportedInputs: listRevealedErrors(invalidInputs),
+    allInputsByFieldName: invalidInputs.length > 0 ? inputsByFieldName : undefined,
   })
 }
 
 /** Lists the fields with invalid input, except those in dialogs. */
 function listInvalidInputs(): readonly SavedInvalidInput[] {
   const invalidInputs: SavedInvalidInput[] = []
-  for (const [name, edit] of fieldEdits) {
+  for (const [name, edit] of lastEditsByFieldName) {
     const { title, step, path } = edit.field
     const message = pageForm.getFieldState(name).error?.message
     if (!message || !step) continue
     invalidInputs.push({
       content: pageForm.getValues(name),
-      value: edit.baseline?.value,
-      reminder: { name, title: title(), message, suggestion: edit.suggestion, step, path },
+      value: edit.configAfterEdit?.value,
+      reminder: { fieldName: name, title: title(), message, suggestion: edit.suggestion, stepId: step, path },
     })
   }
   return invalidInputs
 }
 
-function listRevealedErrors(invalidInputs: readonly SavedInvalidInput[]): readonly ValueToCorrect[] {
-  const previousErrors = useInvalidInputs.getState().toCorrect
+function listRevealedErrors(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
+  const previousErrors = useInvalidInputStore.getState().reportedInputs
   const errors = invalidInputs
     .map((input) => input.reminder)
-    .filter(({ name }) => pageForm.getFieldState(name).isTouched)
+    .filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
   // An unchanged list keeps its identity, so that its components do not render again.
   const isUnchanged = JSON.stringify(errors) === JSON.stringify(previousErrors)
   return isUnchanged ? previousErrors : errors

@@ -1,21 +1,24 @@
 import * as z from 'zod/mini'
 import {
-  resolveDeploymentMode,
+  resolveHostlessMode,
   fleetNamePattern,
-  getActiveFleet,
+  getFleetIfSupported,
   fleetRepositoryPattern,
-  formatValidators,
+  parsersByFormat,
   resolveInstaller,
   maxFleetSize,
   parseDns1035Label,
   parseDnsLabel,
   installerTraitsById,
+  type ConfigPatch,
+  type Fleet,
+  type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../../wizard/form/conditions.ts'
 import { defaultImageRegistryPath } from '../../../wizard/form/images.ts'
 import type { MultiSettingTextInput } from '../../../wizard/form/step.ts'
-import { toTextOrFallback } from '../../../wizard/form/words.ts'
+import { toNonEmptyTextOr } from '../../../wizard/form/words.ts'
 import {
   addressInput,
   fixedIpInput,
@@ -25,13 +28,12 @@ import {
 import { proxyUrlInput, proxyExemptionsInput, proxyLoginInput } from '../../../wizard/steps/start/proxy.ts'
 import { getWizardState, type WizardState } from '../state/store.ts'
 import { type FormField, createParserSchema } from './field.ts'
-import type { ConfigPatch, Fleet, Config } from '../../../core/config.ts'
 
 // Defines the text fields of the form that do not map to a single chart setting, such as the release name or
 // the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual
 // clusters that are installed from one configuration.
 
-const hasHostCluster = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
+const hasHostCluster = ({ config }: WizardState): boolean => resolveHostlessMode(config) === null
 const isReleaseRunning = ({ config }: WizardState): boolean => config.cluster.previous !== null
 const isNewReleaseOnHost = (state: WizardState): boolean => hasHostCluster(state) && !isReleaseRunning(state)
 const hasProxy = (state: WizardState): boolean =>
@@ -62,7 +64,7 @@ const defineSetUpField = (
  * Returns a function that builds the patch which merges `changes` into the fleet of a config. A fleet with
  * only defaults is removed.
  */
-export const buildFleetPatch =
+export const createFleetUpdater =
   (changes: Partial<Fleet>) =>
   ({ cluster }: Config): ConfigPatch => {
     const fleet: Fleet = { kind: 'one', names: [], repository: '', ...cluster.fleet, ...changes }
@@ -105,8 +107,8 @@ export const textFields = {
     title: () => t`Your registry`,
     step: 'start',
     isShown: (state) => isNewReleaseOnHost(state) && state.config.start.presetOptions.includes('offline'),
-    schema: createParserSchema(formatValidators['image-registry']),
-    read: ({ view }) => toTextOrFallback(getDottedValue(view.effective, defaultImageRegistryPath), ''),
+    schema: createParserSchema(parsersByFormat['image-registry']),
+    read: ({ view }) => toNonEmptyTextOr(getDottedValue(view.effectiveValues, defaultImageRegistryPath), ''),
     write: (text) => ({ type: 'field', edits: () => [buildSetOrUnsetEdit(defaultImageRegistryPath, text)] }),
   },
   'start-proxy-url': defineSetUpField(proxyUrlInput, {
@@ -131,7 +133,8 @@ export const textFields = {
   'fleet-names': {
     title: () => t`Names`,
     step: 'install',
-    isShown: (state) => hasHostCluster(state) && getActiveFleet(state.config.cluster)?.kind === 'several',
+    isShown: (state) =>
+      hasHostCluster(state) && getFleetIfSupported(state.config.cluster)?.kind === 'several',
     schema: z.string().check(
       z.refine((text) => findInvalidName(text) === undefined, { error: describeInvalidName }),
       z.refine((text) => splitNames(text).length <= maxFleetSize, {
@@ -139,24 +142,24 @@ export const textFields = {
       }),
     ),
     read: ({ config }) => config.cluster.fleet?.names.join(', ') ?? '',
-    write: (text) => ({ type: 'edit', patch: buildFleetPatch({ names: splitNames(text) }) }),
+    write: (text) => ({ type: 'edit', patch: createFleetUpdater({ names: splitNames(text) }) }),
   },
   'fleet-repository': {
     title: () => t`Git repository`,
     step: 'install',
     isShown: (state) =>
       hasHostCluster(state) &&
-      getActiveFleet(state.config.cluster) !== null &&
+      getFleetIfSupported(state.config.cluster) !== null &&
       installerTraitsById[resolveInstaller(state.config).tool].needsRepository === true,
     schema: z.string().check(z.trim(), z.regex(fleetRepositoryPattern, { error: describeInvalidRepository })),
     read: ({ config }) => config.cluster.fleet?.repository ?? '',
-    write: (repository) => ({ type: 'edit', patch: buildFleetPatch({ repository }) }),
+    write: (repository) => ({ type: 'edit', patch: createFleetUpdater({ repository }) }),
   },
 } satisfies Record<string, TextFieldDefinition>
 
 export type TextFieldName = keyof typeof textFields
 
-export const findTextField = (name: TextFieldName): FormField<string, string> => ({
+export const getTextField = (name: TextFieldName): FormField<string, string> => ({
   name,
   ...textFields[name],
 })

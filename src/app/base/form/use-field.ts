@@ -1,11 +1,18 @@
 import { useEffect, useMemo } from 'react'
 import { useController } from 'react-hook-form'
 import type { Json } from '../../../core/index.ts'
-import { runAfterMouseRelease } from '../loading/when-released.ts'
+import { deferDuringClick } from '../loading/when-released.ts'
 import { hasPendingActions } from '../state/dispatch.ts'
 import { useDeepEqualSelector } from '../state/store.ts'
 import { type FormField, buildValidationRules } from './field.ts'
-import { commitInput, discardInput, discardStaleInputs, mountedFields, pageForm, touchInput } from './form.ts'
+import {
+  writeInputToConfig,
+  discardInput,
+  discardOutdatedInputs,
+  mountedFieldNames,
+  pageForm,
+  revealInputError,
+} from './form.ts'
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
 
@@ -15,10 +22,10 @@ import { commitInput, discardInput, discardStaleInputs, mountedFields, pageForm,
 interface FieldControl<Content> {
   /** What the user has typed or, if there is nothing, the value from the config. */
   readonly content: Content
-  readonly isStored: boolean
+  readonly isShowingConfigValue: boolean
   /** Null while the content is valid, and until the user has left the field. */
   readonly error: string | null
-  readonly change: (content: Content) => void
+  readonly onChange: (content: Content) => void
   readonly onBlur: () => void
 }
 
@@ -53,14 +60,14 @@ export function useField<Content, Value extends Json | undefined>(
   const shouldShowError = hasUserInput && wasLeft
   return {
     content: hasUserInput ? (controller.value as Content) : configContent,
-    isStored: !hasUserInput,
+    isShowingConfigValue: !hasUserInput,
     error: shouldShowError ? (error?.message ?? null) : null,
-    change: (content) => {
+    onChange: (content) => {
       controller.onChange(content)
-      commitInput(field, content)
+      writeInputToConfig(field, content)
     },
     // An error message moves the content below it, so it must not appear in the middle of a click.
-    onBlur: () => runAfterMouseRelease(() => touchInput(name)),
+    onBlur: () => deferDuringClick(() => revealInputError(name)),
   }
 }
 
@@ -81,7 +88,7 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
 
 /** Drops what was typed into the field earlier, if it does not fit this control or has become valid since. */
 function handleMount(name: string, contentType: string): void {
-  mountedFields.add(name)
+  mountedFieldNames.add(name)
   const doesInputFitControl = typeof pageForm.getValues(name) === contentType
   if (!doesInputFitControl) discardInput(name)
   else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
@@ -94,9 +101,9 @@ async function discardInputIfNowValid(name: string): Promise<void> {
 
 /** Forgets valid input, which is in the config. Invalid input is listed among the values to correct. */
 function handleUnmount(name: string): void {
-  mountedFields.delete(name)
-  discardStaleInputs()
-  touchInput(name)
+  mountedFieldNames.delete(name)
+  discardOutdatedInputs()
+  revealInputError(name)
 }
 
 /** Returns an empty text for null, lists and maps, which do not fit in one line. */

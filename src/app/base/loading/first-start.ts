@@ -1,4 +1,4 @@
-import type { Config } from '../../../core/config.ts'
+import type { Config } from '../../../core/index.ts'
 import {
   discardPrecomputedResults,
   type PrecomputedResults,
@@ -13,7 +13,7 @@ import { initialConfig, setInitialConfig } from '../state/initial-config.ts'
 type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
 
 /** The JSON that the build embeds in the page. */
-export interface FirstStart {
+export interface VisitorDefaults {
   readonly values: DefaultConfigFields
   /** The text of the values file, with its header. */
   readonly file: string
@@ -22,7 +22,7 @@ export interface FirstStart {
 }
 
 /** The ID of the script element that contains the JSON. */
-export const firstStartId = 'first-start'
+export const visitorDefaultsElementId = 'first-start'
 
 /**
  * A script in the page (see `scripts/build/verdict-guard.ts`) sets this attribute if the embedded check
@@ -37,7 +37,7 @@ let embeddedValuesFile: string | null = null
  * Sets the initial config and its check results. They are taken from the embedded JSON if that is for the
  * default chart version. Otherwise, the config is computed.
  */
-export async function applyFirstStart(defaults = readEmbeddedDefaults()): Promise<void> {
+export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
   const isForDefaultChart = defaults?.values.chart === initialConfig.chart
   embeddedValuesFile = isForDefaultChart ? defaults.file : null
 
@@ -46,7 +46,7 @@ export async function applyFirstStart(defaults = readEmbeddedDefaults()): Promis
     isForDefaultChart && !globalThis.document?.querySelector(unreliableResultsSelector)
   if (!areResultsReliable) discardPrecomputedResults()
 
-  const configFields = isForDefaultChart ? defaults.values : await computeFirstValues(initialConfig)
+  const configFields = isForDefaultChart ? defaults.values : await computeDefaultConfigFields(initialConfig)
   setInitialConfig({ ...initialConfig, ...configFields })
 }
 
@@ -54,10 +54,10 @@ export async function applyFirstStart(defaults = readEmbeddedDefaults()): Promis
  * Applies the starting point "Highly available". New visitors get that one because its values file shows what
  * the page is for, and because it is a cluster that survives the failure of a node.
  */
-export async function computeFirstValues(config: Config): Promise<DefaultConfigFields> {
-  const { writeStartingPoint } = await import('../../../wizard/steps/start/write.ts')
+export async function computeDefaultConfigFields(config: Config): Promise<DefaultConfigFields> {
+  const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
   const highlyAvailable = { presetId: 'ha', presetOptions: [] }
-  const { text, values: overrides } = writeStartingPoint(highlyAvailable, config)
+  const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
   // `isGiven` records that the page chose this starting point, and not the user.
   return { chart: config.chart, overrides, text, start: { ...highlyAvailable, text, isGiven: true } }
 }
@@ -66,13 +66,13 @@ export async function computeFirstValues(config: Config): Promise<DefaultConfigF
  * Returns the values file to show until the code that writes it has loaded. A new visitor gets the embedded
  * file, which already has its header, so that the lines do not shift later.
  */
-export function getEarlyValuesFile(config: Config): string {
+export function getValuesFileWhileLoading(config: Config): string {
   const isUnedited = config === initialConfig
   if (isUnedited && embeddedValuesFile) return embeddedValuesFile
   return config.text
 }
 
-function readEmbeddedDefaults(): FirstStart | null {
-  const json = globalThis.document?.getElementById(firstStartId)?.textContent
-  return json ? (JSON.parse(json) as FirstStart) : null
+function readEmbeddedDefaults(): VisitorDefaults | null {
+  const json = globalThis.document?.getElementById(visitorDefaultsElementId)?.textContent
+  return json ? (JSON.parse(json) as VisitorDefaults) : null
 }

@@ -1,5 +1,5 @@
 import { createElement, startTransition, useEffect, useState } from 'react'
-import { waitForLocale } from '../../../i18n/languages.ts'
+import { waitForRemainingTranslations } from '../../../i18n/languages.ts'
 import { waitForFormChunks } from './first-paint.ts'
 
 // Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
@@ -39,7 +39,7 @@ export function createLazyComponent<Props extends object>(
   let loadPromise: Promise<React.ComponentType<Props>> | null = null
 
   function preload(): Promise<React.ComponentType<Props>> {
-    loadPromise ??= waitForLocale()
+    loadPromise ??= waitForRemainingTranslations()
       .catch(() => {})
       .then(importComponent)
       .then((module) => {

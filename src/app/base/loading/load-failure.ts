@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { notify } from '../state/notices.ts'
-import { saveTabState, describeUnsavedTab } from '../state/tab-state.ts'
+import { trySaveTabState, describeUnsavedTab } from '../state/tab-state.ts'
 
 // Tells the user when a lazily loaded script fails to load, and offers to reload the page.
 
@@ -8,8 +8,8 @@ import { saveTabState, describeUnsavedTab } from '../state/tab-state.ts'
  * Saves the state of the tab and reloads the page. If saving fails, the user is asked first.
  * @param reload replaces the plain reload, for example to activate a new version before it
  */
-export function reloadPage(reload: () => void = () => location.reload()): void {
-  const isWorkSaved = saveTabState()
+export function saveWorkThenReload(reload: () => void = () => location.reload()): void {
+  const isWorkSaved = trySaveTabState()
   if (isWorkSaved) {
     reload()
     return
@@ -21,7 +21,7 @@ export function reloadPage(reload: () => void = () => location.reload()): void {
  * Shown if a part of the page cannot be loaded: a newer version has replaced the file, or the network is
  * down.
  */
-export const loadFailure = {
+export const loadFailureMessages = {
   text: () => t`Part of the wizard could not be loaded. What you see still works. Reload to get the rest.`,
   reload: () => t`Reload`,
 }
@@ -32,7 +32,7 @@ export function reportLoadFailure(error: unknown): void {
   console.error(error)
   notify({
     tone: 'error',
-    text: loadFailure.text(),
-    action: { title: loadFailure.reload(), onClick: () => reloadPage() },
+    text: loadFailureMessages.text(),
+    action: { title: loadFailureMessages.reload(), onClick: () => saveWorkThenReload() },
   })
 }

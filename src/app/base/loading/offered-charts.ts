@@ -21,7 +21,7 @@ interface SettingChangeCounts {
 export const useOfferedCharts = create<readonly OfferedChart[]>()(() => [])
 
 /** Adds charts to the top of the version list. */
-export function offerCharts(...charts: readonly OfferedChart[]): void {
+export function addToVersionList(...charts: readonly OfferedChart[]): void {
   const others = useOfferedCharts.getState().filter(({ id }) => !charts.some((chart) => chart.id === id))
   useOfferedCharts.setState([...charts, ...others], true)
 }
@@ -36,11 +36,11 @@ export const setPackageRenderedHandler = (handler: () => void): void => {
   renderedHandler = handler
 }
 
-export const reportPackageRendered = (): void => renderedHandler()
+export const callPackageRenderedHandler = (): void => renderedHandler()
 
-export const messages = {
-  choose: () => t`Open your own chart`,
-  chooseLabel: () => t`Chart to open (.tgz)`,
+export const chartPackageMessages = {
+  openOwnChart: () => t`Open your own chart`,
+  fileInputLabel: () => t`Chart to open (.tgz)`,
   fromPackage: (title: string) => t`${title}, from your package`,
   tooLarge: (name: string) => t`${name} is larger than 20 MiB.`,
   opened: (title: string) => t`Opened ${title}.`,
@@ -48,11 +48,11 @@ export const messages = {
     added + removed + changed === 0
       ? t`Opened ${title}. It has the same settings as ${baseTitle}.`
       : t`Opened ${title}: ${added} settings added, ${removed} removed, ${changed} changed.`,
-  show: () => t`Show them`,
-  title: (title: string, baseTitle: string) => t`Settings of ${title}, compared with ${baseTitle}`,
-  added: () => t`New settings`,
-  gone: () => t`Removed settings`,
-  changed: () => t`Changed settings`,
-  wanted: (title: string, digest: string, fallbackChart: string) =>
+  showDifferences: () => t`Show them`,
+  differencesTitle: (title: string, baseTitle: string) => t`Settings of ${title}, compared with ${baseTitle}`,
+  addedSettings: () => t`New settings`,
+  removedSettings: () => t`Removed settings`,
+  changedSettings: () => t`Changed settings`,
+  packageMissing: (title: string, digest: string, fallbackChart: string) =>
     t`This configuration uses chart ${title} from a package (${digest}) that this browser does not have. Drop its .tgz file here. Until then, it is shown with ${fallbackChart}.`,
 }

@@ -2,23 +2,23 @@ import type { TraceInput, TraceProgress } from '../../../core/chart/origins/inde
 import {
   type Catalog,
   type Chart,
-  coalesceValues,
+  computeEffectiveValues,
   type JsonObject,
   type HelmRejection,
   type RenderInput,
   type RenderResult,
   type LoadedChart,
 } from '../../../core/index.ts'
-import type { PackedFile } from '../../../core/chart/package/open-package.ts'
+import type { ChartPackageFile } from '../../../core/chart/package/open-package.ts'
 import { getLanguageId, t, type LanguageId } from '../../../i18n/index.ts'
-import { trackLoad } from '../../../ui/pending-loads.ts'
+import { holdExportsDuringLoad } from '../../../ui/pending-loads.ts'
 import { type WorkerConnector, WorkerClient } from './worker-client.ts'
 
 // The main-thread side of `package.worker.ts`. A chart package is rendered in a worker, so that it can be
 // stopped if it takes too long. To the rest of the page, it looks like any other `Chart`.
 
 /** The bytes of a `.tgz` file, or the files of a chart's folder. */
-export type PackageSource = Uint8Array | readonly PackedFile[]
+export type PackageSource = Uint8Array | readonly ChartPackageFile[]
 
 export type PackageRequest = OpenRequest | RenderRequest
 
@@ -90,7 +90,7 @@ export const remoteTracers = new WeakMap<Chart, Tracer>()
  * `onRendered` is called when there is a new result.
  * @throws Error with a message for the user
  */
-export async function openInWorker(
+export async function openPackageInWorker(
   source: PackageSource,
   connectWorker: PackageWorkerConnector,
   onRendered: () => void,
@@ -175,7 +175,7 @@ function createRemoteChart(catalog: Catalog, client: ChartClient, onRendered: ()
   const buildKeyPrefix = (values: JsonObject): string => `${JSON.stringify(findOverrides(values))} `
   return {
     mergeWithDefaults(overrides) {
-      const values = coalesceValues(catalog.defaults, overrides)
+      const values = computeEffectiveValues(catalog.defaults, overrides)
       overridesByValues.set(values, overrides)
       return values
     },
@@ -211,7 +211,7 @@ function createRenderQueue(
   function requestRendering(request: RenderRequest): void {
     if (runningKey === null) {
       runningKey = request.key
-      void trackLoad(client.send(request).then((reply) => handleReply(request, reply)))
+      void holdExportsDuringLoad(client.send(request).then((reply) => handleReply(request, reply)))
     } else if (runningKey !== request.key) {
       waitingRequest = request
     }

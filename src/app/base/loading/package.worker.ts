@@ -5,7 +5,7 @@ import {
   type OpenedChartPackage,
 } from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
-import { loadLocale } from '../../../i18n/languages.ts'
+import { loadLanguageInWorker } from '../../../i18n/languages.ts'
 import type { OpenRequest, PackageReply, PackageRequest, RenderRequest } from './package-client.ts'
 
 // Opens and renders a chart package in a worker. A chart is a program, so it must be possible to terminate
@@ -39,7 +39,7 @@ async function handleRequest(request: PackageRequest): Promise<void> {
 }
 
 async function openPackage({ source, now, language }: OpenRequest): Promise<void> {
-  await loadLocale(language)
+  await loadLanguageInWorker(language)
   // The client starts its time limit at this reply, so that the limit does not include loading scripts.
   sendReply({ kind: 'started' })
   try {

@@ -1,6 +1,6 @@
-import { type Catalog, formatChartTitle, isPackageId, type LoadedChart } from '../../../core/index.ts'
-import { messages, offerCharts, reportPackageRendered } from './offered-charts.ts'
-import { type PackageSource, openInWorker } from './package-client.ts'
+import { type Catalog, formatChartTitle, isUploadedChartId, type LoadedChart } from '../../../core/index.ts'
+import { chartPackageMessages, addToVersionList, callPackageRenderedHandler } from './offered-charts.ts'
+import { type PackageSource, openPackageInWorker } from './package-client.ts'
 import { readStoredPackageSource, storePackageSource } from './stored-packages.ts'
 import { createWorkerConnector } from './worker-client.ts'
 // Vite resolves this URL at build time, so the linter cannot find it.
@@ -34,10 +34,10 @@ let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
  * Finds a packaged chart: already open, stored in this browser, or deployed with the site. Returns null if
  * the user has to provide it.
  */
-export async function loadPackageVersion(packageId: string): Promise<LoadedChart | null> {
+export async function loadPackagedChart(packageId: string): Promise<LoadedChart | null> {
   const openedChart = openedChartsById.get(packageId)
   if (openedChart) return openedChart
-  if (!isPackageId(packageId)) return null
+  if (!isUploadedChartId(packageId)) return null
   const storedSource = await readStoredPackageSource(packageId)
   if (storedSource) return openPackageSource(storedSource)
   return loadSiteChart(packageId)
@@ -48,10 +48,13 @@ export async function loadPackageVersion(packageId: string): Promise<LoadedChart
  * @throws Error with a message for the user
  */
 export async function openPackageSource(source: PackageSource): Promise<LoadedChart> {
-  const loadedChart = await openInWorker(source, connectWorker, reportPackageRendered)
+  const loadedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
   const packageId = getPackageId(loadedChart.catalog)
   openedChartsById.set(packageId, loadedChart)
-  offerCharts({ id: packageId, title: messages.fromPackage(formatPackageTitle(loadedChart.catalog)) })
+  addToVersionList({
+    id: packageId,
+    title: chartPackageMessages.fromPackage(formatPackageTitle(loadedChart.catalog)),
+  })
   await storePackageSource(packageId, source)
   return loadedChart
 }
@@ -81,7 +84,7 @@ export function listSiteCharts(): Promise<readonly SiteChart[]> {
 async function loadSiteChart(packageId: string): Promise<LoadedChart | null> {
   const source = await downloadSitePackage(packageId)
   if (!source) return null
-  const openedChart = await openInWorker(source, connectWorker, reportPackageRendered)
+  const openedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
   // The worker marks every package as supplied by the user, which this one is not.
   const { userChart: _, ...catalog } = openedChart.catalog
   if (getPackageId(catalog) !== packageId) return null
@@ -102,7 +105,7 @@ async function fetchSiteCharts(): Promise<readonly SiteChart[]> {
     const response = await fetch(`${import.meta.env.BASE_URL}charts/index.json`)
     const entries: unknown = response.ok ? await response.json() : []
     const siteCharts = Array.isArray(entries) ? entries.filter(isSiteChart) : []
-    offerCharts(...siteCharts.map(({ id, version }) => ({ id, title: version })))
+    addToVersionList(...siteCharts.map(({ id, version }) => ({ id, title: version })))
     return siteCharts
   } catch {
     // Without the list, only the built-in versions are offered.

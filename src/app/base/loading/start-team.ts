@@ -21,7 +21,7 @@ const importTeamModule = () => import('../state/take-team.ts')
  * Starts to watch for comments that accept findings, and waits until the team's rules apply or the time is
  * up.
  */
-export async function startTeam(): Promise<void> {
+export async function loadTeamRules(): Promise<void> {
   watchForAcceptComments()
   const timeout = new Promise((resolve) => setTimeout(resolve, fetchTimeoutMs))
   await Promise.race([applyTeamRulesFile().catch(reportLoadFailure), timeout])
@@ -36,7 +36,7 @@ function watchForAcceptComments(): void {
     const hasAcceptComment = getWizardState().config.text.includes(acceptCommentMarker)
     if (!hasAcceptComment) return
     unsubscribe()
-    void importTeamModule().then(({ enableAcceptComments }) => enableAcceptComments())
+    void importTeamModule().then(({ startCheckingAcceptanceComments }) => startCheckingAcceptanceComments())
   }
 }
 

@@ -5,12 +5,12 @@ import {
   type Catalog,
   type SettingChange,
 } from '../../../core/index.ts'
-import type { PackedFile } from '../../../core/chart/package/open-package.ts'
+import type { ChartPackageFile } from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
 import { dispatchEdit } from '../state/dispatch.ts'
 import { type Notice, notify } from '../state/notices.ts'
 import { openDialog } from '../state/open-dialog.ts'
-import { messages } from './offered-charts.ts'
+import { chartPackageMessages } from './offered-charts.ts'
 import type { PackageSource } from './package-client.ts'
 import { openPackageSource, formatPackageTitle, getPackageId } from './packages.ts'
 
@@ -21,14 +21,14 @@ const maxFileBytes = 20 * 1024 ** 2
 const maxFiles = 3000
 
 /** Whether a file is a packed chart. Everything else is imported as values. */
-export const isPackageFile = ({ name }: File): boolean => /\.(tgz|tar\.gz)$/.test(name)
+export const isChartArchive = ({ name }: File): boolean => /\.(tgz|tar\.gz)$/.test(name)
 
 /** Whether a folder is a chart, and not one with files that install vCluster. */
 export const isChartDirectoryEntry = async (folder: FileSystemDirectoryEntry): Promise<boolean> =>
   (await listFolderEntries(folder)).some(({ name }) => name === 'Chart.yaml')
 
 async function readBytes(file: File): Promise<Uint8Array> {
-  if (file.size > maxFileBytes) throw new Error(messages.tooLarge(file.name))
+  if (file.size > maxFileBytes) throw new Error(chartPackageMessages.tooLarge(file.name))
   return new Uint8Array(await file.arrayBuffer())
 }
 
@@ -52,7 +52,7 @@ export const listFolderEntries = (folder: FileSystemDirectoryEntry): Promise<rea
  * total.
  */
 async function appendFolderFiles(
-  collectedFiles: PackedFile[],
+  collectedFiles: ChartPackageFile[],
   folder: FileSystemDirectoryEntry,
   filePathPrefix: string,
 ): Promise<void> {
@@ -71,7 +71,7 @@ async function appendFolderFiles(
 }
 
 async function readChartFolder(folder: FileSystemDirectoryEntry): Promise<PackageSource> {
-  const files: PackedFile[] = []
+  const files: ChartPackageFile[] = []
   await appendFolderFiles(files, folder, '')
   return files
 }
@@ -97,11 +97,11 @@ async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text
   const [newestMinor = ''] = chartMinorsNewestFirst
   const newestCatalog = await loadCatalog(newestMinor)
   const title = formatPackageTitle(catalog)
-  if (!newestCatalog) return { text: messages.opened(title) }
+  if (!newestCatalog) return { text: chartPackageMessages.opened(title) }
   const changes = compareSettings(newestCatalog, catalog)
   const differences = { title, baseVersion: newestCatalog.chartVersion, changes }
   const countChanges = (matches: (change: SettingChange) => boolean): number => changes.filter(matches).length
-  const text = messages.openedWithChanges(title, newestCatalog.chartVersion, {
+  const text = chartPackageMessages.openedWithChanges(title, newestCatalog.chartVersion, {
     added: countChanges(({ before }) => before === null),
     removed: countChanges(({ after }) => after === null),
     changed: countChanges(({ before, after }) => before !== null && after !== null),
@@ -109,6 +109,9 @@ async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text
   if (changes.length === 0) return { text }
   return {
     text,
-    action: { title: messages.show(), onClick: () => openDialog({ name: 'chart', differences }) },
+    action: {
+      title: chartPackageMessages.showDifferences(),
+      onClick: () => openDialog({ name: 'chart', differences }),
+    },
   }
 }

@@ -13,7 +13,7 @@ if (typeof document !== 'undefined') {
 }
 
 /** Runs an action that moves fields: at once, or after the click that is in progress. */
-export function runAfterMouseRelease(action: () => void): void {
+export function deferDuringClick(action: () => void): void {
   if (isMouseDown) waitingActions.push(action)
   else action()
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseReviewFragment } from './link-fragment.ts'
+import { parseLegacyViewHash } from './link-fragment.ts'
 
 test.each([
   ['#view=2.abc', '2.abc'],
@@ -13,5 +13,5 @@ test.each([
   ['#high-availability', null],
   ['', null],
 ])('%j', (hash, fragment) => {
-  expect(parseReviewFragment(hash)).toBe(fragment)
+  expect(parseLegacyViewHash(hash)).toBe(fragment)
 })

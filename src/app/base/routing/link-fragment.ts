@@ -11,7 +11,7 @@ const linkPrefixPattern = /^\d+\./
  * Earlier versions had a read-only view at `#view=2.abc`. Returns the link in such a hash (`2.abc`, not
  * validated), or null.
  */
-export const parseReviewFragment = (hash: string): string | null =>
+export const parseLegacyViewHash = (hash: string): string | null =>
   legacyViewHashPattern.exec(hash)?.groups?.['link'] ?? null
 
 /** Checks whether a fragment looks like a share link, valid or not. */

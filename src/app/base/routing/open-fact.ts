@@ -10,9 +10,9 @@ import { navigate } from './route.ts'
  * Whether the collapsible section of the Start step is open. For a running release, it has the name,
  * namespace and purpose. For a new one, it has the less common starting points.
  */
-export const useMoreSectionOpen = create<boolean>()(() => false)
+export const useStartStepSectionOpen = create<boolean>()(() => false)
 
-export const setMoreSectionOpen = (isOpen: boolean): void => useMoreSectionOpen.setState(isOpen)
+export const setStartStepSectionOpen = (isOpen: boolean): void => useStartStepSectionOpen.setState(isOpen)
 
 /** The step for the Kubernetes distribution also has the field for the chart version. */
 const chartVersionStepId = 'distro'
@@ -21,7 +21,7 @@ const chartVersionStepId = 'distro'
  * Opens the input for the part of the config that a finding is about. Returns false, and does nothing, if the
  * finding is about values, the platform or the licence, which have ordinary fields in the form.
  */
-export function openFactInput({ configField }: Finding): boolean {
+export function openConfigFieldOfFinding({ configField }: Finding): boolean {
   if (configField === undefined) return false
   const hasOrdinaryField = configField === 'cluster.platform' || configField === 'cluster.licence'
   if (hasOrdinaryField) return false
@@ -30,7 +30,7 @@ export function openFactInput({ configField }: Finding): boolean {
   if (configField === 'chart') {
     navigate(chartVersionStepId)
   } else if (isInReleaseSection) {
-    setMoreSectionOpen(true)
+    setStartStepSectionOpen(true)
     navigate('start')
   } else {
     openDialog({ name: 'host' })

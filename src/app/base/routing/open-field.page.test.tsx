@@ -1,6 +1,6 @@
 import { fireEvent, render } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { openRow } from './open-field.ts'
+import { goToStepRow } from './open-field.ts'
 
 const nextFrame = () => new Promise(requestAnimationFrame)
 
@@ -8,7 +8,7 @@ test.each([
   ['gets the focus', false],
   ['leaves the focus alone if the user has gone on', true],
 ])('a field that takes 100 frames to load %s', async (_, hasGoneOn) => {
-  openRow('workloads', 'late')
+  goToStepRow('workloads', 'late')
   for (let frame = 0; frame < 100; frame++) await nextFrame()
   if (hasGoneOn) fireEvent.keyDown(document.body, { key: 'Tab' })
   const { getByLabelText, unmount } = render(

@@ -2,10 +2,10 @@ import { create } from 'zustand'
 import { type Path, findEnvVariableName } from '../../../core/index.ts'
 import type { FormLocation } from '../../../wizard/steps/field-index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import type { ValueToCorrect } from '../state/invalid-inputs.ts'
+import type { ReportedInvalidInput } from '../state/invalid-inputs.ts'
 import { getWizardState } from '../state/store.ts'
 import { navigate } from './route.ts'
-import { openSetting } from './setting-address.ts'
+import { openSettingAndFocus } from './setting-address.ts'
 import { retryUntilRendered } from '../loading/when-rendered.ts'
 
 // Navigates to a field of the form: it goes to the step, opens the tab or the collapsible section that
@@ -14,14 +14,17 @@ import { retryUntilRendered } from '../loading/when-rendered.ts'
 
 /** A tab or collapsible section has the ID of the set of fields that it shows. */
 interface OpenTabAndSections {
-  readonly tab: string | null
-  readonly folds: ReadonlySet<string>
+  readonly selectedTabId: string | null
+  readonly openSectionIds: ReadonlySet<string>
 }
 
-export const useOpenFormSections = create<OpenTabAndSections>()(() => ({ tab: null, folds: new Set() }))
+export const useOpenTabAndSections = create<OpenTabAndSections>()(() => ({
+  selectedTabId: null,
+  openSectionIds: new Set(),
+}))
 
 /** The collapsible section with the restrictions, such as the proxy, on the Start step. */
-export const restrictionsFold = 'start/restrictions'
+export const restrictionsSectionId = 'start/restrictions'
 
 /** The names of the text fields in that section start with this, as in `start-proxy-url`. */
 const restrictionFieldPrefix = 'start-'
@@ -33,7 +36,7 @@ const proxyVariablePattern = /^https?_proxy$/i
 const valueControlSelector = 'input:checked, input:not([type=radio]), select, textarea'
 
 /** Focuses the field that edits a setting. If no step has one, opens the setting under "All settings". */
-export function openField(path: Path): void {
+export function goToSettingField(path: Path): void {
   const { overrides, cluster } = getWizardState().config
   const isNewRelease = !cluster.previous
   const isProxyVariable = proxyVariablePattern.test(findEnvVariableName(overrides, path) ?? '')
@@ -41,17 +44,17 @@ export function openField(path: Path): void {
   if (isNewRelease && isProxyVariable) return goToRestrictionField('start-proxy-url')
   // The index is loaded on demand, because the first page does not need the definitions of the steps.
   void import('../../../wizard/steps/field-index.ts').then(
-    ({ findFirstFormLocation }) => openFieldPlace(path, findFirstFormLocation(path)),
+    ({ findFirstFormLocation }) => goToFormLocation(path, findFirstFormLocation(path)),
     reportLoadFailure,
   )
 }
 
 /** Focuses the field in which the user has left invalid text. */
-export function openInput({ name: fieldName, path, step: stepId }: ValueToCorrect): void {
+export function goToInvalidInput({ fieldName, path, stepId }: ReportedInvalidInput): void {
   if (path) {
     const isUnderAllSettings = stepId === 'settings'
-    if (isUnderAllSettings) openSetting(path, 'control')
-    else openField(path)
+    if (isUnderAllSettings) openSettingAndFocus(path, 'control')
+    else goToSettingField(path)
   } else if (fieldName.startsWith(restrictionFieldPrefix)) {
     goToRestrictionField(fieldName)
   } else {
@@ -63,44 +66,44 @@ export function openInput({ name: fieldName, path, step: stepId }: ValueToCorrec
 /**
  * Focuses the field at a location in the form. Without a location, opens the setting under "All settings".
  */
-export function openFieldPlace(path: Path, location: FormLocation | null): void {
+export function goToFormLocation(path: Path, location: FormLocation | null): void {
   if (!location) {
-    openSetting(path, 'control')
+    openSettingAndFocus(path, 'control')
     return
   }
   const { stepId, anchor: rowId, fieldSetId } = location
   // A set of fields is shown either as a tab or as a collapsible section, so its ID is used to open both.
-  if (fieldSetId !== null) openPartTab(fieldSetId)
-  openRow(stepId, rowId, fieldSetId)
+  if (fieldSetId !== null) selectFormTab(fieldSetId)
+  goToStepRow(stepId, rowId, fieldSetId)
 }
 
 /**
  * Goes to a step, opens a collapsible section there, and focuses the row that has `rowId` as its `data-path`.
  */
-export function openRow(stepId: string, rowId: string, sectionId: string | null = null): void {
+export function goToStepRow(stepId: string, rowId: string, sectionId: string | null = null): void {
   navigate(stepId)
-  if (sectionId !== null) setFoldOpen(sectionId, true)
+  if (sectionId !== null) setFormSectionOpen(sectionId, true)
   // This waits for one frame, because the tab that is being replaced may have a row with the same ID.
   requestAnimationFrame(() => retryUntilRendered(() => focusRow(rowId)))
 }
 
 /** Selects a tab within a step, such as the one for etcd. */
-export function openPartTab(tabId: string): void {
-  useOpenFormSections.setState({ tab: tabId })
+export function selectFormTab(tabId: string): void {
+  useOpenTabAndSections.setState({ selectedTabId: tabId })
 }
 
-export function setFoldOpen(sectionId: string, isOpen: boolean): void {
-  const previousIds = useOpenFormSections.getState().folds
+export function setFormSectionOpen(sectionId: string, isOpen: boolean): void {
+  const previousIds = useOpenTabAndSections.getState().openSectionIds
   if (previousIds.has(sectionId) === isOpen) return
   const nextIds = new Set(previousIds)
   if (isOpen) nextIds.add(sectionId)
   else nextIds.delete(sectionId)
-  useOpenFormSections.setState({ folds: nextIds })
+  useOpenTabAndSections.setState({ openSectionIds: nextIds })
 }
 
 function goToRestrictionField(fieldName: string): void {
   navigate('start')
-  setFoldOpen(restrictionsFold, true)
+  setFormSectionOpen(restrictionsSectionId, true)
   focusTextFieldInNextFrame(fieldName)
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Finding } from '../../../core/index.ts'
-import { findMarkers } from './place-finding.ts'
+import { locateFindingsInText } from './place-finding.ts'
 
 const finding = (severity: Finding['severity'], ...paths: string[]): Finding => ({
   rule: 'r',
@@ -14,8 +14,10 @@ const finding = (severity: Finding['severity'], ...paths: string[]): Finding => 
 
 test('places a finding at the first of its paths that the text contains', () =>
   expect(
-    findMarkers('a:\n  b: 1\nc: 2\n', [finding('warning', 'x.y', 'a.b', 'c')]).map(({ marker }) => marker),
+    locateFindingsInText('a:\n  b: 1\nc: 2\n', [finding('warning', 'x.y', 'a.b', 'c')]).map(
+      ({ marker }) => marker,
+    ),
   ).toEqual([{ severity: 'warning', message: 'm', startLine: 2, startColumn: 3, endLine: 2, endColumn: 7 }]))
 
 test('places no marker for settings that the text does not contain', () =>
-  expect(findMarkers('a: 1\n', [finding('error', 'x'), finding('info')])).toEqual([]))
+  expect(locateFindingsInText('a: 1\n', [finding('error', 'x'), finding('info')])).toEqual([]))

@@ -19,7 +19,7 @@ const endOfLineColumn = 1000
 /**
  * Locates findings in a values text. Those without a line are left out, and appear only on the findings page.
  */
-export function findMarkers(text: string, findings: readonly Finding[]): LocatedFinding[] {
+export function locateFindingsInText(text: string, findings: readonly Finding[]): LocatedFinding[] {
   if (findings.length === 0) return []
   const locatePath = createYamlLocator(text)
   const locatedFindings: LocatedFinding[] = []
@@ -45,7 +45,7 @@ export function locateFinding(locatePath: Locator, { paths, filePosition }: Find
   for (const path of paths) {
     const locatedSpan = locatePath(path)
     if (!locatedSpan) continue
-    const { depth: foundKeyCount, ...span } = locatedSpan
+    const { foundKeyCount, ...span } = locatedSpan
     // A default has no line of its own, so its direct parent is marked if the text contains it.
     const isPathOrParent = foundKeyCount >= path.length - 1
     if (isPathOrParent) return span

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Notice } from '../state/notices.ts'
 import { useWizard } from '../state/store.ts'
-import type { Config } from '../../../core/config.ts'
+import type { Config } from '../../../core/index.ts'
 
 /** A configuration that somebody sent as a link. The user's first edit makes a copy of it. */
 export interface ReceivedLink {
@@ -9,9 +9,9 @@ export interface ReceivedLink {
   readonly fragment: string
   readonly config: Config
   /** The user's own draft of the same virtual cluster; null if there is none. */
-  readonly yours: Config | null
+  readonly userDraftOfSameRelease: Config | null
   /** Plain text from the sender; empty if there is none. */
-  readonly note: string
+  readonly senderMessage: string
   /**
    * True if the link was copied from the address bar, which leaves some values out. Such a link need not come
    * from somebody else: it may be the user's own bookmark.

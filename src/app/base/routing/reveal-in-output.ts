@@ -18,10 +18,11 @@ const useScrollRequestStore = create<{ readonly request: ScrollRequest | null }>
 export const useRevealedSetting = create<{ readonly path: Path | null }>()(() => ({ path: null }))
 
 /** Returns the last request to scroll in the values file; null before the first one. */
-export const useRevealRequest = (): ScrollRequest | null => useScrollRequestStore((state) => state.request)
+export const useValuesFileScrollRequest = (): ScrollRequest | null =>
+  useScrollRequestStore((state) => state.request)
 
 /** Scrolls to a setting or a line in the values file and, on narrow screens, switches to the output. */
-export function revealLine(pathOrLine: Path | number): void {
+export function revealInValuesFile(pathOrLine: Path | number): void {
   useScrollRequestStore.setState({ request: { target: pathOrLine } })
   openOutputTab('values')
   if (isNarrowScreen()) navigate('output')

@@ -1,8 +1,13 @@
 import { useSyncExternalStore } from 'react'
 import type { DecodedLink, JsonObject } from '../../../core/index.ts'
-import { steps } from '../../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { isLinkFragment } from './link-fragment.ts'
-import { addressKey, parseStoredObject, readSessionStorage, writeSessionStorage } from '../state/storage.ts'
+import {
+  tabUrlStorageKey,
+  parseStoredObject,
+  readSessionStorage,
+  writeSessionStorage,
+} from '../state/storage.ts'
 
 // The router of the page. A view is a step of the wizard or another page, such as `findings`. A route is the
 // ID of a view, sometimes with a part after a slash, as in `settings/sync.toHost`.
@@ -19,9 +24,9 @@ export interface HistoryEntry {
 }
 
 /** The view (`step`) and the output tab that a share link names. The link may come from another version. */
-export type RoutePlace = Extract<DecodedLink, { readonly ok: true }>['place']
+export type LinkDestination = Extract<DecodedLink, { readonly ok: true }>['place']
 
-const allStepIds = steps.map(({ id }) => id)
+const allStepIds = wizardStepOutlines.map(({ id }) => id)
 
 const nonStepViews = [
   'broken', // This is the troubleshooting view.
@@ -59,19 +64,19 @@ export function navigate(route: string): void {
 /** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
 export function useView(stepIds: readonly string[]): string {
   const requestedView = useSyncExternalStore(subscribeToNavigation, readRequestedView, () => '')
-  return readView(stepIds, requestedView)
+  return readValidView(stepIds, requestedView)
 }
 
 /** Returns the view if it exists, and otherwise the first step. */
-export function readView(stepIds: readonly string[], view = readRequestedView()): string {
+export function readValidView(stepIds: readonly string[], view = readRequestedView()): string {
   return isKnownView(view, stepIds) ? view : (stepIds[0] ?? '')
 }
 
 /** Returns the current route, even if the URL shows a share link. */
-export function readCurrentAddress(): string {
+export function readCurrentRoute(): string {
   const fragment = readFragment()
   if (!isLinkFragment(fragment)) return fragment
-  return readHistoryEntry()?.view ?? ''
+  return readOwnHistoryEntry()?.view ?? ''
 }
 
 /** Returns the part of the URL after the `#`. */
@@ -80,9 +85,9 @@ export function readFragment(): string {
 }
 
 /** Returns the history entry if this browser tab wrote the current URL; null for a link from elsewhere. */
-export function readHistoryEntry(): HistoryEntry | null {
+export function readOwnHistoryEntry(): HistoryEntry | null {
   // Entering the same URL again clears `history.state`, so session storage has a copy.
-  const state = (history.state ?? parseStoredObject(readSessionStorage(addressKey)) ?? {}) as JsonObject
+  const state = (history.state ?? parseStoredObject(readSessionStorage(tabUrlStorageKey)) ?? {}) as JsonObject
   const { fragment, view, tab } = state
   const isForCurrentUrl = fragment === readFragment()
   if (!isForCurrentUrl) return null
@@ -93,11 +98,11 @@ export function readHistoryEntry(): HistoryEntry | null {
  * Changes the URL without a new entry in the browser history. An empty fragment removes the `#`, which leads
  * to the first step.
  */
-export function replaceAddress(fragment: string, entry: HistoryEntry): void {
+export function replaceUrlFragment(fragment: string, entry: HistoryEntry): void {
   const state = { ...entry, fragment }
   const url = fragment === '' ? location.pathname + location.search : `#${fragment}`
   history.replaceState(state, '', url)
-  writeSessionStorage(addressKey, JSON.stringify(state))
+  writeSessionStorage(tabUrlStorageKey, JSON.stringify(state))
   for (const listener of replacedFragmentListeners) listener(fragment)
 }
 
@@ -105,7 +110,7 @@ export function replaceAddress(fragment: string, entry: HistoryEntry): void {
  * Calls `listener` after each `replaceUrlFragment`, for which the browser fires no event. Returns a function
  * to unsubscribe.
  */
-export function subscribeToAddress(listener: (fragment: string) => void): () => void {
+export function subscribeToReplacedFragment(listener: (fragment: string) => void): () => void {
   replacedFragmentListeners.add(listener)
   return () => void replacedFragmentListeners.delete(listener)
 }
@@ -121,7 +126,7 @@ export function subscribeToNavigation(listener: () => void): () => void {
 }
 
 /** Returns the view that a share link points to; null if it names none that this version has. */
-export function resolveLinkView({ step: linkedView }: RoutePlace): string | null {
+export function resolveLinkView({ step: linkedView }: LinkDestination): string | null {
   if (linkedView === undefined) return null
   const view = resolveRenamedView(linkedView)
   return isKnownView(view, allStepIds) ? view : null
@@ -129,7 +134,7 @@ export function resolveLinkView({ step: linkedView }: RoutePlace): string | null
 
 /** Returns the view that the current route names, which may not exist. It is empty if there is no route. */
 function readRequestedView(): string {
-  const route = readCurrentAddress()
+  const route = readCurrentRoute()
   return nestedRoutePattern.exec(route)?.groups?.['view'] ?? resolveRenamedView(route)
 }
 

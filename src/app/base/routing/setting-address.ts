@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Path } from '../../../core/index.ts'
 import { formatFullPath } from '../../../wizard/search/path-text.ts'
-import { readCurrentAddress, navigate } from './route.ts'
+import { readCurrentRoute, navigate } from './route.ts'
 
 // Navigation within the view "All settings": the route of a setting, the element to focus when it opens, and
 // the state of the search.
@@ -10,7 +10,7 @@ import { readCurrentAddress, navigate } from './route.ts'
  * Returns the route of a setting or section, such as `settings/sync.toHost`. The empty path gives `settings`,
  * the list of all settings.
  */
-export const formatSettingsAddress = (path: Path): string =>
+export const formatSettingsRoute = (path: Path): string =>
   path.length === 0 ? 'settings' : `settings/${encodeURIComponent(formatFullPath(path))}`
 
 /**
@@ -28,15 +28,15 @@ interface FocusRequest {
 const focusRequests = create<FocusRequest>()(() => ({ target: null, isAlreadyOpen: false }))
 
 /** Opens a setting and focuses its control or heading. */
-export function openSetting(path: Path, focusTarget: FocusTarget): void {
-  const route = formatSettingsAddress(path)
-  const isAlreadyOpen = readCurrentAddress() === route
+export function openSettingAndFocus(path: Path, focusTarget: FocusTarget): void {
+  const route = formatSettingsRoute(path)
+  const isAlreadyOpen = readCurrentRoute() === route
   focusRequests.setState({ target: focusTarget, isAlreadyOpen })
   if (!isAlreadyOpen) navigate(route)
 }
 
 /** Focuses the search field in the top bar. */
-export const openSearch = (): void => document.querySelector<HTMLInputElement>('#search')?.focus()
+export const focusSearchField = (): void => document.querySelector<HTMLInputElement>('#search')?.focus()
 
 /**
  * Returns the focus target of the last `openSettingAndFocus` call, and clears it. Returns null if the user
@@ -84,24 +84,24 @@ function chooseReturnRoute(): string {
   const previousQuery = useSearchQuery.getState()
   const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
   if (isSearchUnderWay) return previousQuery.returnView
-  return readCurrentAddress() || 'start'
+  return readCurrentRoute() || 'start'
 }
 
 function isShowingResults({ returnView }: SearchQuery): boolean {
-  return returnView !== '' && readCurrentAddress() === 'settings'
+  return returnView !== '' && readCurrentRoute() === 'settings'
 }
 
 /** Selects the next (1) or previous (-1) search result, and wraps around at both ends. */
-export const moveSelection = (offset: number, resultCount: number): void =>
+export const moveSearchSelection = (offset: number, resultCount: number): void =>
   useSearchQuery.setState(({ selectedIndex }) => ({
     selectedIndex: resultCount === 0 ? 0 : (selectedIndex + offset + resultCount) % resultCount,
   }))
 
-export const endSearch = (): void => useSearchQuery.setState(emptyQuery)
+export const clearSearch = (): void => useSearchQuery.setState(emptyQuery)
 
 /** Clears the search and, if its results are on screen, returns to the view from which it began. */
-export function leaveSearch(): void {
+export function clearSearchAndGoBack(): void {
   const query = useSearchQuery.getState()
-  endSearch()
+  clearSearch()
   if (isShowingResults(query)) navigate(query.returnView)
 }

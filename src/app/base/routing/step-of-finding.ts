@@ -8,7 +8,7 @@ import {
   lensFieldsByElementId,
 } from '../../../wizard/steps/field-index.ts'
 import type { RecentAnswer } from '../state/recent-answers.ts'
-import { isPlaceShown } from '../state/visible-entries.ts'
+import { isFormLocationShown } from '../state/visible-entries.ts'
 import { namespacesLensName } from '../../../wizard/steps/isolation/namespace-rules.ts'
 
 // Maps a finding to the steps and fields of the form in which the user can fix it. A finding names the values
@@ -36,15 +36,15 @@ export function findStepForFinding(finding: Finding, state: FormState): string {
 /**
  * Returns the locations of the visible fields that a finding is about, on all steps, the most relevant first.
  */
-export function findVisibleFields(finding: Finding, state: FormState): readonly FormLocation[] {
+export function findVisibleFieldLocations(finding: Finding, state: FormState): readonly FormLocation[] {
   return listFormPaths(finding)
     .flatMap(findPartAndWholeLocations)
-    .filter((location) => isPlaceShown(location, state))
+    .filter((location) => isFormLocationShown(location, state))
 }
 
 /** Returns the IDs of the steps that show a finding: its own step, and every step with one of its fields. */
 export function listStepsShowing(finding: Finding, state: FormState): readonly string[] {
-  const fieldStepIds = findVisibleFields(finding, state).map(({ stepId }) => stepId)
+  const fieldStepIds = findVisibleFieldLocations(finding, state).map(({ stepId }) => stepId)
   return [...new Set([findStepForFinding(finding, state), ...fieldStepIds])]
 }
 
@@ -52,16 +52,17 @@ export function listStepsShowing(finding: Finding, state: FormState): readonly s
  * Lists the errors and warnings that an answer on a step has caused, and that only other steps would show.
  */
 export function findCausedFindings(
-  { before, after }: RecentAnswer,
+  { stateBefore, stateAfter }: RecentAnswer,
   stepId: string,
   state: FormState,
 ): readonly Finding[] {
   // Before the rules had loaded there were no findings, so there is nothing to compare with.
-  if (!before.areRulesLoaded) return []
+  if (!stateBefore.areRulesLoaded) return []
   return listActionableFindings(state.view).filter((finding) => {
     const isProblemWithValues = finding.severity !== 'info' && finding.paths.length > 0
     if (!isProblemWithValues) return false
-    const isCausedByAnswer = hasFindingOfRule(after, finding.rule) && !hasFindingOfRule(before, finding.rule)
+    const isCausedByAnswer =
+      hasFindingOfRule(stateAfter, finding.rule) && !hasFindingOfRule(stateBefore, finding.rule)
     return isCausedByAnswer && !listStepsShowing(finding, state).includes(stepId)
   })
 }

@@ -10,19 +10,25 @@ import { yieldToEventLoop } from '../loading/scheduling.ts'
 /** Several virtual clusters that are open at once. */
 interface OpenClusters {
   /** It is empty if the user dropped several single files. */
-  readonly source: string
+  readonly folderOrZipName: string
   readonly files: readonly NamedFile[]
   /** The number of files that have been read so far. */
-  readonly read: number
+  readonly readFileCount: number
   /** The virtual clusters that were found so far, with the problems in their files. */
-  readonly fleet: ClustersAssessment
+  readonly assessment: ClustersAssessment
 }
 
 const noClusters: OpenClusters = {
-  source: '',
+  folderOrZipName: '',
   files: [],
-  read: 0,
-  fleet: { clusters: [], importProblems: [], unrelatedFileCount: 0, fileOutcomes: [], unrelatedGapCount: 0 },
+  readFileCount: 0,
+  assessment: {
+    clusters: [],
+    importProblems: [],
+    unrelatedFileCount: 0,
+    fileOutcomes: [],
+    unrelatedGapCount: 0,
+  },
 }
 
 /** The table is kept while the user works on one of its virtual clusters, but a reload clears it. */
@@ -30,7 +36,7 @@ export const useClusters = create<OpenClusters>()(() => noClusters)
 
 /** Finds the virtual clusters in files. The table opens at once, and fills as they are read. */
 export async function showClusters(folderOrZipName: string, files: readonly NamedFile[]): Promise<void> {
-  useClusters.setState({ ...noClusters, source: folderOrZipName, files })
+  useClusters.setState({ ...noClusters, folderOrZipName, files })
   navigate('clusters')
   const { assessClusters } = await import('../../../repositories/upgrades/assess-clusters.ts')
   await assessClusters(files, {
@@ -39,11 +45,11 @@ export async function showClusters(folderOrZipName: string, files: readonly Name
     onProgress: async (assessment, readFileCount) => {
       // Other files may have been opened since.
       if (useClusters.getState().files !== files) return false
-      useClusters.setState({ fleet: assessment, read: readFileCount })
+      useClusters.setState({ assessment, readFileCount })
       await yieldToEventLoop()
       return true
     },
   })
   // The progress is an estimate, which may end below the total.
-  if (useClusters.getState().files === files) useClusters.setState({ read: files.length })
+  if (useClusters.getState().files === files) useClusters.setState({ readFileCount: files.length })
 }

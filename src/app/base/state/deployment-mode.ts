@@ -1,5 +1,5 @@
-import { type DeploymentMode, resolveDeploymentMode } from '../../../core/index.ts'
-import { steps } from '../../../wizard/steps/index.ts'
+import { type DeploymentMode, resolveHostlessMode } from '../../../core/index.ts'
+import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { useWizard } from './store.ts'
 
 // Hooks for what differs if vCluster runs without a host cluster: the mode itself, and the steps that the
@@ -10,14 +10,14 @@ import { useWizard } from './store.ts'
  * in a host cluster.
  */
 export const useDeploymentMode = (): DeploymentMode | null =>
-  useWizard((state) => resolveDeploymentMode(state.config))
+  useWizard((state) => resolveHostlessMode(state.config))
 
 /**
  * Returns the steps of the form that apply in this mode. The current step is always included, because a
  * finding can lead to any field.
  */
-export function useSteps(currentStepId: string): typeof steps {
+export function useStepsVisibleFromView(currentStepId: string): typeof wizardStepOutlines {
   const hasHostCluster = useDeploymentMode() === null
-  if (hasHostCluster) return steps
-  return steps.filter(({ id, needsHost }) => !needsHost || id === currentStepId)
+  if (hasHostCluster) return wizardStepOutlines
+  return wizardStepOutlines.filter(({ id, needsHostCluster }) => !needsHostCluster || id === currentStepId)
 }

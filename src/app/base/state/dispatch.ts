@@ -2,17 +2,19 @@ import { create } from 'zustand'
 import {
   type Catalog,
   defaultConfig,
-  isPackageId,
+  isUploadedChartId,
   loadCatalog,
   type LoadedChart,
+  type ConfigPatch,
+  type Config,
 } from '../../../core/index.ts'
-import { trackLoad } from '../../../ui/pending-loads.ts'
+import { holdExportsDuringLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type AnswerAction, getQuestionId } from '../../../wizard/actions/action.ts'
 import type { LoadedCharts } from '../../../wizard/actions/question-input.ts'
-import { loadAnyChart } from '../loading/chart-version.ts'
+import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import { rememberAnswer } from './recent-answers.ts'
+import { logRecentAnswer } from './recent-answers.ts'
 import {
   getWizardState,
   loadConfigCharts,
@@ -21,7 +23,6 @@ import {
   showValuesEarlyIfPossible,
   type UndoHistory,
 } from './wizard-state.ts'
-import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // Applies the user's actions to the config, and implements undo and redo. The requests are queued, because
 // one may have to wait for code or a chart to load.
@@ -83,11 +84,10 @@ export const dispatchEdit = (
 ): void => dispatch({ type: 'edit', patch }, options)
 
 export const dispatchAnswer = (
-  question: AnswerAction['control'],
+  question: AnswerAction['question'],
   answer: string,
   options?: DispatchOptions,
-): void =>
-  dispatch({ type: 'answer', control: question, answer }, { controlId: getQuestionId(question), ...options })
+): void => dispatch({ type: 'answer', question, answer }, { controlId: getQuestionId(question), ...options })
 
 export const undo = (): void => enqueueRequest({ actions: 'undo' })
 export const redo = (): void => enqueueRequest({ actions: 'redo' })
@@ -99,11 +99,11 @@ export const hasPendingActions = (): boolean => queue.length > 0
  * Returns the answer to a question that is still queued; null if there is none. The form shows it as
  * selected, so that the next click is a change.
  */
-export const useQueuedAnswer = (question: AnswerAction['control']): string | null =>
+export const useQueuedAnswer = (question: AnswerAction['question']): string | null =>
   useWaitingRequests((requests) => {
     const answerActions = requests.flatMap(listActions).filter((action) => action.type === 'answer')
     const lastAction = answerActions.findLast(
-      (action) => getQuestionId(action.control) === getQuestionId(question),
+      (action) => getQuestionId(action.question) === getQuestionId(question),
     )
     return lastAction?.answer ?? null
   })
@@ -116,14 +116,14 @@ export const computeConfigAfterAction = (
   action: Action,
   config = getWizardState().config,
   charts = loadedChartAccess,
-): Config => loadedActionsModule?.perform(config, action, charts) ?? config
+): Config => loadedActionsModule?.performAction(config, action, charts) ?? config
 
 /**
  * Like `computeConfigAfterAction` for an answer, but faster: it renders no manifests and keeps no history.
  * The size of a resource quota is computed from the manifests, so it may differ from the real result.
  */
 export function computeConfigAfterAnswer(
-  question: AnswerAction['control'],
+  question: AnswerAction['question'],
   answer: string,
   config: Config,
 ): Config {
@@ -132,11 +132,7 @@ export function computeConfigAfterAnswer(
     renderManifests: () => [],
     skipsSavedAnswerUpdate: true,
   }
-  return computeConfigAfterAction(
-    { type: 'answer', control: question, answer },
-    config,
-    chartsWithoutManifests,
-  )
+  return computeConfigAfterAction({ type: 'answer', question, answer }, config, chartsWithoutManifests)
 }
 
 /** Replaces the state and its history. Resolves once a form can be shown; findings and outputs follow. */
@@ -144,9 +140,9 @@ export async function initialiseState(
   config: Config = defaultConfig,
   history: UndoHistory = { undoStack: [], redoStack: [] },
 ): Promise<void> {
-  const isUserChartPackage = isPackageId(config.chart)
+  const isUserChartPackage = isUploadedChartId(config.chart)
   const catalog = isUserChartPackage
-    ? (await loadAnyChart(config.chart))?.catalog
+    ? (await loadBuiltInOrPackagedChart(config.chart))?.catalog
     : await loadCatalog(config.chart)
   if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
   queue = []
@@ -208,13 +204,13 @@ function startMissingLoads(request: ChangeRequest): Promise<unknown> | null {
 }
 
 async function loadOtherChart(chartId: string): Promise<void> {
-  otherChartsById.set(chartId, await loadAnyChart(chartId))
+  otherChartsById.set(chartId, await loadBuiltInOrPackagedChart(chartId))
 }
 
 /** Waits for a load. If it fails, the request is dropped and the result is null. */
 async function awaitLoad<Result>(request: ChangeRequest, load: Promise<Result>): Promise<Result | null> {
   useWaitingRequests.setState(queue, true)
-  return trackLoad(load).catch((error: unknown) => {
+  return holdExportsDuringLoad(load).catch((error: unknown) => {
     reportLoadFailure(error)
     queue = queue.filter((queuedRequest) => queuedRequest !== request)
     return null
@@ -262,7 +258,7 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
     if (isFieldInput) isShown = showValuesEarlyIfPossible(nextConfig, history)
     if (!isShown) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
     if (request.controlId)
-      rememberAnswer({ control: request.controlId, before: stateBefore, after: getWizardState() })
+      logRecentAnswer({ controlId: request.controlId, stateBefore, stateAfter: getWizardState() })
   }
   request.onDone?.()
 }
@@ -282,7 +278,7 @@ function getChartCatalog(chartId: string): Catalog {
 function getConfigManifests(config: Config): ReturnType<LoadedCharts['renderManifests']> {
   const state = getWizardState()
   // A chart package of the user renders asynchronously in a worker, so its current manifests must do.
-  if (isPackageId(config.chart)) return state.view.manifests
+  if (isUploadedChartId(config.chart)) return state.view.manifests
   const isViewLagging = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !isViewLagging) return state.view.manifests
 

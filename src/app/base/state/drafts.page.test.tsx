@@ -1,12 +1,11 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { apply, defaultConfig, type Json, toStoredConfig } from '../../../core/index.ts'
+import { applyPatch, defaultConfig, type Json, toStoredConfig, type Config } from '../../../core/index.ts'
 import { type Draft, loadDraft, maxDrafts, readTabConfig, listRecentDrafts, saveDraft } from './drafts.ts'
-import { buildDraftKey } from './storage.ts'
-import type { Config } from '../../../core/config.ts'
+import { buildDraftStorageKey } from './storage.ts'
 
-const named = (name: string): Config => apply(defaultConfig, { release: { name } })
+const named = (name: string): Config => applyPatch(defaultConfig, { release: { name } })
 const put = (id: string, draft: unknown): void =>
-  localStorage.setItem(buildDraftKey(id), JSON.stringify(draft))
+  localStorage.setItem(buildDraftStorageKey(id), JSON.stringify(draft))
 const ids = (): readonly string[] => listRecentDrafts().map(({ id }) => id)
 
 beforeEach(() => {
@@ -32,7 +31,7 @@ test('work beyond the limits is reported, and leaves the last draft', () => {
 test('full storage deletes no draft', () => {
   const stored: Record<string, string> = {}
   for (let saved = 0; saved <= maxDrafts; saved++)
-    stored[buildDraftKey(`${saved}`)] = JSON.stringify({ saved, config: toStoredConfig(named('old')) })
+    stored[buildDraftStorageKey(`${saved}`)] = JSON.stringify({ saved, config: toStoredConfig(named('old')) })
   const removeItem = vi.fn<() => void>()
   const setItem = vi.fn<() => never>(() => {
     throw new DOMException('full', 'QuotaExceededError')
@@ -50,11 +49,11 @@ test('the limit removes the oldest draft, never the one that is saved or one tha
   expect(ids()).toHaveLength(maxDrafts)
   expect(ids()).toContain('new')
   expect(ids()).not.toContain('0')
-  expect(localStorage.getItem(buildDraftKey('newer version'))).not.toBeNull()
+  expect(localStorage.getItem(buildDraftStorageKey('newer version'))).not.toBeNull()
 })
 
 test('damaged drafts do not hide the others', () => {
-  localStorage.setItem(buildDraftKey('cut'), '{"saved":1,"config":{')
+  localStorage.setItem(buildDraftStorageKey('cut'), '{"saved":1,"config":{')
   const damaged = [
     null,
     7,
@@ -65,7 +64,7 @@ test('damaged drafts do not hide the others', () => {
   for (const [index, draft] of damaged.entries()) put(`damaged ${index}`, draft)
   put('time', { saved: 1e20, config: toStoredConfig(named('time')) })
   put('good', { saved: 5, config: toStoredConfig(named('good')) })
-  expect(listRecentDrafts().map(({ id, saved }) => [id, saved])).toEqual([
+  expect(listRecentDrafts().map(({ id, savedAtMs }) => [id, savedAtMs])).toEqual([
     ['good', 5],
     ['time', null],
   ])
@@ -105,7 +104,7 @@ const fourth = { ...third, host: null, start: { ...third.start, isGiven: true } 
 test.each([first, second, third, fourth])('opens the draft format of release %#', (config) => {
   localStorage.setItem('vcluster-wizard.draft.2.tab', JSON.stringify({ saved: 1_750_000_000_000, config }))
   const draft = loadDraft('tab')
-  const idAndTime: Omit<Draft, 'config'> = { id: 'tab', saved: 1_750_000_000_000 }
+  const idAndTime: Omit<Draft, 'config'> = { id: 'tab', savedAtMs: 1_750_000_000_000 }
   expect(draft && { ...draft, config: toStoredConfig(draft.config) }).toEqual({
     ...idAndTime,
     config: { host: null, ticks: [], start: { card: null, boxes: [], text: '' }, aside: [], ...config },
@@ -113,13 +112,13 @@ test.each([first, second, third, fourth])('opens the draft format of release %#'
 })
 
 test('saves a draft with the keys that older releases read', () => {
-  const config = apply(defaultConfig, {
+  const config = applyPatch(defaultConfig, {
     invalidText: 'sync: [',
     confirmedChecks: ['backup'],
     start: { presetId: 'ha', presetOptions: ['offline'], text: '' },
   })
   saveDraft('tab', config)
-  expect(localStorage.getItem(buildDraftKey('tab'))).toContain(
+  expect(localStorage.getItem(buildDraftStorageKey('tab'))).toContain(
     '"unread":"sync: [","mutes":{},"ticks":["backup"],"start":{"card":"ha","boxes":["offline"],"text":""}',
   )
   expect(loadDraft('tab')?.config).toEqual(config)

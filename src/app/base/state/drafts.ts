@@ -1,27 +1,27 @@
 import {
   readConfig,
-  restoreMarks,
+  completeNotSecretMarks,
   isObject,
-  isPackageId,
+  isUploadedChartId,
   type Json,
   chartMinorsNewestFirst,
   toStoredConfig,
+  type Config,
 } from '../../../core/index.ts'
 import { redactConfig } from '../../../core/exchange/share/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 // This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
 import {
-  buildDraftAddressKey,
-  buildDraftKey,
-  draftPrefix,
+  buildDraftUrlStorageKey,
+  buildDraftStorageKey,
+  draftStorageKeyPrefix,
   readLocalStorage,
   removeFromLocalStorage,
   listLocalStorageKeys,
   writeLocalStorage,
   type WriteResult,
 } from './storage.ts'
-import type { Config } from '../../../core/config.ts'
 import { initialConfig } from './initial-config.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
@@ -30,7 +30,7 @@ import { initialConfig } from './initial-config.ts'
 export interface Draft {
   readonly id: string
   /** The time of the last change, in milliseconds since 1970; null if the stored time is not valid. */
-  readonly saved: number | null
+  readonly savedAtMs: number | null
   readonly config: Config
 }
 
@@ -43,7 +43,7 @@ function parseDraft(id: string, text: string): Draft | null {
     const stored = JSON.parse(text) as Json
     if (!isObject(stored)) return null
     const config = readConfig(stored['config'])
-    return config && { id, saved: parseTimestamp(stored['saved']), config }
+    return config && { id, savedAtMs: parseTimestamp(stored['saved']), config }
   } catch {
     // Damaged JSON is treated like a missing draft.
     return null
@@ -61,28 +61,28 @@ export function readTabConfig(stored: Json): Config | null {
   const config = readConfig({ ...otherFields, overrides: {} })
   const hasTexts = typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
   if (!config || !hasTexts || !isObject(overrides)) return null
-  return restoreMarks({ ...config, overrides, text, invalidText })
+  return completeNotSecretMarks({ ...config, overrides, text, invalidText })
 }
 
 /** The draft of a tab; null if there is none that this version can read. */
 export const loadDraft = (id: string): Draft | null =>
-  parseDraft(id, readLocalStorage(buildDraftKey(id)) ?? '')
+  parseDraft(id, readLocalStorage(buildDraftStorageKey(id)) ?? '')
 
 /** Maximum number of drafts. The oldest are deleted first. */
 export const maxDrafts = 20
 
 /** All drafts in this browser that this version can open, latest first. */
 export function listRecentDrafts(): readonly Draft[] {
-  return listLocalStorageKeys(draftPrefix)
-    .map((key) => loadDraft(key.slice(draftPrefix.length)))
+  return listLocalStorageKeys(draftStorageKeyPrefix)
+    .map((key) => loadDraft(key.slice(draftStorageKeyPrefix.length)))
     .filter((draft) => draft !== null)
-    .filter(({ config }) => chartMinorsNewestFirst.includes(config.chart) || isPackageId(config.chart))
-    .toSorted((a, b) => (b.saved ?? 0) - (a.saved ?? 0))
+    .filter(({ config }) => chartMinorsNewestFirst.includes(config.chart) || isUploadedChartId(config.chart))
+    .toSorted((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0))
 }
 
 export function removeDraft(id: string): void {
-  removeFromLocalStorage(buildDraftKey(id))
-  removeFromLocalStorage(buildDraftAddressKey(id))
+  removeFromLocalStorage(buildDraftStorageKey(id))
+  removeFromLocalStorage(buildDraftUrlStorageKey(id))
 }
 
 /**
@@ -103,7 +103,7 @@ export function saveDraft(id: string, config: Config): DraftResult {
   const text = JSON.stringify({ saved: Date.now(), config: toStoredConfig(redactConfig(config).config) })
   const canBeReadBack = parseDraft(id, text) !== null
   if (!canBeReadBack) return 'unreadable'
-  const writeResult = writeLocalStorage(buildDraftKey(id), text)
+  const writeResult = writeLocalStorage(buildDraftStorageKey(id), text)
   const isSaved = writeResult === 'saved'
   if (isSaved) removeOldestDrafts(id)
   return writeResult
@@ -111,7 +111,7 @@ export function saveDraft(id: string, config: Config): DraftResult {
 
 /** Removes the drafts beyond `maxDrafts`, but never the one that was just saved. */
 function removeOldestDrafts(savedDraftId: string): void {
-  if (listLocalStorageKeys(draftPrefix).length <= maxDrafts) return
+  if (listLocalStorageKeys(draftStorageKeyPrefix).length <= maxDrafts) return
   const otherDrafts = listRecentDrafts().filter((draft) => draft.id !== savedDraftId)
   const maxOtherDrafts = maxDrafts - 1
   for (const oldDraft of otherDrafts.slice(maxOtherDrafts)) removeDraft(oldDraft.id)

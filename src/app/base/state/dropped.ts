@@ -24,17 +24,17 @@ let textToDiagnose = ''
  * Lets the visible view handle everything that is dropped, or pasted outside text fields. Returns a function
  * that removes the handler.
  */
-export function registerDropReader(handler: DropHandler): () => void {
+export function registerViewDropHandler(handler: DropHandler): () => void {
   viewDropHandler = handler
   return () => {
     if (viewDropHandler === handler) viewDropHandler = null
   }
 }
 
-export const getDropReader = (): DropHandler | null => viewDropHandler
+export const getViewDropHandler = (): DropHandler | null => viewDropHandler
 
 /** Opens the troubleshooting view with a text that is not a configuration. */
-export function diagnoseText(text: string): void {
+export function openTroubleshootingWithText(text: string): void {
   textToDiagnose = text
   navigate(troubleshootingRoute)
 }

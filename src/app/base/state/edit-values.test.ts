@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig } from '../../../core/index.ts'
 import { loadActionsModule, initialiseState } from './dispatch.ts'
-import { editValues } from './edit-values.ts'
+import { handleEditorTextChange } from './edit-values.ts'
 import { getWizardState, loadRulesAndTemplates } from './store.ts'
 
 const text = 'telemetry:\n  enabled: false\nlogging:\n  encoding: json\n'
@@ -13,12 +13,12 @@ beforeEach(async () => {
 })
 
 test('a pasted file is no longer the chosen starting point', () => {
-  editValues(text)
+  handleEditorTextChange(text)
   expect(presetId()).toBeNull()
 })
 
 test('typing keeps the starting point', () => {
-  for (let end = 1; end <= text.length; end++) editValues(text.slice(0, end))
+  for (let end = 1; end <= text.length; end++) handleEditorTextChange(text.slice(0, end))
   expect(getWizardState().config.overrides).toEqual({
     telemetry: { enabled: false },
     logging: { encoding: 'json' },

@@ -1,4 +1,4 @@
-import type { ConfigPatch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/index.ts'
 import { loadedActionsModule, dispatch } from './dispatch.ts'
 import { getWizardState } from './store.ts'
 import { yieldToEventLoop, runAfterNextFrame } from '../loading/scheduling.ts'
@@ -27,18 +27,18 @@ interface CachedPatch {
 let cachedPatch: CachedPatch | null = null
 
 /** Takes the editor's new text and applies it to the config, at once or after the next frame. */
-export function editValues(text: string): void {
+export function handleEditorTextChange(text: string): void {
   const isAlreadyScheduled = pendingText !== null
   pendingText = text
   if (text.length < minLongTextLength) {
-    flushEditorText()
+    applyEditorTextToConfig()
   } else if (!isAlreadyScheduled) {
     runAfterNextFrame(() => void applyLongText())
   }
 }
 
 /** Applies the pending text immediately, if there is one. */
-export function flushEditorText(): void {
+export function applyEditorTextToConfig(): void {
   if (pendingText === null) return
   const text = pendingText
   pendingText = null
@@ -73,7 +73,7 @@ async function applyLongText(): Promise<void> {
   // This call only fills the cache. The second task then finds the patch there.
   if (pendingText !== null) parseIntoPatch(pendingText)
   await yieldToEventLoop()
-  flushEditorText()
+  applyEditorTextToConfig()
 }
 
 /** Returns the patch that gives the config the values in `text`, and caches it. */
@@ -83,7 +83,7 @@ function parseIntoPatch(text: string): ConfigPatch {
   // The parser is loaded lazily. `dispatch` waits for it, but `applyLongText` can get here earlier.
   if (!loadedActionsModule) return {}
   const textBeforeTyping = view.valuesYaml
-  const patch = loadedActionsModule.editFile(config, text, textBeforeTyping)
+  const patch = loadedActionsModule.buildEditorChangePatch(config, text, textBeforeTyping)
   cachedPatch = { text, config, patch }
   return patch
 }

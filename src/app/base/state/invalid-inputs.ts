@@ -5,8 +5,8 @@ import type { Path } from '../../../core/index.ts'
 // them here for code that loads before the form does.
 
 /** What the page tells the user about a field with invalid text. */
-export interface ValueToCorrect {
-  readonly name: string
+export interface ReportedInvalidInput {
+  readonly fieldName: string
   /** The label of the field. */
   readonly title: string
   /** Says what is wrong with the text. */
@@ -14,7 +14,7 @@ export interface ValueToCorrect {
   /** A valid text that the user probably meant: `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
   /** The step of the wizard that has the field. */
-  readonly step: string
+  readonly stepId: string
   /** Unset if the field does not map to a single setting. */
   readonly path?: Path | undefined
 }
@@ -24,21 +24,21 @@ interface InvalidInputState {
    * The invalid inputs that the page reports. A field is reported only once the form has marked it as
    * touched.
    */
-  readonly toCorrect: readonly ValueToCorrect[]
+  readonly reportedInputs: readonly ReportedInvalidInput[]
   /**
    * All invalid inputs, reported or not; undefined if there are none. They are saved so that a reload can
    * restore them, and only the form knows their shape.
    */
-  readonly saved?: object | undefined
+  readonly allInputsByFieldName?: object | undefined
 }
 
-export const useInvalidInputs = create<InvalidInputState>(() => ({ toCorrect: [] }))
+export const useInvalidInputStore = create<InvalidInputState>(() => ({ reportedInputs: [] }))
 
-export function useValuesToCorrect(): readonly ValueToCorrect[] {
-  return useInvalidInputs((state) => state.toCorrect)
+export function useReportedInvalidInputs(): readonly ReportedInvalidInput[] {
+  return useInvalidInputStore((state) => state.reportedInputs)
 }
 
 /** Whether any field has invalid text, even if the page does not report it yet. */
 export function hasInvalidInput(): boolean {
-  return useInvalidInputs.getState().saved !== undefined
+  return useInvalidInputStore.getState().allInputsByFieldName !== undefined
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
-import { defaultConfig, type Json } from '../../../core/index.ts'
+import { defaultConfig, type Json, type Edit, type Config } from '../../../core/index.ts'
 import { needsPreview } from './needs-preview.ts'
-import type { Edit, Config } from '../../../core/config.ts'
 
 const component = { class: 'high', enabled: true }
 const overrides = {

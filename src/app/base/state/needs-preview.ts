@@ -1,5 +1,5 @@
 import {
-  apply,
+  applyPatch,
   diffValues,
   isSameJson,
   type Fix,
@@ -7,15 +7,15 @@ import {
   isObject,
   type Json,
   type PathChange,
+  type Config,
 } from '../../../core/index.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Decides whether the user sees a diff before a fix is applied.
 
 /** Checks whether a fix removes or replaces settings, so that its changes are shown first. */
 export function needsPreview({ kind, patch }: Fix, config: Config): boolean {
   if (kind === 'safe') return false
-  const fixedConfig = apply(config, patch)
+  const fixedConfig = applyPatch(config, patch)
   const changes = diffValues(config.overrides, fixedConfig.overrides)
   const isOnlyAdding = changes.every(({ before, after }) => isValuePreserved(before, after))
   if (isOnlyAdding) return false

@@ -7,10 +7,10 @@ export interface Notice {
   /** The message, which says what happened in the past tense. */
   readonly text: string
   /** A part of `text` that is shown in bold. */
-  readonly subject?: string
+  readonly highlightedText?: string
   readonly action?: { readonly title: string; readonly onClick: () => void }
   /** Keeps an `info` notice from disappearing by itself. It is for notices whose action can wait. */
-  readonly isOffer?: true
+  readonly shouldStayUntilDismissed?: true
 }
 
 /** The first notice is the visible one. Any others are persistent, and appear again when it is dismissed. */
@@ -18,7 +18,7 @@ const useNoticeStack = create<{ readonly notices: readonly Notice[] }>()(() => (
 
 /** Whether a notice stays until the user dismisses it. Other notices disappear by themselves. */
 export function isPersistentNotice(notice: Notice): boolean {
-  return notice.tone !== 'info' || notice.isOffer === true
+  return notice.tone !== 'info' || notice.shouldStayUntilDismissed === true
 }
 
 /**

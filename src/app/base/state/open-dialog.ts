@@ -15,7 +15,7 @@ export interface ChartDifferences {
 interface SaveDialogRequest {
   readonly name: 'save'
   /** What the user wants to download. */
-  readonly parcel: DeliveryKind
+  readonly deliveryKind: DeliveryKind
 }
 
 /** A dialog of the page, with the data that it needs. */

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { LanguageId } from '../../../i18n/index.ts'
-import { loadInitialMessages, languages } from '../../../i18n/languages.ts'
+import { loadFirstPaintTranslations, languages } from '../../../i18n/languages.ts'
 import { readLocalStorage, writeLocalStorage } from './storage.ts'
 
 // Loads and saves the user's language and colour theme.
@@ -23,10 +23,10 @@ function findPreferredLanguage(): LanguageId {
 }
 
 /** Loads the user's language. Falls back to English if its translations cannot be loaded. */
-export async function startLanguage(): Promise<void> {
+export async function loadPreferredLanguage(): Promise<void> {
   const id = findPreferredLanguage()
   try {
-    await loadInitialMessages(id)
+    await loadFirstPaintTranslations(id)
     document.documentElement.lang = id
   } catch (error) {
     // Log the error and continue in English.
@@ -36,7 +36,7 @@ export async function startLanguage(): Promise<void> {
 }
 
 /** Saves the language for the next page load. False if the browser does not allow it. */
-export const rememberLanguage = (id: LanguageId): boolean => writeLocalStorage(languageKey, id) === 'saved'
+export const trySaveLanguage = (id: LanguageId): boolean => writeLocalStorage(languageKey, id) === 'saved'
 
 type Theme = 'system' | 'light' | 'dark'
 
@@ -60,7 +60,7 @@ function applyTheme(selectedTheme: Theme): void {
 }
 
 /** Applies the saved theme before the first paint and follows the system theme. */
-export function startTheme(): void {
+export function initialiseTheme(): void {
   querySystemDark().addEventListener('change', () => applyTheme(useThemeStore.getState().selectedTheme))
   applyTheme(readStoredTheme())
 }
@@ -71,10 +71,10 @@ export function setTheme(theme: Theme): void {
   applyTheme(theme)
 }
 
-export const useTheme = (): Theme => useThemeStore((state) => state.selectedTheme)
+export const useSelectedTheme = (): Theme => useThemeStore((state) => state.selectedTheme)
 
 /** Returns the selected theme, with `system` resolved to light or dark. */
-export function useShownTheme(): 'light' | 'dark' {
+export function useEffectiveTheme(): 'light' | 'dark' {
   return useThemeStore(({ selectedTheme, isSystemDark }) => {
     if (selectedTheme !== 'system') return selectedTheme
     return isSystemDark ? 'dark' : 'light'

@@ -1,6 +1,6 @@
 import { type Readiness, assessReadiness } from '../../../core/index.ts'
 import { createDeepEqualSelector, useWizard, type WizardState } from './store.ts'
-import { useValuesToCorrect } from './invalid-inputs.ts'
+import { useReportedInvalidInputs } from './invalid-inputs.ts'
 
 // Computes how ready the configuration is to be installed, from its findings and from the number of form
 // fields with invalid text.
@@ -12,7 +12,7 @@ const selectorsByInvalidFieldCount = new Map<number, ReadinessSelector>()
 
 /** Returns the readiness. All parts of the page that show it use this hook, so that they agree. */
 export function useReadiness(): Readiness {
-  const invalidFieldCount = useValuesToCorrect().length
+  const invalidFieldCount = useReportedInvalidInputs().length
   return useWizard(getReadinessSelector(invalidFieldCount))
 }
 

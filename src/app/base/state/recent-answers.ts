@@ -7,42 +7,42 @@ import type { WizardState } from './wizard-state.ts'
 
 /** An answer that the user gave on the current step, with the states before and after it. */
 export interface RecentAnswer {
-  readonly control: string
-  readonly before: WizardState
-  readonly after: WizardState
+  readonly controlId: string
+  readonly stateBefore: WizardState
+  readonly stateAfter: WizardState
 }
 
 /**
  * The latest answer of each control, oldest first. They are kept until the user leaves the step: if the note
  * below one control vanished at a click on the next one, that control would jump.
  */
-export const useRecentAnswers = create<readonly RecentAnswer[]>()(() => [])
+export const useRecentAnswerLog = create<readonly RecentAnswer[]>()(() => [])
 
 /** Tells zustand to replace the list, instead of merging it like an object. */
 const shouldReplaceState = true
 
-export function rememberAnswer(newAnswer: RecentAnswer): void {
-  const answersOfOtherControls = useRecentAnswers
+export function logRecentAnswer(newAnswer: RecentAnswer): void {
+  const answersOfOtherControls = useRecentAnswerLog
     .getState()
-    .filter((answer) => answer.control !== newAnswer.control)
-  useRecentAnswers.setState([...answersOfOtherControls, newAnswer], shouldReplaceState)
+    .filter((answer) => answer.controlId !== newAnswer.controlId)
+  useRecentAnswerLog.setState([...answersOfOtherControls, newAnswer], shouldReplaceState)
 }
 
 /** Empties the log. The answers themselves stay in the config. */
-export function forgetAnswers(): void {
-  useRecentAnswers.setState([], shouldReplaceState)
+export function clearRecentAnswerLog(): void {
+  useRecentAnswerLog.setState([], shouldReplaceState)
 }
 
 /** Whether the answer is part of the current config, which means that it was not undone. */
 export function isAnswerInEffect(answer: RecentAnswer, { config, undoStack }: WizardState): boolean {
-  const configAfterAnswer = answer.after.config
+  const configAfterAnswer = answer.stateAfter.config
   return config === configAfterAnswer || undoStack.includes(configAfterAnswer)
 }
 
 /** Returns the latest answer to one of these controls; null if there is none, or if it was undone. */
 export function useRecentAnswer(controlIds: readonly string[]): RecentAnswer | null {
-  const latestAnswer = useRecentAnswers((answers) =>
-    answers.findLast((answer) => controlIds.includes(answer.control)),
+  const latestAnswer = useRecentAnswerLog((answers) =>
+    answers.findLast((answer) => controlIds.includes(answer.controlId)),
   )
   return useWizard((state) => (latestAnswer && isAnswerInEffect(latestAnswer, state) ? latestAnswer : null))
 }

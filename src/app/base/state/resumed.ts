@@ -9,9 +9,9 @@ interface RestoredConfigInfo {
 }
 
 /** The state is null if no configuration was restored. */
-export const useResumedWork = create<RestoredConfigInfo | null>()(() => null)
+export const useRestoredConfigInfo = create<RestoredConfigInfo | null>()(() => null)
 
-export function setResumedWork(info: RestoredConfigInfo | null): void {
+export function setRestoredConfigInfo(info: RestoredConfigInfo | null): void {
   const shouldReplaceState = true
-  useResumedWork.setState(info, shouldReplaceState)
+  useRestoredConfigInfo.setState(info, shouldReplaceState)
 }

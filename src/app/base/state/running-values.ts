@@ -1,7 +1,7 @@
 import type { ChangeAnalysis, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
 import { getAtPath, deriveValuesOnly, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { summariseValuesBlock } from '../../../wizard/help/block-words.ts'
+import { summariseReplicasOrVolume } from '../../../wizard/help/block-words.ts'
 import type { WizardState } from './store.ts'
 
 // When the user edits a running virtual cluster, summaries show the value that runs now next to the new one:
@@ -15,8 +15,8 @@ type Release = ChangeAnalysis['runningRelease']
 const stateByRunningRelease = new WeakMap<Release, WizardState>()
 
 /** Returns `20 Gi, was 10` if the user has changed the value, and otherwise only `20 Gi`. */
-export function appendRunningValue(state: WizardState, formatValue: ValueFormatter): string {
-  const runningText = describeRunningValue(state, formatValue)
+export function formatNewAndRunningValue(state: WizardState, formatValue: ValueFormatter): string {
+  const runningText = formatRunningValueIfChanged(state, formatValue)
   const newText = formatValue(state)
   return runningText === null ? newText : joinNewAndRunningText(newText, runningText)
 }
@@ -25,7 +25,7 @@ export function appendRunningValue(state: WizardState, formatValue: ValueFormatt
  * Returns the value that runs now, such as `10 Gi`. Returns null if nothing runs, or the value is unchanged
  * or empty.
  */
-export function describeRunningValue(state: WizardState, formatValue: ValueFormatter): string | null {
+export function formatRunningValueIfChanged(state: WizardState, formatValue: ValueFormatter): string | null {
   const runningState = buildRunningState(state)
   if (!runningState) return null
   const newText = formatValue(state)
@@ -52,11 +52,11 @@ export function summariseStepChanges(
 }
 
 /** Returns a text such as `3 replicas` or `10 Gi`. It is empty for settings that have no such summary. */
-function summariseSetting({ effective }: Release, path: Path): string {
+function summariseSetting({ effectiveValues }: Release, path: Path): string {
   const parentPath = path.slice(0, -1)
   const key = path.at(-1) ?? ''
-  const value = getAtPath(effective, path) ?? null
-  return summariseValuesBlock(parentPath, { [key]: value })
+  const value = getAtPath(effectiveValues, path) ?? null
+  return summariseReplicasOrVolume(parentPath, { [key]: value })
 }
 
 /**
@@ -68,9 +68,9 @@ function buildRunningState(state: WizardState): WizardState | null {
   if (!runningRelease) return null
   const cachedState = stateByRunningRelease.get(runningRelease)
   if (cachedState) return cachedState
-  const { catalog, overrides, effective, manifests } = runningRelease
+  const { catalog, overrides, effectiveValues, manifests } = runningRelease
   const config = { ...state.config, chart: catalog.minor, overrides }
-  const view = { ...deriveValuesOnly(config, catalog), effective, manifests }
+  const view = { ...deriveValuesOnly(config, catalog), effectiveValues, manifests }
   const runningState = { ...state, config, view, catalog }
   stateByRunningRelease.set(runningRelease, runningState)
   return runningState

@@ -1,9 +1,8 @@
 import { create } from 'zustand'
 import { buildFleetMemberValues, placeholderRelease } from '../../../core/exchange/installers/fleet/split.ts'
-import { toFleetNamespace, getActiveFleet } from '../../../core/index.ts'
+import { addVclusterPrefix, getFleetIfSupported, type Config } from '../../../core/index.ts'
 import { computeConfigAfterAction } from './dispatch.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from './store.ts'
-import type { Config } from '../../../core/config.ts'
 
 // A configuration can be the template for several virtual clusters (a "fleet"). This file tracks which member
 // of the fleet the page shows, and derives its state.
@@ -48,7 +47,7 @@ export function getShownMemberState(defaultView: DefaultFleetView): WizardState 
  * the example `pr-1`.
  */
 export function listFleetNames(config: Config): readonly string[] {
-  const fleet = getActiveFleet(config.cluster)
+  const fleet = getFleetIfSupported(config.cluster)
   if (fleet?.kind === 'pull-requests') return ['pr-1']
   return fleet?.names ?? []
 }
@@ -82,7 +81,7 @@ function buildMemberConfig(fleetConfig: Config, name: string): Config {
   return {
     ...fleetConfig,
     cluster: placeholderConfig.cluster,
-    release: { ...placeholderConfig.release, name, namespace: toFleetNamespace(name) },
+    release: { ...placeholderConfig.release, name, namespace: addVclusterPrefix(name) },
     invalidText: null,
     overrides: buildFleetMemberValues(placeholderConfig.overrides, name),
   }

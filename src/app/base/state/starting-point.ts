@@ -1,11 +1,10 @@
-import type { Config, ConfigPatch } from '../../../core/config.ts'
-import type { JsonObject } from '../../../core/index.ts'
+import type { Config, ConfigPatch, JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { dispatch } from './dispatch.ts'
 import { notify } from './notices.ts'
-import { setResumedWork } from './resumed.ts'
-import { forgetHistory } from './tab-state.ts'
+import { setRestoredConfigInfo } from './resumed.ts'
+import { removeUndoStepsFromStorage } from './tab-state.ts'
 import { initialConfig } from './initial-config.ts'
 
 // Actions that replace the whole configuration: with a starting point that the user's team provides, or with
@@ -19,8 +18,8 @@ interface TeamStartingPoint {
 /** The ID of the form control in which the user chooses a starting point. */
 const startingPointControlId = 'preset'
 
-export function chooseTeamStart({ title, values }: TeamStartingPoint): void {
-  const showNotice = (): void => notify({ tone: 'info', text: t`Applied ${title}`, subject: title })
+export function applyTeamStartingPoint({ title, values }: TeamStartingPoint): void {
+  const showNotice = (): void => notify({ tone: 'info', text: t`Applied ${title}`, highlightedText: title })
   dispatch({ type: 'team', title, values }, { controlId: startingPointControlId, onDone: showNotice })
 }
 
@@ -29,14 +28,17 @@ export function chooseTeamStart({ title, values }: TeamStartingPoint): void {
  * earlier work is no longer kept in the tab's storage.
  */
 export function startOver(): void {
-  setResumedWork(null)
+  setRestoredConfigInfo(null)
   discardFormInputs()
-  dispatch({ type: 'edit-without-follow-ups', patch: buildResetPatch }, { onDone: forgetHistory })
+  dispatch(
+    { type: 'edit-without-follow-ups', patch: buildResetPatch },
+    { onDone: removeUndoStepsFromStorage },
+  )
 }
 
 /** Drops the text that was typed into form fields. The code of the form is loaded lazily. */
 function discardFormInputs(): void {
-  void import('../form/form.ts').then(({ discardInputs }) => discardInputs(), reportLoadFailure)
+  void import('../form/form.ts').then(({ discardAllInputs }) => discardAllInputs(), reportLoadFailure)
 }
 
 function buildResetPatch({ release, cluster }: Config): ConfigPatch {

@@ -4,16 +4,16 @@ import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
 // page URLs are stored.
 
 /** All draft keys start like this. Drafts that are already stored would be lost if it changed. */
-export const draftPrefix = 'vcluster-wizard.draft.2.'
+export const draftStorageKeyPrefix = 'vcluster-wizard.draft.2.'
 
 /** The key in session storage for the page URL that this tab last wrote, as JSON. */
-export const addressKey = 'vcluster-wizard.address'
+export const tabUrlStorageKey = 'vcluster-wizard.address'
 
 /** Returns the storage key for the draft of a tab. */
-export const buildDraftKey = (draftId: string): string => draftPrefix + draftId
+export const buildDraftStorageKey = (draftId: string): string => draftStorageKeyPrefix + draftId
 
 /** Returns the storage key for the last page URL of a draft. Another tab recognises the draft by that URL. */
-export const buildDraftAddressKey = (draftId: string): string => `vcluster-wizard.address.${draftId}`
+export const buildDraftUrlStorageKey = (draftId: string): string => `vcluster-wizard.address.${draftId}`
 
 /** Result of a write: `full` if the storage quota is used up, `blocked` if the browser allows no storage. */
 export type WriteResult = 'saved' | 'full' | 'blocked'

@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo } from 'react'
 import { isLoading, waitForPendingLoads } from '../../../ui/pending-loads.ts'
-import { getEarlyValuesFile } from '../loading/first-start.ts'
+import { getValuesFileWhileLoading } from '../loading/first-start.ts'
 import {
   settledStore,
   getWizardState,
@@ -40,7 +40,7 @@ function resolveState(storedState: WizardState | null): WizardState {
 
 /** The text of the values file. While the editor's text is invalid, it is returned as typed. */
 export function selectValuesText({ config, view, areRulesLoaded }: WizardState): string {
-  return config.invalidText ?? (areRulesLoaded ? view.valuesYaml : getEarlyValuesFile(config))
+  return config.invalidText ?? (areRulesLoaded ? view.valuesYaml : getValuesFileWhileLoading(config))
 }
 
 /**

@@ -1,11 +1,10 @@
-import { isObject, type Json, type JsonObject, toStoredConfig } from '../../../core/index.ts'
+import { isObject, type Json, type JsonObject, toStoredConfig, type Config } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
 import { parseStoredObject, readSessionStorage, writeSessionStorage } from './storage.ts'
 import { getWizardState } from './store.ts'
-import { useInvalidInputs } from './invalid-inputs.ts'
-import type { Config } from '../../../core/config.ts'
+import { useInvalidInputStore } from './invalid-inputs.ts'
 import { initialConfig } from './initial-config.ts'
 
 // Saves the work of this browser tab in session storage, so that a reload restores it.
@@ -23,11 +22,11 @@ interface TabState {
   /** The user's own configuration, not validated yet; undefined if there is none. */
   readonly config: Json | undefined
   /** The configurations to which Undo returns, not validated yet. */
-  readonly past: readonly Json[]
+  readonly undoSteps: readonly Json[]
   /** Set if the tab shows a share link, without edits, instead of the user's own configuration. */
-  readonly link: string | null
+  readonly uneditedLinkFragment: string | null
   /** The invalid text in form fields, by field name. */
-  readonly inputs: JsonObject
+  readonly invalidInputs: JsonObject
 }
 
 /**
@@ -39,14 +38,14 @@ export function readTabState(): TabState | null {
   const { config, past, link, inputs } = stored
   return {
     config,
-    past: Array.isArray(past) ? (past as readonly Json[]) : [],
-    link: typeof link === 'string' ? link : null,
-    inputs: isObject(inputs) ? inputs : {},
+    undoSteps: Array.isArray(past) ? (past as readonly Json[]) : [],
+    uneditedLinkFragment: typeof link === 'string' ? link : null,
+    invalidInputs: isObject(inputs) ? inputs : {},
   }
 }
 
 /** Saves the state of this tab. Returns false if the user has work that could not be saved. */
-export function saveTabState(): boolean {
+export function trySaveTabState(): boolean {
   const state = collectTabState()
   if (writeTabState(state)) return true
   // The state may be too large. The undo steps matter less than the rest.
@@ -60,9 +59,9 @@ export function saveTabState(): boolean {
 /**
  * Keeps the undo steps so far, with their secrets, out of the storage. Undo still has them until a reload.
  */
-export function forgetHistory(): void {
+export function removeUndoStepsFromStorage(): void {
   for (const undoStep of getWizardState().undoStack) undoStepsExcludedFromStorage.add(undoStep)
-  saveTabState()
+  trySaveTabState()
 }
 
 export function describeUnsavedTab(): string {
@@ -84,7 +83,7 @@ function collectTabState() {
     config: hasUserEdits ? toStoredConfig(userConfig) : undefined,
     past: isShowingShareLink ? undefined : toStoredUndoSteps(undoStack),
     link: linkFragment,
-    inputs: useInvalidInputs.getState().saved,
+    inputs: useInvalidInputStore.getState().allInputsByFieldName,
   }
 }
 

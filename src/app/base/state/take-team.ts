@@ -1,13 +1,23 @@
-import { confirmFacts, decodeFile } from '../../../core/index.ts'
-import { readTeamFile, type Team, buildTeamCheck, type TeamCluster } from '../../../core/checks/team/index.ts'
+import {
+  buildConfirmingPatch,
+  decodeFile,
+  type ConfigPatch,
+  type AssumedFactId,
+  type Config,
+} from '../../../core/index.ts'
+import {
+  readTeamFile,
+  type TeamConfig,
+  buildTeamPolicy,
+  type TeamCluster,
+} from '../../../core/checks/team/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 import { dispatchEdit, loadActionsModule, initialiseState, computeConfigAfterAction } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
 import { getWizardState, setTeam } from './store.ts'
-import { type SiteTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
-import type { ConfigPatch, AssumedFactId, Config } from '../../../core/config.ts'
+import { type LoadedTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
 import { initialConfig, setInitialConfig } from './initial-config.ts'
 
 // Reads and activates a team file, which contains a team's own rules and defaults for facts about its
@@ -17,7 +27,7 @@ import { initialConfig, setInitialConfig } from './initial-config.ts'
 const maxTeamFileBytes = 4 * 1024 * 1024
 
 /** Applies a selected or dropped team file. Returns false if it cannot be read as text. */
-export async function applyTeamFile(file: File): Promise<boolean> {
+export async function applyTeamFileIfReadable(file: File): Promise<boolean> {
   const bytes = await file
     .slice(0, maxTeamFileBytes)
     .arrayBuffer()
@@ -35,7 +45,7 @@ export async function applyTeamFile(file: File): Promise<boolean> {
  */
 export async function applyTeamText(fileName: string, text: string): Promise<void> {
   const parseResult = readTeamFile(text)
-  const teamFile: SiteTeamFile = { name: fileName, text, read: parseResult }
+  const teamFile: LoadedTeamFile = { name: fileName, text, parseResult }
   activateTeamFile(teamFile)
   if (parseResult.ok) {
     await applyTeamFacts(parseResult.team)
@@ -54,25 +64,25 @@ export function removeTeamFile(): void {
  * Makes the page honour comments in the values file that accept a finding. The team check evaluates those
  * comments, so this installs it even if there is no team file.
  */
-export function enableAcceptComments(): void {
+export function startCheckingAcceptanceComments(): void {
   const teamFileOrNull = useTeamFile.getState()
   activateTeamFile(teamFileOrNull)
 }
 
 /** Stores the file, and installs the team check with its rules. A missing or invalid file has no rules. */
-function activateTeamFile(teamFile: SiteTeamFile | null): void {
+function activateTeamFile(teamFile: LoadedTeamFile | null): void {
   const shouldReplaceState = true
   useTeamFile.setState(teamFile, shouldReplaceState)
-  const parseResult = teamFile?.read
+  const parseResult = teamFile?.parseResult
   const team = parseResult?.ok ? parseResult.team : null
-  setTeam(buildTeamCheck(team))
+  setTeam(buildTeamPolicy(team))
 }
 
 /**
  * Fills in the facts that the user has not stated, both in the current config and in the one that "Start
  * over" returns to.
  */
-async function applyTeamFacts({ cluster: teamFacts = {} }: Team): Promise<void> {
+async function applyTeamFacts({ cluster: teamFacts = {} }: TeamConfig): Promise<void> {
   await loadActionsModule()
   const hasUserEdits = !isSameConfig(getWizardState().config, initialConfig)
   const patch = buildFactsPatch(initialConfig, teamFacts)
@@ -104,5 +114,5 @@ function buildFactsPatch(config: Config, { purpose, installer, ...hostFacts }: T
     factsToConfirm.push('installer')
   }
   if (factsToConfirm.length === 0) return { cluster }
-  return confirmFacts(config, factsToConfirm, { cluster })
+  return buildConfirmingPatch(config, factsToConfirm, { cluster })
 }

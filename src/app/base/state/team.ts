@@ -4,21 +4,21 @@ import { t } from '../../../i18n/index.ts'
 
 // Holds the team file that the page uses. In such a file, a team defines its own rules and defaults.
 
-export interface SiteTeamFile {
+export interface LoadedTeamFile {
   readonly name: string
   readonly text: string
   /** The parsed content, or the problems that make the file invalid. */
-  readonly read: ReadTeamResult
+  readonly parseResult: ReadTeamResult
 }
 
 /** The file in use, valid or not; null if there is none. */
-export const useTeamFile = create<SiteTeamFile | null>()(() => null)
+export const useTeamFile = create<LoadedTeamFile | null>()(() => null)
 
 /**
  * Returns a title such as `Platform team rules`. For an invalid file, it names the line of the first problem.
  */
-export function formatTeamTitle(teamFile: SiteTeamFile): string {
-  const parseResult = teamFile.read
+export function formatTeamTitle(teamFile: LoadedTeamFile): string {
+  const parseResult = teamFile.parseResult
   if (!parseResult.ok) return t`Rules not loaded, line ${parseResult.problems[0]?.line ?? 1}`
   const teamName = parseResult.team.title
   return teamName === undefined ? t`Team rules` : t`${teamName} rules`

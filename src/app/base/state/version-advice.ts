@@ -4,10 +4,10 @@ import {
   isOnlyForNewClusters,
   type SupportStatus,
   getSupportStatus,
+  type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../text/dates.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 

@@ -26,7 +26,7 @@ export function isEntryShown(entry: StepEntry, formState: FormState): boolean {
  * Whether a location in the form is visible: no condition of the groups around it is violated, and its entry,
  * if it has one, is shown.
  */
-export function isPlaceShown(
+export function isFormLocationShown(
   { entry, conditions }: Pick<FormLocation, 'entry' | 'conditions'>,
   formState: FormState,
 ): boolean {

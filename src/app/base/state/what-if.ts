@@ -37,21 +37,25 @@ export const useWhatIfState = create<WhatIfState>()(() => ({
 }))
 
 /** The ID of the "what if" view, which is also its URL fragment. */
-export const whatIfAddress = 'what-if'
+export const whatIfViewId = 'what-if'
 
 /** Opens the "what if" view. A failure that the user has already selected stays selected. */
 export function openWhatIf(returnViewId: string): void {
   useWhatIfState.setState({ realFailedNodeName: null, returnViewId, returnTitle: document.title })
-  navigate(whatIfAddress)
+  navigate(whatIfViewId)
 }
 
 /** Opens the "what if" view to show the consequences of a real node failure. */
-export function openFailedNode({ realNodeName, simulatedNodeName, returnViewId }: FailedNodeRequest): void {
+export function openWhatIfForFailedNode({
+  realNodeName,
+  simulatedNodeName,
+  returnViewId,
+}: FailedNodeRequest): void {
   useWhatIfState.setState({
     failure: { nodes: [simulatedNodeName] },
     realFailedNodeName: realNodeName,
     returnViewId,
     returnTitle: '',
   })
-  navigate(whatIfAddress)
+  navigate(whatIfViewId)
 }

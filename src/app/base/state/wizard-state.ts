@@ -7,15 +7,15 @@ import {
   type LoadedChart,
   deriveValuesOnly,
   type DerivedView,
+  type Config,
 } from '../../../core/index.ts'
 import type * as Deriving from '../../../core/derive.ts'
-import type { TeamCheck } from '../../../core/checks/team/index.ts'
-import { trackLoad } from '../../../ui/pending-loads.ts'
+import type { TeamPolicy } from '../../../core/checks/team/index.ts'
+import { holdExportsDuringLoad } from '../../../ui/pending-loads.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
-import { loadAnyChart } from '../loading/chart-version.ts'
+import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
-import type { Config } from '../../../core/config.ts'
 import { getTodayIsoDate } from './version-advice.ts'
 import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
 import { initialConfig } from './initial-config.ts'
@@ -88,7 +88,7 @@ async function loadEngine(config: Config): Promise<Engine> {
     await Promise.all([
       import('../../../core/derive.ts'),
       import('../../../wizard/actions/perform.ts'),
-      loadAnyChart(config.chart, config.cluster.previous?.chart),
+      loadBuiltInOrPackagedChart(config.chart, config.cluster.previous?.chart),
     ])
   if (!chart) throw new Error(`Chart ${config.chart} is not offered`)
   return {
@@ -106,7 +106,7 @@ function findMatchingEngine(config: Config): Engine | null {
   return engine?.chart.catalog.minor === config.chart ? engine : null
 }
 
-let team: TeamCheck | undefined
+let team: TeamPolicy | undefined
 
 /** The inputs of the rules besides the config. */
 export const buildPageEnvironment = (): DeriveOptions => ({
@@ -118,7 +118,7 @@ export const buildPageEnvironment = (): DeriveOptions => ({
 })
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
-export function setTeam(teamCheck: TeamCheck | undefined): void {
+export function setTeam(teamCheck: TeamPolicy | undefined): void {
   team = teamCheck
   deriveViewAgain()
 }
@@ -250,7 +250,7 @@ export let whenRulesLoaded = Promise.resolve()
  * form is visible.
  */
 export function loadRulesAndTemplates(): Promise<void> {
-  whenRulesLoaded = trackLoad(loadAndDerive())
+  whenRulesLoaded = holdExportsDuringLoad(loadAndDerive())
   return whenRulesLoaded
 }
 

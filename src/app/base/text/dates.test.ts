@@ -7,5 +7,5 @@ test('English dates equal those of Intl', () => {
     const format = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeZone: 'UTC' })
     expect(formatDisplayDate(date)).toBe(format.format(Date.parse(date)))
   }
-  expect(formatDisplayDate('2027-02-18', { hasYear: false })).toBe('18 Feb')
+  expect(formatDisplayDate('2027-02-18', { shouldShowYear: false })).toBe('18 Feb')
 })

@@ -3,12 +3,12 @@ import { getLanguageId } from '../../../i18n/index.ts'
 const englishMonthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec'.split(' ')
 
 interface DateFormatOptions {
-  readonly hasYear?: boolean
+  readonly shouldShowYear?: boolean
 }
 
 /** Formats an ISO date in the page's language: `31 Dec 2026`, or `31 Dec` without the year. */
 export function formatDisplayDate(isoDate: string, options: DateFormatOptions = {}): string {
-  const shouldShowYear = options.hasYear ?? true
+  const shouldShowYear = options.shouldShowYear ?? true
   const languageId = getLanguageId()
   if (languageId === 'en') return formatEnglishDate(isoDate, shouldShowYear)
   const style: Intl.DateTimeFormatOptions = shouldShowYear

@@ -1,7 +1,6 @@
-import { isObject, type Json, isSameJson } from '../../../core/index.ts'
+import { isObject, type Json, isSameJson, type Config } from '../../../core/index.ts'
 import { pluralSuffix, t } from '../../../i18n/index.ts'
 import { getWizardState } from '../state/store.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Small helpers that describe, name and compare whole configurations.
 

@@ -30,7 +30,7 @@ const maxNamesPerClause = 6
 
 /** Returns the sentence, or an empty string if there are no permissions. */
 export function describePermissions(permissions: readonly Permission[], catalog: Catalog): string {
-  const kindTitles = listSyncedKinds(catalog).map(({ kind }) => formatKindTitle(kind))
+  const kindTitles = listSyncedKinds(catalog).map(({ dottedKey }) => formatKindTitle(dottedKey))
   const clauseTexts: string[] = []
   for (const { scope, access, format } of clausesInOrder) {
     const clausePermissions = permissions.filter(
@@ -53,14 +53,16 @@ function listResourceNames(
 ): readonly string[] {
   // Permissions that are limited by `resourceNames` come last: in "certain Secrets and pods", "certain" would
   // seem to apply to both.
-  const sortedPermissions = permissions.toSorted((a, b) => Number(a.isNamed) - Number(b.isNamed))
+  const sortedPermissions = permissions.toSorted(
+    (a, b) => Number(a.isLimitedToNames) - Number(b.isLimitedToNames),
+  )
   const names = new Set<string>()
   for (const permission of sortedPermissions) {
     const { group, resource } = permission
     const fixedName = displayNamesByResource[`${resource}.${group}`]?.()
     if (fixedName === undefined && isParentListed(permission, permissions)) continue
     const name = fixedName ?? kindTitles.find((title) => title.toLowerCase() === resource) ?? resource
-    names.add(permission.isNamed ? t`certain ${name}` : name)
+    names.add(permission.isLimitedToNames ? t`certain ${name}` : name)
   }
   return [...names]
 }

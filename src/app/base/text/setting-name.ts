@@ -1,6 +1,6 @@
 import { formatPath, type Path } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
-import { steps } from '../../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { listStepFields, valueEditingSteps } from '../../../wizard/steps/field-index.ts'
 import { backingStores } from '../../../wizard/steps/backing-store/stores.ts'
 
@@ -19,7 +19,7 @@ export function findSettingTitle(path: Path): string {
   const dottedPath = path.join('.')
   // The backing store has no field, so it gets the title of the step in which it is selected.
   if (isBackingStoreSelection(dottedPath)) {
-    const backingStoreStep = steps.find(({ id }) => id === 'backing-store')
+    const backingStoreStep = wizardStepOutlines.find(({ id }) => id === 'backing-store')
     return translate(backingStoreStep?.title ?? '')
   }
   const getReplacementTitle = Object.hasOwn(replacementTitlesByPath, dottedPath)
@@ -36,6 +36,6 @@ export function findSettingTitle(path: Path): string {
 
 /** Whether a path is the whole backing store block, or the switch that enables one of the stores. */
 function isBackingStoreSelection(dottedPath: string): boolean {
-  const switchPaths = backingStores.map((store) => store.enabled)
+  const switchPaths = backingStores.map((store) => store.enabledPath)
   return dottedPath === 'controlPlane.backingStore' || switchPaths.includes(dottedPath)
 }

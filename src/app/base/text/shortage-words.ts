@@ -1,4 +1,4 @@
-import type { Shortage } from '../../../core/index.ts'
+import type { NodeShortage } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 
 // Texts for a host cluster that has fewer nodes than the replicas of the virtual cluster need.
@@ -15,10 +15,10 @@ const sentencesByNeededNodeCount: Readonly<Record<number, () => string>> = {
 }
 
 /** Returns a sentence such as `A third node is missing.` or `2 nodes are missing.` */
-export function describeMissingNodes(shortage: Shortage): string {
+export function describeMissingNodes(shortage: NodeShortage): string {
   const missingNodeCount = countMissingNodes(shortage)
   if (missingNodeCount > 1) return t`${missingNodeCount} nodes are missing.`
-  const neededNodeCount = shortage.needed ?? 0
+  const neededNodeCount = shortage.neededNodeCount ?? 0
   const getOrdinalSentence = sentencesByNeededNodeCount[neededNodeCount]
   return getOrdinalSentence ? getOrdinalSentence() : t`1 node is missing.`
 }
@@ -28,9 +28,9 @@ export function describeWaitingPods(podCount: number): string {
 }
 
 /** Describes the risk that the user accepts by starting with fewer nodes. "They" are the waiting pods. */
-export function describeShortageRisk(shortage: Shortage): string {
+export function describeShortageRisk(shortage: NodeShortage): string {
   const missingNodeCount = countMissingNodes(shortage)
-  const canApiSurviveNodeFailure = shortage.survives
+  const canApiSurviveNodeFailure = shortage.canApiSurviveNodeFailure
   if (canApiSurviveNodeFailure) {
     return missingNodeCount === 1
       ? t`They start when one more node joins.`
@@ -41,8 +41,8 @@ export function describeShortageRisk(shortage: Shortage): string {
     : t`Until ${missingNodeCount} more nodes join, the failure of a node stops the API.`
 }
 
-function countMissingNodes(shortage: Shortage): number {
+function countMissingNodes(shortage: NodeShortage): number {
   // There is no needed number if more nodes alone would not let all pods run.
-  if (shortage.needed === null) return 0
-  return shortage.needed - shortage.nodes
+  if (shortage.neededNodeCount === null) return 0
+  return shortage.neededNodeCount - shortage.existingNodeCount
 }

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'react'
 import { translate } from '../../../i18n/index.ts'
-import { steps } from '../../../wizard/steps/index.ts'
+import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { setLastFocusedField } from '../state/last-focused-field.ts'
-import { forgetAnswers } from '../state/recent-answers.ts'
+import { clearRecentAnswerLog } from '../state/recent-answers.ts'
 
 // Handles what happens when the user moves from one step of the wizard to another.
 
@@ -13,12 +13,12 @@ const productName = 'vCluster Wizard'
  * the heading, so that screen readers start there.
  * @param customTitle the title of a view that is shown in place of the step
  */
-export function useStepTitle(
+export function useStepHeadingRef(
   stepId: string,
   customTitle?: string,
 ): React.RefObject<HTMLHeadingElement | null> {
   const headingRef = useRef<HTMLHeadingElement>(null)
-  const step = steps.find(({ id }) => id === stepId)
+  const step = wizardStepOutlines.find(({ id }) => id === stepId)
   const stepTitle = customTitle ?? (step && translate(step.title))
   const documentTitle = stepTitle && `${stepTitle} - ${productName}`
   useLayoutEffect(() => {
@@ -38,5 +38,5 @@ export function useStepTitle(
  */
 function clearStepActivity(): void {
   setLastFocusedField(null)
-  forgetAnswers()
+  clearRecentAnswerLog()
 }

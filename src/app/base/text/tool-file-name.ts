@@ -1,12 +1,16 @@
-import { getActiveFleet, resolveInstaller, getInstallerFileName } from '../../../core/index.ts'
-import type { Config } from '../../../core/config.ts'
+import {
+  getFleetIfSupported,
+  resolveInstaller,
+  getInstallerFileName,
+  type Config,
+} from '../../../core/index.ts'
 
 /**
  * Returns the name of the main file that the page generates for the installer, such as Flux. Returns null if
  * the installer has no such file, or if the config is not for a single new virtual cluster.
  */
-export function findToolFileName(config: Config): string | null {
-  const isFleet = Boolean(getActiveFleet(config.cluster))
+export function findSingleInstallerFileName(config: Config): string | null {
+  const isFleet = Boolean(getFleetIfSupported(config.cluster))
   const runningRelease = config.cluster.previous
   if (isFleet || runningRelease) return null
   return getInstallerFileName(resolveInstaller(config))

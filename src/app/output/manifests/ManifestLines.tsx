@@ -8,11 +8,11 @@ import { TextPane } from '../TextPane.tsx'
 import { messages } from '../messages.ts'
 import { OriginPanel, OriginPanelFrame } from './OriginPanel.tsx'
 import type { ManifestExplanation, FindingAtLine } from './explain-lines.ts'
-import type { ShownRow } from './fold-lines.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import type { ManifestEditorRow } from './fold-lines.ts'
+import type { DisplayedManifest } from './manifest-objects.ts'
 import { useEditorRows } from './use-editor-rows.ts'
 import type { ExplanationState } from './use-explanation.ts'
-import type { ManifestVisit, PositionLines } from './use-visit.ts'
+import type { ManifestPosition, PositionLines } from './use-visit.ts'
 
 // Shows the text of the rendered manifests, with a panel that says which setting the current line comes from.
 // Line numbers count in the full text, and row numbers in the editor, where one row may stand for many folded
@@ -25,14 +25,14 @@ const noLines: readonly number[] = []
 const endOfLineColumn = 1000
 
 interface ManifestLinesProps {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   readonly explanations: ExplanationState
   readonly findings: readonly FindingAtLine[]
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
-  readonly position: ManifestVisit
+  readonly position: ManifestPosition
   readonly positionLines: PositionLines
-  readonly onPositionChange: (position: ManifestVisit) => void
+  readonly onPositionChange: (position: ManifestPosition) => void
 }
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
@@ -63,7 +63,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
       const clickedFoldLines = isClick ? listLinesInFold(row) : []
       unfoldLines([...revealedLines, ...clickedFoldLines])
     }
-    onPositionChange({ kind: 'cursor', lineNumber: row.first })
+    onPositionChange({ kind: 'cursor', lineNumber: row.firstLineNumber })
   }
 
   return (
@@ -84,14 +84,17 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
 
 interface PositionRows {
   readonly highlightedRows: readonly number[]
-  readonly currentRow: ShownRow | undefined
+  readonly currentRow: ManifestEditorRow | undefined
   readonly scrollRequest: LineRequest | null
 }
 
 /** Converts the lines of the current position to rows. Outdated rows have no position. */
 function usePositionRows(
   { position, positionLines }: ManifestLinesProps,
-  { rows, areRowsOutdated }: { readonly rows: readonly ShownRow[]; readonly areRowsOutdated: boolean },
+  {
+    rows,
+    areRowsOutdated,
+  }: { readonly rows: readonly ManifestEditorRow[]; readonly areRowsOutdated: boolean },
 ): PositionRows {
   const { highlightedLines, currentLine } = positionLines
   const highlightedRows = useMemo(
@@ -109,7 +112,7 @@ function usePositionRows(
 }
 
 interface CurrentRowPanelProps extends ManifestLinesProps {
-  readonly row: ShownRow | undefined
+  readonly row: ManifestEditorRow | undefined
   readonly onUnfold: (lineNumbers: readonly number[]) => void
 }
 
@@ -124,11 +127,14 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
       <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
     )
   }
-  if (row && row.folded > 0) {
+  if (row && row.foldedLineCount > 0) {
     const unfoldRow = (): void => runKeepingFocus(() => onUnfold(listLinesInFold(row)))
     return (
       <p>
-        <Button variant="link" onClick={unfoldRow}>{t`Show ${row.folded} lines from the chart`}</Button>
+        <Button
+          variant="link"
+          onClick={unfoldRow}
+        >{t`Show ${row.foldedLineCount} lines from the chart`}</Button>
       </p>
     )
   }
@@ -162,16 +168,16 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
 }
 
 /** Returns the numbers of the lines that a row hides, which are none unless it is a fold. */
-function listLinesInFold(row: ShownRow): readonly number[] {
-  return Array.from({ length: row.folded }, (_, offset) => row.first + offset)
+function listLinesInFold(row: ManifestEditorRow): readonly number[] {
+  return Array.from({ length: row.foldedLineCount }, (_, offset) => row.firstLineNumber + offset)
 }
 
 /** Returns the numbers of the rows that start at one of the lines. */
-function toRowNumbers(rows: readonly ShownRow[], lineNumbers: readonly number[]): readonly number[] {
+function toRowNumbers(rows: readonly ManifestEditorRow[], lineNumbers: readonly number[]): readonly number[] {
   const wantedLineNumbers = new Set(lineNumbers)
   const rowNumbers: number[] = []
   for (const [index, row] of rows.entries()) {
-    if (wantedLineNumbers.has(row.first)) rowNumbers.push(index + 1)
+    if (wantedLineNumbers.has(row.firstLineNumber)) rowNumbers.push(index + 1)
   }
   return rowNumbers
 }
@@ -181,7 +187,7 @@ function toRowNumbers(rows: readonly ShownRow[], lineNumbers: readonly number[])
  * values.
  */
 function buildEditorContent(
-  rows: readonly ShownRow[],
+  rows: readonly ManifestEditorRow[],
   explanation: ManifestExplanation | null,
   findings: readonly FindingAtLine[],
 ) {
@@ -189,14 +195,14 @@ function buildEditorContent(
   const userValueLineNumbers = userValueLines.map((line) => line.number)
   return {
     text: rows.map(({ text }) => `${text}\n`).join(''),
-    lineNumbers: rows.map((row) => (row.folded > 0 ? null : row.first)),
+    lineNumbers: rows.map((row) => (row.foldedLineCount > 0 ? null : row.firstLineNumber)),
     marginBarLines: toRowNumbers(rows, userValueLineNumbers),
     markers: findings.flatMap((findingAtLine) => buildFindingMarkers(rows, findingAtLine)),
   }
 }
 
 /** Underlines the row of a finding, without its indentation. */
-function buildFindingMarkers(rows: readonly ShownRow[], { finding, line }: FindingAtLine) {
+function buildFindingMarkers(rows: readonly ManifestEditorRow[], { finding, line }: FindingAtLine) {
   return toRowNumbers(rows, [line]).map((rowNumber) => {
     const indentWidth = rows[rowNumber - 1]?.text.search(/\S/) ?? 0
     return {

@@ -3,19 +3,19 @@ import { t } from '../../../i18n/index.ts'
 import { IconButton } from '../../../ui/Button.tsx'
 import { Combobox } from '../../../ui/Combobox.tsx'
 import type { ManifestChange } from './manifest-changes.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import type { DisplayedManifest } from './manifest-objects.ts'
 import styles from './ManifestsPane.module.css'
 import { messages } from '../messages.ts'
-import { groupObjects } from './object-words.ts'
-import type { ManifestVisit } from './use-visit.ts'
+import { sortAndAddGroupTitles } from './object-words.ts'
+import type { ManifestPosition } from './use-visit.ts'
 
 // The controls of the Manifests tab that jump to a Kubernetes object, or to a change that the last edit made.
 
 interface ObjectComboboxProps {
-  readonly objects: readonly ListedObject[]
-  readonly currentObject: ListedObject | undefined
+  readonly objects: readonly DisplayedManifest[]
+  readonly currentObject: DisplayedManifest | undefined
   readonly changes: readonly ManifestChange[]
-  readonly onSelect: (object: ListedObject) => void
+  readonly onSelect: (object: DisplayedManifest) => void
 }
 
 /** Names the current object, and lets the user search for another one by its kind and name. */
@@ -26,11 +26,11 @@ export function ObjectCombobox({
   onSelect,
 }: ObjectComboboxProps): React.JSX.Element {
   const [searchText, setSearchText] = useState('')
-  const changedObjectIds = new Set(changes.map((change) => change.object))
-  const matchingObjects = groupObjects(objects).filter((object) => matchesSearch(object, searchText))
+  const changedObjectIds = new Set(changes.map((change) => change.objectId))
+  const matchingObjects = sortAndAddGroupTitles(objects).filter((object) => matchesSearch(object, searchText))
   const options = matchingObjects.map((object) => ({
     id: object.id,
-    group: object.group,
+    group: object.groupTitle,
     isSelected: object.id === currentObject?.id,
     content: (
       <>
@@ -50,11 +50,11 @@ export function ObjectCombobox({
     <div className={styles['chooser']}>
       <Combobox
         aria-label={messages.goToObject()}
-        listLabel={messages.objects(objects.length)}
-        placeholder={currentObject ? formatObjectTitle(currentObject) : messages.objects(objects.length)}
+        listLabel={messages.objectCount(objects.length)}
+        placeholder={currentObject ? formatObjectTitle(currentObject) : messages.objectCount(objects.length)}
         value={searchText}
         options={options}
-        isClosed
+        requiresOption
         onChange={setSearchText}
         onBlur={() => setSearchText('')}
         onSelect={selectObject}
@@ -63,11 +63,11 @@ export function ObjectCombobox({
   )
 }
 
-function formatObjectTitle({ kind, name }: ListedObject): string {
+function formatObjectTitle({ kind, name }: DisplayedManifest): string {
   return `${kind} ${name}`
 }
 
-function matchesSearch(object: ListedObject, searchText: string): boolean {
+function matchesSearch(object: DisplayedManifest, searchText: string): boolean {
   const title = formatObjectTitle(object).toLowerCase()
   const searchWords = searchText.toLowerCase().split(' ')
   return searchWords.every((word) => title.includes(word))
@@ -75,8 +75,8 @@ function matchesSearch(object: ListedObject, searchText: string): boolean {
 
 interface ChangeStepperProps {
   readonly changes: readonly ManifestChange[]
-  readonly position: ManifestVisit
-  readonly onPositionChange: (position: ManifestVisit) => void
+  readonly position: ManifestPosition
+  readonly onPositionChange: (position: ManifestPosition) => void
 }
 
 /** Describes one change that the last edit made, with buttons for the previous and the next change. */
@@ -97,10 +97,10 @@ export function ChangeStepper({
 
   return (
     <div className={styles['changes']}>
-      <output className={styles['change']} title={change && `${change.place}\n${change.words}`}>
+      <output className={styles['change']} title={change && `${change.breadcrumb}\n${change.description}`}>
         {change ? (
           <>
-            <b>{change.place}</b> <span>{change.words}</span>
+            <b>{change.breadcrumb}</b> <span>{change.description}</span>
           </>
         ) : (
           t`Select a line to see where it comes from.`

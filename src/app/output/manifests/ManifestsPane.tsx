@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react'
 import {
   defaultKubeVersion,
-  hasSeenChart,
-  isAtLeast,
+  canRenderChartExactly,
+  isMinorAtLeast,
   dumpManifests,
   type DerivedView,
 } from '../../../core/index.ts'
@@ -13,19 +13,19 @@ import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
 import { openDialog } from '../../base/state/open-dialog.ts'
 import { useWizard } from '../../base/state/store.ts'
-import { useCopyableText } from '../FileActions.tsx'
+import { useRegisterTabText } from '../FileActions.tsx'
 import { ManifestLines } from './ManifestLines.tsx'
-import { Outline } from './Outline.tsx'
+import { ObjectOutline } from './Outline.tsx'
 import { type FindingAtLine, placeFindingsAtLines } from './explain-lines.ts'
 import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
-import { findKindLine, type ListedObject, listObjects } from './manifest-objects.ts'
+import { findKindLineNumber, type DisplayedManifest, listDisplayedManifests } from './manifest-objects.ts'
 import { ChangeStepper, ObjectCombobox } from './ManifestNavigation.tsx'
 import styles from './ManifestsPane.module.css'
 import { messages } from '../messages.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
-import { ClusterChoice } from '../../base/components/ClusterChoice.tsx'
+import { FleetMemberSelect } from '../../base/components/ClusterChoice.tsx'
 import { type ExplanationState, useExplanation } from './use-explanation.ts'
-import { findVisitLines, useManifestVisit } from './use-visit.ts'
+import { findPositionLines, useManifestPosition } from './use-visit.ts'
 
 // The output tab "Manifests". It shows the Kubernetes objects that Helm would create, and the settings that
 // their lines come from. It opens at the control plane, and follows the form.
@@ -43,9 +43,9 @@ export default function ManifestsPane(): React.JSX.Element {
   const explanations = useExplanation(objects)
   const explanation = explanations.upToDate
   const findings = useFindingsAtLines(view, explanations)
-  const [position, setPosition] = useManifestVisit(objects, changes)
+  const [position, setPosition] = useManifestPosition(objects, changes)
   const positionLines = useMemo(
-    () => findVisitLines(position, changes, explanation),
+    () => findPositionLines(position, changes, explanation),
     [position, changes, explanation],
   )
   const [viewMode, setViewMode] = useState<ViewMode>('all')
@@ -66,20 +66,20 @@ export default function ManifestsPane(): React.JSX.Element {
   return (
     <>
       <div className={styles['bar']}>
-        <ClusterChoice until="first-member" />
+        <FleetMemberSelect defaultView="first-member" />
         <ObjectCombobox
           objects={objects}
           currentObject={
             viewMode === 'objects' ? undefined : findObjectAtLine(objects, positionLines.currentLine)
           }
           changes={changes}
-          onSelect={(object) => goToLine(findKindLine(object))}
+          onSelect={(object) => goToLine(findKindLineNumber(object))}
         />
         <ViewModeControl viewMode={viewMode} onChange={changeViewMode} />
         <UnverifiedChartNote />
       </div>
       {viewMode === 'objects' ? (
-        <Outline
+        <ObjectOutline
           objects={objects}
           objectsBeforeEdit={objectsBeforeEdit}
           explanation={explanation}
@@ -106,17 +106,20 @@ export default function ManifestsPane(): React.JSX.Element {
 }
 
 interface ObjectsAndChanges {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   /** This is empty until the first edit. */
-  readonly objectsBeforeEdit: readonly ListedObject[]
+  readonly objectsBeforeEdit: readonly DisplayedManifest[]
   readonly changes: readonly ManifestChange[]
 }
 
 /** Lists the rendered objects, and compares them with those before the last edit. */
 function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
   const manifestsBeforeEdit = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
-  const objects = useMemo(() => listObjects(manifests), [manifests])
-  const objectsBeforeEdit = useMemo(() => listObjects(manifestsBeforeEdit ?? []), [manifestsBeforeEdit])
+  const objects = useMemo(() => listDisplayedManifests(manifests), [manifests])
+  const objectsBeforeEdit = useMemo(
+    () => listDisplayedManifests(manifestsBeforeEdit ?? []),
+    [manifestsBeforeEdit],
+  )
   const changes = useMemo(
     () => (objectsBeforeEdit.length > 0 ? findManifestChanges(objectsBeforeEdit, objects) : []),
     [objectsBeforeEdit, objects],
@@ -141,15 +144,15 @@ function useCopyableManifests({ manifests }: DerivedView): void {
     if (manifests.length === 0) return null
     return () => dumpManifests(manifests)
   }, [manifests])
-  useCopyableText(getYaml)
+  useRegisterTabText(getYaml)
 }
 
 function findObjectAtLine(
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
   lineNumber: number | undefined,
-): ListedObject | undefined {
+): DisplayedManifest | undefined {
   if (lineNumber === undefined) return undefined
-  return objects.findLast((object) => object.line <= lineNumber)
+  return objects.findLast((object) => object.firstLineNumber <= lineNumber)
 }
 
 interface ViewModeControlProps {
@@ -186,10 +189,10 @@ function KubeVersionNote(): React.JSX.Element | null {
       {!userKubeVersion && (
         <RichText
           text={messages.assumedKubeVersion(defaultKubeVersion)}
-          marks={{ link: renderHostDialogLink }}
+          renderersByTag={{ link: renderHostDialogLink }}
         />
       )}{' '}
-      {differsInHelm4 && messages.twoParts(kubeVersion)}
+      {differsInHelm4 && messages.kubeVersionLacksPatch(kubeVersion)}
     </p>
   )
 }
@@ -199,7 +202,7 @@ function KubeVersionNote(): React.JSX.Element | null {
  * `1.35.0` before the chart sees it, but Helm 4 does not.
  */
 function hasOtherTagsInHelm4(chartMinor: string, kubeVersion: string): boolean {
-  const derivesTagsFromHost = isAtLeast(chartMinor, '0.21') && !isAtLeast(chartMinor, '0.25')
+  const derivesTagsFromHost = isMinorAtLeast(chartMinor, '0.21') && !isMinorAtLeast(chartMinor, '0.25')
   return derivesTagsFromHost && versionWithoutPatchPattern.test(kubeVersion)
 }
 
@@ -217,7 +220,7 @@ function renderHostDialogLink(linkText: string): React.JSX.Element {
  */
 function UnverifiedChartNote(): React.JSX.Element | null {
   const catalog = useWizard((state) => state.catalog)
-  if (hasSeenChart(catalog)) return null
+  if (canRenderChartExactly(catalog)) return null
   return (
     <p className={styles['unseen']}>
       {t`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.`}

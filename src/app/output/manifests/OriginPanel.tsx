@@ -14,10 +14,10 @@ import {
 
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { VerdictLine } from '../../../ui/Panel.tsx'
+import { StatusText } from '../../../ui/Panel.tsx'
 import { findTranslatedSettingTitle } from '../../../wizard/help/setting-title.ts'
 import { formatSettingValue, withComponentPrefix } from '../../../wizard/summary/settings.ts'
-import { openField } from '../../base/routing/open-field.ts'
+import { goToSettingField } from '../../base/routing/open-field.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { useWizard } from '../../base/state/store.ts'
 import {
@@ -137,9 +137,9 @@ function ChartTemplateOrigin({
 
 /** Shows the title and the value of a setting, with a button that opens its field. */
 function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React.JSX.Element {
-  const { effective, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
+  const { effectiveValues, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
   const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
-  const valueText = formatShortValue(getAtPath(effective, settingPath))
+  const valueText = formatShortValue(getAtPath(effectiveValues, settingPath))
   const titleAndValue = [formatOriginTitle(settingPath), valueText].filter(Boolean).join(': ')
   const defaultNote = describeRelationToDefault(
     getAtPath(minimalOverrides, settingPath),
@@ -150,7 +150,7 @@ function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React
       <span>
         <b>{titleAndValue}</b> ({defaultNote})
       </span>
-      <Button variant="link" onClick={() => openField(settingPath)}>{t`Change`}</Button>
+      <Button variant="link" onClick={() => goToSettingField(settingPath)}>{t`Change`}</Button>
     </p>
   )
 }
@@ -174,7 +174,7 @@ function NextLineRunButton({
 }
 
 export function FindingTitle({ finding }: { readonly finding: Finding }): React.JSX.Element {
-  return <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</VerdictLine>
+  return <StatusText tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</StatusText>
 }
 
 /**
@@ -231,7 +231,7 @@ function describeChartLine(line: ExplainedLine): string {
     return t`A checksum of the configuration, so that the pods restart when a value changes.`
   }
   const standsForObject = isWholeObject(line.path) || isKindLine(line)
-  if (standsForObject || line.object.isConfiguration) return describeObjectPurpose(line.object)
+  if (standsForObject || line.object.isConfigSecret) return describeObjectPurpose(line.object)
   return t`We found no setting that changes this line.`
 }
 

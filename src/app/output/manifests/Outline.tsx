@@ -5,17 +5,17 @@ import { useWizard } from '../../base/state/store.ts'
 import { describePermissions } from '../../base/text/permission-words.ts'
 import { FindingTitle, formatOriginTitle } from './OriginPanel.tsx'
 import type { ExplainedLine, ManifestExplanation, FindingAtLine } from './explain-lines.ts'
-import { findKindLine, type ListedObject } from './manifest-objects.ts'
-import { groupObjects, describeObjectPurpose } from './object-words.ts'
+import { findKindLineNumber, type DisplayedManifest } from './manifest-objects.ts'
+import { sortAndAddGroupTitles, describeObjectPurpose } from './object-words.ts'
 import styles from './Outline.module.css'
 
 // The outline of the manifests, which the Manifests tab offers under the label "Objects". It lists the
 // rendered objects, what each is for, and what the last edit did to it.
 
 interface OutlineProps {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   /** This is empty until the first edit. */
-  readonly objectsBeforeEdit: readonly ListedObject[]
+  readonly objectsBeforeEdit: readonly DisplayedManifest[]
   /** Says which settings each line comes from; null while that is being computed. */
   readonly explanation: ManifestExplanation | null
   readonly findings: readonly FindingAtLine[]
@@ -26,14 +26,14 @@ interface OutlineProps {
 interface EditEffects {
   readonly addedIds: readonly string[]
   readonly changedIds: readonly string[]
-  readonly removedObjects: readonly ListedObject[]
+  readonly removedObjects: readonly DisplayedManifest[]
 }
 
-export function Outline(props: OutlineProps): React.JSX.Element {
+export function ObjectOutline(props: OutlineProps): React.JSX.Element {
   const { objects, objectsBeforeEdit } = props
   const editEffects = compareObjects(objectsBeforeEdit, objects)
-  const sortedObjects = groupObjects(objects)
-  const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.group)
+  const sortedObjects = sortAndAddGroupTitles(objects)
+  const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.groupTitle)
   return (
     <div className={styles['outline']}>
       {objectsBeforeEdit.length > 0 && <EditSummary {...editEffects} />}
@@ -53,8 +53,8 @@ export function Outline(props: OutlineProps): React.JSX.Element {
 }
 
 function compareObjects(
-  oldObjects: readonly ListedObject[],
-  newObjects: readonly ListedObject[],
+  oldObjects: readonly DisplayedManifest[],
+  newObjects: readonly DisplayedManifest[],
 ): EditEffects {
   const addedIds: string[] = []
   const changedIds: string[] = []
@@ -80,7 +80,7 @@ function EditSummary({ addedIds, changedIds, removedObjects }: EditEffects): Rea
 }
 
 interface ObjectItemProps extends OutlineProps {
-  readonly object: ListedObject
+  readonly object: DisplayedManifest
   readonly editEffects: EditEffects
 }
 
@@ -92,7 +92,7 @@ function ObjectItem(props: ObjectItemProps): React.JSX.Element {
   )
   return (
     <li>
-      <button type="button" onClick={() => onGoToLine(objectFindings[0]?.line ?? findKindLine(object))}>
+      <button type="button" onClick={() => onGoToLine(objectFindings[0]?.line ?? findKindLineNumber(object))}>
         <span>{`${object.kind} ${object.name}`}</span>{' '}
         {editEffects.addedIds.includes(object.id) && <mark>{t`new`}</mark>}
         {editEffects.changedIds.includes(object.id) && <mark>{t`changed`}</mark>}{' '}
@@ -133,7 +133,7 @@ function ClusterRoleRules({
           key={ruleIndex}
           type="button"
           className={styles['rule']}
-          onClick={() => onGoToLine(firstLine?.number ?? findKindLine(clusterRole))}
+          onClick={() => onGoToLine(firstLine?.number ?? findKindLineNumber(clusterRole))}
         >
           <span>{description}</span> <small>{describeCause(firstLine, explanation)}</small>
         </button>

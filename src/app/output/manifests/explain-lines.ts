@@ -7,7 +7,7 @@ import {
   type Path,
   type DerivedView,
 } from '../../../core/index.ts'
-import { findKindLine, type ListedObject, rankObject } from './manifest-objects.ts'
+import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } from './manifest-objects.ts'
 
 // Maps each line of the rendered manifests to the settings that decide it, and back. The input is a list of
 // traces, each of which says how one setting affects one path in the manifests. The traces that concern a
@@ -19,7 +19,7 @@ import { findKindLine, type ListedObject, rankObject } from './manifest-objects.
 export interface ExplainedLine {
   /** The line number in the text of all objects, starting at 1. */
   readonly number: number
-  readonly object: ListedObject
+  readonly object: DisplayedManifest
   /** The manifest path of the line. */
   readonly path: Path
   /** The settings that decide the line, most relevant first; empty if the line comes from the chart alone. */
@@ -29,7 +29,7 @@ export interface ExplainedLine {
 }
 
 export interface ManifestExplanation {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   readonly lines: readonly ExplainedLine[]
   readonly traces: readonly SettingTrace[]
   /** False while only the user's own values are traced. */
@@ -41,7 +41,7 @@ export interface FindingAtLine {
   readonly line: number
 }
 
-type TracedValues = Pick<DerivedView, 'effective' | 'minimalOverrides'>
+type TracedValues = Pick<DerivedView, 'effectiveValues' | 'minimalOverrides'>
 type FindTraces = ReturnType<typeof createOriginFinder>
 
 /** The numbers of consecutive lines. */
@@ -55,7 +55,7 @@ const objectPathLength = 1
  * @param linePathsByObject for each object, the path within it at each of its lines
  */
 export function explainLines(
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
   linePathsByObject: readonly (readonly Path[])[],
   traces: readonly SettingTrace[],
   values: TracedValues,
@@ -68,10 +68,10 @@ export function explainLines(
       const configYamlPath = findConfigYamlSetting({ object, path: manifestPath })
       const origins = configYamlPath
         ? [buildConfigYamlOrigin(manifestPath, configYamlPath, values)]
-        : listOrigins(manifestPath, findTraces, values.effective)
+        : listOrigins(manifestPath, findTraces, values.effectiveValues)
       const isFromUserValues = origins.some(({ source }) => source === 'yours')
       return {
-        number: object.line + lineOffset,
+        number: object.firstLineNumber + lineOffset,
         object,
         path: manifestPath,
         origins,
@@ -89,7 +89,7 @@ export function findConfigYamlSetting({
   object,
   path: manifestPath,
 }: Pick<ExplainedLine, 'object' | 'path'>): Path | null {
-  if (!object.isConfiguration) return null
+  if (!object.isConfigSecret) return null
   const [_objectIndex, _dataField, secretKey, ...settingPath] = manifestPath
   return secretKey === 'config.yaml' && settingPath.length > 0 ? settingPath : null
 }
@@ -98,9 +98,9 @@ export function findConfigYamlSetting({
 function buildConfigYamlOrigin(
   manifestPath: Path,
   configYamlPath: Path,
-  { effective, minimalOverrides: overrides }: TracedValues,
+  { effectiveValues, minimalOverrides: overrides }: TracedValues,
 ): SettingTrace {
-  const settingPath = findExistingPrefix(effective, configYamlPath)
+  const settingPath = findExistingPrefix(effectiveValues, configYamlPath)
   const source = getAtPath(overrides, settingPath) === undefined ? 'default' : 'yours'
   return { settingPath, manifestPath, role: 'value', source }
 }
@@ -161,10 +161,10 @@ export function findSettingLines(explanation: ManifestExplanation, settingPath: 
   const settingLines = explanation.lines.filter(({ origins }) =>
     origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
-  const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfiguration)
+  const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfigSecret)
   const kindLines = hasLineOutsideConfig ? [] : listTracedKindLines(explanation, settingPath)
   const workloadLinesFirst = [...kindLines, ...settingLines].toSorted(
-    (a, b) => rankObject(a.object) - rankObject(b.object),
+    (a, b) => getWorkloadsFirstRank(a.object) - getWorkloadsFirstRank(b.object),
   )
   return groupConsecutiveLines(workloadLinesFirst)
 }
@@ -177,7 +177,7 @@ function listTracedKindLines(
   { lines, objects, traces }: ManifestExplanation,
   settingPath: Path,
 ): readonly ExplainedLine[] {
-  const tracedObjects = new Set<ListedObject>()
+  const tracedObjects = new Set<DisplayedManifest>()
   for (const trace of traces) {
     const concernsSetting =
       isPathPrefix(settingPath, trace.settingPath) || isPathPrefix(trace.settingPath, settingPath)
@@ -188,7 +188,7 @@ function listTracedKindLines(
   }
   // Line numbers start at 1.
   return [...tracedObjects]
-    .map((object) => lines[findKindLine(object) - 1])
+    .map((object) => lines[findKindLineNumber(object) - 1])
     .filter((line) => line !== undefined)
 }
 

@@ -1,26 +1,30 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../../core/index.ts'
 import type { ExplainedLine, ManifestExplanation } from './explain-lines.ts'
-import { type ListedObject, splitIntoLines } from './manifest-objects.ts'
+import { type DisplayedManifest, splitIntoLines } from './manifest-objects.ts'
 
 // Builds the rows that the editor shows for the manifests. In the view "From your values", consecutive lines
 // that come only from the chart are folded into one row.
 
 /** A row of the editor. It shows one line of the manifests, or stands for several folded lines. */
-export interface ShownRow {
+export interface ManifestEditorRow {
   readonly text: string
-  readonly first: number
+  readonly firstLineNumber: number
   /** This is 0 if the row is not a fold. */
-  readonly folded: number
+  readonly foldedLineCount: number
 }
 
 /** Matches a line that starts a list item and also holds its first key, such as `- name: etcd`. */
 const listItemWithKeyPattern = /^ *- [\w.-]+:/
 
 /** Returns one row for each line of the objects. */
-export function listUnfoldedRows(objects: readonly ListedObject[]): readonly ShownRow[] {
+export function listRowsWithoutFolds(objects: readonly DisplayedManifest[]): readonly ManifestEditorRow[] {
   return objects.flatMap((object) =>
-    splitIntoLines(object.text).map((text, offset) => ({ text, first: object.line + offset, folded: 0 })),
+    splitIntoLines(object.text).map((text, offset) => ({
+      text,
+      firstLineNumber: object.firstLineNumber + offset,
+      foldedLineCount: 0,
+    })),
   )
 }
 
@@ -28,21 +32,21 @@ export function listUnfoldedRows(objects: readonly ListedObject[]): readonly Sho
  * Returns the rows for all lines, of which only some are visible: those that come from the user's values,
  * those in `unfoldedLineNumbers`, their parent keys, and the kind and name of their objects.
  */
-export function listFoldedRows(
+export function listRowsWithFolds(
   { objects, lines }: ManifestExplanation,
   unfoldedLineNumbers: ReadonlySet<number>,
-): readonly ShownRow[] {
+): readonly ManifestEditorRow[] {
   const wantedLines = lines.filter((line) => line.isFromUserValues || unfoldedLineNumbers.has(line.number))
   const visiblePathIds = collectVisiblePathIds(wantedLines)
-  const isVisible = (row: ShownRow): boolean => {
-    if (unfoldedLineNumbers.has(row.first)) return true
-    const path = lines[row.first - 1]?.path ?? []
+  const isVisible = (row: ManifestEditorRow): boolean => {
+    if (unfoldedLineNumbers.has(row.firstLineNumber)) return true
+    const path = lines[row.firstLineNumber - 1]?.path ?? []
     if (visiblePathIds.has(toPathId(path))) return true
     // The first key of a list item stays visible for the sake of the item, because its line has the dash.
     const parentPath = path.slice(0, -1)
     return listItemWithKeyPattern.test(row.text) && visiblePathIds.has(toPathId(parentPath))
   }
-  return foldHiddenRows(listUnfoldedRows(objects), isVisible)
+  return foldHiddenRows(listRowsWithoutFolds(objects), isVisible)
 }
 
 /** Collects the paths of the lines, those of the kind and name of their objects, and all parents of these. */
@@ -70,11 +74,11 @@ function toPathId(path: Path): string {
 
 /** Replaces each run of hidden rows by a fold. */
 function foldHiddenRows(
-  rows: readonly ShownRow[],
-  isVisible: (row: ShownRow) => boolean,
-): readonly ShownRow[] {
-  const resultRows: ShownRow[] = []
-  let hiddenRun: ShownRow[] = []
+  rows: readonly ManifestEditorRow[],
+  isVisible: (row: ManifestEditorRow) => boolean,
+): readonly ManifestEditorRow[] {
+  const resultRows: ManifestEditorRow[] = []
+  let hiddenRun: ManifestEditorRow[] = []
   for (const row of rows) {
     if (isVisible(row)) {
       resultRows.push(...foldRun(hiddenRun), row)
@@ -90,8 +94,14 @@ function foldHiddenRows(
  * Turns consecutive rows into one, such as `# › 12 lines`. A single row stays, because a fold would save
  * nothing.
  */
-function foldRun(rows: readonly ShownRow[]): readonly ShownRow[] {
+function foldRun(rows: readonly ManifestEditorRow[]): readonly ManifestEditorRow[] {
   const [firstRow] = rows
   if (!firstRow || rows.length === 1) return rows
-  return [{ first: firstRow.first, folded: rows.length, text: `# › ${t`${rows.length} lines`}` }]
+  return [
+    {
+      firstLineNumber: firstRow.firstLineNumber,
+      foldedLineCount: rows.length,
+      text: `# › ${t`${rows.length} lines`}`,
+    },
+  ]
 }

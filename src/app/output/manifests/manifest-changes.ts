@@ -1,7 +1,7 @@
 import { diffLines } from 'diff'
-import { findLinePaths, type Path } from '../../../core/index.ts'
+import { listPathsByLineIndex, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { splitIntoLines, type ListedObject, rankObject } from './manifest-objects.ts'
+import { splitIntoLines, type DisplayedManifest, getWorkloadsFirstRank } from './manifest-objects.ts'
 
 // Compares the manifests before and after an edit, and describes each run of changed lines, so that the
 // Manifests tab can step through them.
@@ -9,15 +9,15 @@ import { splitIntoLines, type ListedObject, rankObject } from './manifest-object
 /** Consecutive lines that an edit changed. */
 export interface ManifestChange {
   /** If the object was removed, no rendered object has this ID. */
-  readonly object: string
+  readonly objectId: string
   /** The lines in the new text. There are none if lines or the whole object were removed. */
-  readonly lines: readonly number[]
+  readonly lineNumbers: readonly number[]
   /** The number of the line to scroll to if lines were removed. */
-  readonly gap?: number | undefined
+  readonly lineAboveRemoval?: number | undefined
   /** Names the object and the keys around the change, such as `Deployment my-vcluster › limits`. */
-  readonly place: string
+  readonly breadcrumb: string
   /** Says what has changed, such as `replicas: 3 → 5`. */
-  readonly words: string
+  readonly description: string
 }
 
 /** A change within one object. */
@@ -63,16 +63,16 @@ const leadingKeyPattern = /^[^:]+: /
  * no lines to show, so they follow all others except the configuration Secret.
  */
 export function findManifestChanges(
-  oldObjects: readonly ListedObject[],
-  newObjects: readonly ListedObject[],
+  oldObjects: readonly DisplayedManifest[],
+  newObjects: readonly DisplayedManifest[],
 ): readonly ManifestChange[] {
   const oldTextsById = new Map(oldObjects.map(({ id, text }) => [id, text]))
-  const listChanges = (object: ListedObject): readonly ManifestChange[] =>
+  const listChanges = (object: DisplayedManifest): readonly ManifestChange[] =>
     toManifestChanges(object, findLineChanges(object, oldTextsById.get(object.id)))
 
-  const workloadsFirst = newObjects.toSorted((a, b) => rankObject(a) - rankObject(b))
-  const ordinaryObjects = workloadsFirst.filter((object) => !object.isConfiguration)
-  const configSecrets = workloadsFirst.filter((object) => object.isConfiguration)
+  const workloadsFirst = newObjects.toSorted((a, b) => getWorkloadsFirstRank(a) - getWorkloadsFirstRank(b))
+  const ordinaryObjects = workloadsFirst.filter((object) => !object.isConfigSecret)
+  const configSecrets = workloadsFirst.filter((object) => object.isConfigSecret)
   const removedObjects = oldObjects.filter(({ id }) => !newObjects.some((object) => object.id === id))
   return [
     ...ordinaryObjects.flatMap(listChanges),
@@ -81,21 +81,29 @@ export function findManifestChanges(
   ]
 }
 
-function describeRemovedObject(object: ListedObject): ManifestChange {
-  return { object: object.id, lines: [], place: formatObjectName(object), words: t`This object was removed` }
+function describeRemovedObject(object: DisplayedManifest): ManifestChange {
+  return {
+    objectId: object.id,
+    lineNumbers: [],
+    breadcrumb: formatObjectName(object),
+    description: t`This object was removed`,
+  }
 }
 
-function formatObjectName(object: ListedObject): string {
-  return object.isConfiguration ? t`Configuration Secret` : `${object.kind} ${object.name}`
+function formatObjectName(object: DisplayedManifest): string {
+  return object.isConfigSecret ? t`Configuration Secret` : `${object.kind} ${object.name}`
 }
 
-function toManifestChanges(object: ListedObject, changes: readonly LineChange[]): readonly ManifestChange[] {
+function toManifestChanges(
+  object: DisplayedManifest,
+  changes: readonly LineChange[],
+): readonly ManifestChange[] {
   return changes.map((change) => ({
-    object: object.id,
-    lines: change.lineNumbers,
-    gap: change.lineAboveRemoval,
-    place: [formatObjectName(object), ...chooseBreadcrumbKeys(change, changes)].join(' › '),
-    words: change.description,
+    objectId: object.id,
+    lineNumbers: change.lineNumbers,
+    lineAboveRemoval: change.lineAboveRemoval,
+    breadcrumb: [formatObjectName(object), ...chooseBreadcrumbKeys(change, changes)].join(' › '),
+    description: change.description,
   }))
 }
 
@@ -116,17 +124,19 @@ function chooseBreadcrumbKeys(change: LineChange, allChanges: readonly LineChang
 }
 
 /** Compares an object with its text before the edit, which is undefined for a new object. */
-function findLineChanges(object: ListedObject, oldText: string | undefined): readonly LineChange[] {
+function findLineChanges(object: DisplayedManifest, oldText: string | undefined): readonly LineChange[] {
   if (oldText === object.text) return []
   if (oldText === undefined) {
-    const lineNumbers = splitIntoLines(object.text).map((_, offset) => object.line + offset)
+    const lineNumbers = splitIntoLines(object.text).map((_, offset) => object.firstLineNumber + offset)
     return [{ lineNumbers, parentKeys: [], description: t`This object is new` }]
   }
   const diffParts = diffLines(removeConfigHash(oldText), removeConfigHash(object.text), {
     maxEditLength: maxChangedLines,
   })
   if (!diffParts)
-    return [{ lineNumbers: [object.line], parentKeys: [], description: t`Many lines have changed` }]
+    return [
+      { lineNumbers: [object.firstLineNumber], parentKeys: [], description: t`Many lines have changed` },
+    ]
   return groupIntoHunks(diffParts).map((hunk) => describeHunk(hunk, object, oldText))
 }
 
@@ -155,9 +165,9 @@ function groupIntoHunks(diffParts: readonly DiffPart[]): readonly DiffHunk[] {
 }
 
 /** Describes a hunk by its first line. */
-function describeHunk(hunk: DiffHunk, object: ListedObject, oldText: string): LineChange {
+function describeHunk(hunk: DiffHunk, object: DisplayedManifest, oldText: string): LineChange {
   const { removal, addition } = hunk
-  const startLine = object.line + hunk.newLineIndex
+  const startLine = object.firstLineNumber + hunk.newLineIndex
   const removedLine = readFirstLine(removal?.value ?? '')
   if (!addition) {
     return {
@@ -194,7 +204,7 @@ function describeReplacement(oldLine: string, newLine: string): string {
  * `args[2]`.
  */
 function listParentKeys(yamlText: string, lineIndex: number): readonly string[] {
-  const pathsByLineIndex = findLinePaths(yamlText)
+  const pathsByLineIndex = listPathsByLineIndex(yamlText)
   const path: Path = pathsByLineIndex?.[lineIndex] ?? []
   const keys: string[] = []
   for (const segment of path) {

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../../core/derive.ts'
-import { apply, defaultConfig, type JsonObject } from '../../../core/index.ts'
-import { loadVersion } from '../../../core/chart/load-version.ts'
-import { listUnfoldedRows } from './fold-lines.ts'
+import { applyPatch, defaultConfig, type JsonObject } from '../../../core/index.ts'
+import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
+import { listRowsWithoutFolds } from './fold-lines.ts'
 import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
-import { listObjects } from './manifest-objects.ts'
-import { groupObjects } from './object-words.ts'
+import { listDisplayedManifests } from './manifest-objects.ts'
+import { sortAndAddGroupTitles } from './object-words.ts'
 
-const version = await loadVersion(defaultConfig.chart)
+const version = await loadChartOfMinor(defaultConfig.chart)
 
 function rendered(overrides: JsonObject) {
   if (!version) throw new Error('No chart')
-  const { manifests } = derive(apply(defaultConfig, { overrides }), version)
-  const objects = listObjects(manifests)
-  return { objects, lines: listUnfoldedRows(objects).map(({ text }) => text) }
+  const { manifests } = derive(applyPatch(defaultConfig, { overrides }), version)
+  const objects = listDisplayedManifests(manifests)
+  return { objects, lines: listRowsWithoutFolds(objects).map(({ text }) => text) }
 }
 
 const replicas = (count: number): JsonObject => ({
@@ -25,35 +25,37 @@ const replicas = (count: number): JsonObject => ({
 
 test('each object starts at its line, and workloads come first in the list', () => {
   const { objects, lines } = rendered(replicas(3))
-  expect(objects.map(({ line }) => lines[line - 1])).toEqual(objects.map(() => '---'))
-  const [firstObject] = groupObjects(objects)
-  expect([firstObject?.kind, firstObject?.group]).toEqual(['Deployment', 'Control plane'])
+  expect(objects.map(({ firstLineNumber }) => lines[firstLineNumber - 1])).toEqual(objects.map(() => '---'))
+  const [firstObject] = sortAndAddGroupTitles(objects)
+  expect([firstObject?.kind, firstObject?.groupTitle]).toEqual(['Deployment', 'Control plane'])
 })
 
 test('a change names its old and new value, without the hash', () => {
   const { objects, lines } = rendered(replicas(5))
   const changes = findManifestChanges(rendered(replicas(3)).objects, objects)
   const expected: Partial<ManifestChange>[] = [
-    { object: 'Deployment/my-vcluster/1', words: 'replicas: 3 → 5' },
-    { object: 'Secret/vc-config-my-vcluster/1' },
+    { objectId: 'Deployment/my-vcluster/1', description: 'replicas: 3 → 5' },
+    { objectId: 'Secret/vc-config-my-vcluster/1' },
   ]
   expect(changes).toMatchObject(expected)
-  expect(changes[0]?.lines.map((line) => lines[line - 1])).toEqual(['  replicas: 5'])
+  expect(changes[0]?.lineNumbers.map((line) => lines[line - 1])).toEqual(['  replicas: 5'])
 })
 
 test('new and removed objects are changes', () => {
   const [plain, limited] = [rendered({}), rendered({ policies: { limitRange: { enabled: true } } })]
-  expect(findManifestChanges(plain.objects, limited.objects).map(({ words }) => words)).toContain(
+  expect(findManifestChanges(plain.objects, limited.objects).map(({ description }) => description)).toContain(
     'This object is new',
   )
   const removal: ManifestChange = {
-    object: 'LimitRange/vc-my-vcluster/1',
-    lines: [],
-    place: 'LimitRange vc-my-vcluster',
-    words: 'This object was removed',
+    objectId: 'LimitRange/vc-my-vcluster/1',
+    lineNumbers: [],
+    breadcrumb: 'LimitRange vc-my-vcluster',
+    description: 'This object was removed',
   }
   expect(findManifestChanges(limited.objects, plain.objects)).toContainEqual(removal)
-  expect(findManifestChanges(limited.objects, plain.objects).at(-1)?.place).toMatch(/^Configuration Secret/)
+  expect(findManifestChanges(limited.objects, plain.objects).at(-1)?.breadcrumb).toMatch(
+    /^Configuration Secret/,
+  )
 })
 
 test('a setting that only the control plane reads leads to its configuration', () => {
@@ -61,14 +63,14 @@ test('a setting that only the control plane reads leads to its configuration', (
     rendered({}).objects,
     rendered({ telemetry: { enabled: false } }).objects,
   )
-  expect(changes.map((change) => change.words)).toEqual(['enabled: true → false'])
+  expect(changes.map((change) => change.description)).toEqual(['enabled: true → false'])
 })
 
 test('marks no line that only stands beside removed ones', () => {
   const { objects } = rendered({ controlPlane: { statefulSet: { scheduling: { priorityClassName: 'a' } } } })
   const expected: Partial<ManifestChange>[] = [
-    { lines: [], gap: expect.any(Number) },
-    { words: 'priorityClassName: a → ""' },
+    { lineNumbers: [], lineAboveRemoval: expect.any(Number) },
+    { description: 'priorityClassName: a → ""' },
   ]
   expect(findManifestChanges(objects, rendered({}).objects)).toMatchObject(expected)
 })
@@ -81,7 +83,7 @@ test('the same change in several components gets a caption for each, grouped by 
     return { controlPlane: { statefulSet, backingStore, coredns: { deployment: constraints } } }
   }
   const changes = findManifestChanges(rendered(spread(1)).objects, rendered(spread(2)).objects)
-  expect(changes.map(({ place }) => place)).toEqual([
+  expect(changes.map(({ breadcrumb }) => breadcrumb)).toEqual([
     'Deployment my-vcluster › topologySpreadConstraints[0]',
     'StatefulSet my-vcluster-etcd › topologySpreadConstraints[0]',
     'Configuration Secret › backingStore › topologySpreadConstraints[0]',

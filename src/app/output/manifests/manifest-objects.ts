@@ -1,5 +1,5 @@
 import {
-  configYamlBySecret,
+  decodedConfigYamlCache,
   getAtPath,
   type Manifest,
   dumpManifests,
@@ -11,16 +11,16 @@ import { t } from '../../../i18n/index.ts'
 // text of all objects.
 
 /** One object in the text of all manifests. */
-export interface ListedObject extends Manifest {
+export interface DisplayedManifest extends Manifest {
   /** True for the Secret that contains vCluster's `config.yaml`, which `text` shows decoded. */
-  readonly isConfiguration: boolean
+  readonly isConfigSecret: boolean
   /** Unique within one rendering, and the same in the next one. */
   readonly id: string
   readonly kind: string
   readonly name: string
   readonly text: string
   /** Counted in the text of all objects, starting at 1. */
-  readonly line: number
+  readonly firstLineNumber: number
 }
 
 /** Matches the line of the configuration Secret that holds the base64 of `config.yaml`. */
@@ -50,7 +50,7 @@ export const splitIntoLines = (text: string): readonly string[] => text.split('\
 /** The YAML of an object, with the values of `config.yaml` instead of their base64. */
 const formatReadableYaml = memoizePerObject((manifest: Manifest): string => {
   // When the chart renders the configuration Secret, it also records the plain text for that object.
-  const configYaml = manifest.object && configYamlBySecret.get(manifest.object)
+  const configYaml = manifest.object && decodedConfigYamlCache.get(manifest.object)
   const text = dumpManifests([manifest])
   if (!configYaml) return text
   const note = t`shown decoded; the real Secret has base64`
@@ -61,16 +61,16 @@ const formatReadableYaml = memoizePerObject((manifest: Manifest): string => {
 })
 
 /** Returns the number of the line with `kind`, which represents the whole object. */
-export function findKindLine(object: ListedObject): number {
+export function findKindLineNumber(object: DisplayedManifest): number {
   const offset = splitIntoLines(object.text).findIndex((lineText) => lineText.startsWith('kind:'))
-  return object.line + Math.max(0, offset)
+  return object.firstLineNumber + Math.max(0, offset)
 }
 
 /**
  * Prepares the manifests in their given order. An ID looks like `Service/my-vcluster/1`, where the number
  * tells objects of the same kind and name apart.
  */
-export function listObjects(manifests: readonly Manifest[]): readonly ListedObject[] {
+export function listDisplayedManifests(manifests: readonly Manifest[]): readonly DisplayedManifest[] {
   const countsByKindAndName = new Map<string, number>()
   let nextLine = 1
   return manifests.map((manifest) => {
@@ -83,16 +83,16 @@ export function listObjects(manifests: readonly Manifest[]): readonly ListedObje
     const occurrence = (countsByKindAndName.get(kindAndName) ?? 0) + 1
     countsByKindAndName.set(kindAndName, occurrence)
     const id = `${kindAndName}/${occurrence}`
-    const isConfigSecret = manifest.object !== null && configYamlBySecret.has(manifest.object)
-    return { ...manifest, isConfiguration: isConfigSecret, id, kind, name, text, line: firstLineNumber }
+    const isConfigSecret = manifest.object !== null && decodedConfigYamlCache.has(manifest.object)
+    return { ...manifest, isConfigSecret, id, kind, name, text, firstLineNumber }
   })
 }
 
-export const isControlPlane = ({ kind, text }: ListedObject): boolean =>
+export const isControlPlane = ({ kind, text }: DisplayedManifest): boolean =>
   (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
 
 /** Returns a number by which objects can be sorted, lowest first. */
-export function rankObject(object: ListedObject): number {
-  if (object.isConfiguration) return sortRanks.configSecret
+export function getWorkloadsFirstRank(object: DisplayedManifest): number {
+  if (object.isConfigSecret) return sortRanks.configSecret
   return workloadKinds.has(object.kind) ? sortRanks.workload : sortRanks.other
 }

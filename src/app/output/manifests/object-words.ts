@@ -1,17 +1,17 @@
 import { getAtPath } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import type { DisplayedManifest } from './manifest-objects.ts'
 
 // Describes what each rendered Kubernetes object is for, and sorts the objects into groups such as "Control
 // plane" and "Permissions".
 
-const formatPodCount = ({ object }: ListedObject): string => {
+const formatPodCount = ({ object }: DisplayedManifest): string => {
   const count = Number(getAtPath(object, ['spec', 'replicas']) ?? 1)
   return count === 1 ? t`1 pod` : t`${count} pods`
 }
 
 /** The description of each object, by the name of its chart template. */
-const purposesByTemplate: Readonly<Record<string, (object: ListedObject) => string>> = {
+const purposesByTemplate: Readonly<Record<string, (object: DisplayedManifest) => string>> = {
   statefulset: (object) =>
     object.kind === 'Deployment'
       ? t`Runs the API in ${formatPodCount(object)}. Not a StatefulSet, because no pod gets its own volume.`
@@ -55,7 +55,7 @@ const kindPurposes: readonly KindPurpose[] = [
 const templatePathPattern = /^templates\/(?<templateName>.+)\.yaml$/
 
 /** Says in one line what an object is for; empty if it is not known. */
-export function describeObjectPurpose(object: ListedObject): string {
+export function describeObjectPurpose(object: DisplayedManifest): string {
   const templatePath = object.source
   const templateName = templatePathPattern.exec(templatePath)?.groups?.['templateName'] ?? ''
   if (Object.hasOwn(purposesByTemplate, templateName)) return purposesByTemplate[templateName]?.(object) ?? ''
@@ -96,29 +96,29 @@ const groups: readonly ObjectGroup[] = [
   { templatePattern: anyTemplatePattern, getTitle: () => t`Other objects` },
 ]
 
-interface ObjectInGroup extends ListedObject {
-  readonly group: string
+interface ObjectInGroup extends DisplayedManifest {
+  readonly groupTitle: string
 }
 
 /** Sorts the objects by group, and gives each the title of its group. */
-export function groupObjects(objects: readonly ListedObject[]): readonly ObjectInGroup[] {
+export function sortAndAddGroupTitles(objects: readonly DisplayedManifest[]): readonly ObjectInGroup[] {
   return objects.toSorted(compareByGroup).map((object): ObjectInGroup => {
     const group = groups[findGroupIndex(object)]
-    return { ...object, group: group?.getTitle() ?? '' }
+    return { ...object, groupTitle: group?.getTitle() ?? '' }
   })
 }
 
 /** Within a group, workloads and roles come first. */
-function compareByGroup(a: ListedObject, b: ListedObject): number {
+function compareByGroup(a: DisplayedManifest, b: DisplayedManifest): number {
   const groupOrder = findGroupIndex(a) - findGroupIndex(b)
   if (groupOrder !== 0) return groupOrder
   return Number(isWorkloadOrRole(b)) - Number(isWorkloadOrRole(a))
 }
 
-function findGroupIndex({ source: templatePath }: ListedObject): number {
+function findGroupIndex({ source: templatePath }: DisplayedManifest): number {
   return groups.findIndex(({ templatePattern }) => templatePattern.test(templatePath))
 }
 
-function isWorkloadOrRole({ kind }: ListedObject): boolean {
+function isWorkloadOrRole({ kind }: DisplayedManifest): boolean {
   return ['Deployment', 'StatefulSet', 'ClusterRole', 'Role'].includes(kind)
 }

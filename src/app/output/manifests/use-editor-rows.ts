@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react'
 import type { FindingAtLine, ManifestExplanation } from './explain-lines.ts'
-import { listFoldedRows, listUnfoldedRows, type ShownRow } from './fold-lines.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import { listRowsWithFolds, listRowsWithoutFolds, type ManifestEditorRow } from './fold-lines.ts'
+import type { DisplayedManifest } from './manifest-objects.ts'
 
 // Chooses the rows that the editor shows for the manifests, and remembers which folded lines the user has
 // unfolded.
 
 interface EditorRowsInput {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   /** Just after an edit, this still explains the objects before that edit. */
   readonly lastExplanation: ManifestExplanation | null
   /** Whether lines that come only from the chart are folded. */
@@ -19,14 +19,14 @@ interface EditorRowsInput {
 }
 
 interface EditorRows {
-  readonly rows: readonly ShownRow[]
+  readonly rows: readonly ManifestEditorRow[]
   /** Keeps these lines visible until the objects change. */
   readonly unfoldLines: (lineNumbers: readonly number[]) => void
 }
 
 /** The lines that the user has unfolded. Their numbers are valid only for these objects. */
 interface UnfoldedLines {
-  readonly objects: readonly ListedObject[]
+  readonly objects: readonly DisplayedManifest[]
   readonly lineNumbers: ReadonlySet<number>
 }
 
@@ -42,7 +42,7 @@ export function useEditorRows({
   findings,
 }: EditorRowsInput): EditorRows {
   const [unfoldedLines, setUnfoldedLines] = useState<UnfoldedLines>({ objects, lineNumbers: new Set() })
-  const rowsWithoutFolds = useMemo(() => listUnfoldedRows(objects), [objects])
+  const rowsWithoutFolds = useMemo(() => listRowsWithoutFolds(objects), [objects])
   const rows = useMemo(() => {
     if (!shouldFold || !lastExplanation) return rowsWithoutFolds
     const visibleLineNumbers = new Set([
@@ -50,7 +50,7 @@ export function useEditorRows({
       ...revealedLines,
       ...findings.map(({ line }) => line),
     ])
-    return listFoldedRows(lastExplanation, visibleLineNumbers)
+    return listRowsWithFolds(lastExplanation, visibleLineNumbers)
   }, [shouldFold, lastExplanation, rowsWithoutFolds, unfoldedLines, revealedLines, findings])
 
   function unfoldLines(lineNumbers: readonly number[]): void {
@@ -63,7 +63,7 @@ export function useEditorRows({
 /** Returns no lines if they were unfolded in other objects. */
 function readValidLineNumbers(
   unfoldedLines: UnfoldedLines,
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
 ): Iterable<number> {
   return unfoldedLines.objects === objects ? unfoldedLines.lineNumbers : []
 }

@@ -15,7 +15,7 @@ import { remoteTracers } from '../../base/loading/package-client.ts'
 import { getShownMemberState } from '../../base/state/shown-cluster.ts'
 import { getLoadedChart, waitUntilReady, type WizardState } from '../../base/state/store.ts'
 import { type ManifestExplanation, explainLines } from './explain-lines.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import type { DisplayedManifest } from './manifest-objects.ts'
 import { yieldToEventLoop } from '../../base/loading/scheduling.ts'
 
 // Traces in the background which settings each line of the manifests comes from. The result is called an
@@ -41,7 +41,7 @@ export interface ExplanationState {
 }
 
 /** Traces the objects again whenever they change, as long as the calling component is mounted. */
-export function useExplanation(objects: readonly ListedObject[]): ExplanationState {
+export function useExplanation(objects: readonly DisplayedManifest[]): ExplanationState {
   const [lastResult, setLastResult] = useState<TracingResult | null>(null)
   useEffect(() => {
     const abortController = new AbortController()
@@ -63,7 +63,7 @@ export function useExplanation(objects: readonly ListedObject[]): ExplanationSta
  * exceed the limits for tracing, the result is `too-large`.
  */
 async function traceObjects(
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
   signal: AbortSignal,
   onResult: (result: TracingResult) => void,
 ): Promise<void> {
@@ -99,7 +99,7 @@ function isTraceBatch(progress: TraceProgress): progress is readonly SettingTrac
 
 /** Lists the YAML path of each line, with a pause after each object. Returns null if the signal aborts. */
 async function listLinePathsByObject(
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
   signal: AbortSignal,
 ): Promise<readonly (readonly Path[])[] | null> {
   const linePathsByObject: (readonly Path[])[] = []
@@ -118,7 +118,7 @@ function startTracing({
 }: WizardState): Iterable<TraceProgress> | AsyncIterable<TraceProgress> {
   const loadedChart = getLoadedChart()
   if (!loadedChart) return []
-  const isRejectedByHelm = loadedChart.chart.validate(view.effective, catalog.chartVersion).length > 0
+  const isRejectedByHelm = loadedChart.chart.validate(view.effectiveValues, catalog.chartVersion).length > 0
   const input = {
     // A placeholder in the place of a number is invalid. As in `renderConfig`, rejected values are therefore
     // used without their placeholders.

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import type { Path } from '../../../core/index.ts'
-import { subscribeToFieldChoice } from '../on-field-chosen.ts'
+import { subscribeToUserFieldFocus } from '../on-field-chosen.ts'
 import { type ManifestExplanation, findSettingLines } from './explain-lines.ts'
 import type { ManifestChange } from './manifest-changes.ts'
-import { findKindLine, isControlPlane, type ListedObject } from './manifest-objects.ts'
+import { findKindLineNumber, isControlPlane, type DisplayedManifest } from './manifest-objects.ts'
 import { useRevealedSetting } from '../../base/routing/reveal-in-output.ts'
 
 // Keeps track of the part of the manifests that the user is looking at, and finds its line numbers.
@@ -27,12 +27,12 @@ interface LinePosition {
   readonly lineNumber: number
 }
 
-export type ManifestVisit = ChangePosition | SettingPosition | LinePosition
+export type ManifestPosition = ChangePosition | SettingPosition | LinePosition
 
 /** A position applies only to the objects for which it was set. */
 interface StoredPosition {
-  readonly objects: readonly ListedObject[]
-  readonly position: ManifestVisit
+  readonly objects: readonly DisplayedManifest[]
+  readonly position: ManifestPosition
 }
 
 /** The numbers of the lines that belong to a position. */
@@ -48,17 +48,17 @@ export interface PositionLines {
  * Returns the current position and its setter. An edit moves the position to the first change, and focusing a
  * form field moves it to the lines of that setting.
  */
-export function useManifestVisit(
-  objects: readonly ListedObject[],
+export function useManifestPosition(
+  objects: readonly DisplayedManifest[],
   changes: readonly ManifestChange[],
-): readonly [ManifestVisit, (position: ManifestVisit) => void] {
+): readonly [ManifestPosition, (position: ManifestPosition) => void] {
   const [storedPosition, setStoredPosition] = useState(() => readRequestedPosition(objects))
-  const setPosition = (position: ManifestVisit): void => setStoredPosition({ objects, position })
+  const setPosition = (position: ManifestPosition): void => setStoredPosition({ objects, position })
   const showSetting = useEffectEvent((settingPath: Path) => setPosition(buildSettingPosition(settingPath)))
   useEffect(() => {
     // The request has been read above, and must not apply again when the tab is next opened.
     useRevealedSetting.setState({ path: null })
-    return subscribeToFieldChoice((settingPath) => showSetting(settingPath))
+    return subscribeToUserFieldFocus((settingPath) => showSetting(settingPath))
   }, [])
   const defaultPosition = useMemo(() => chooseDefaultPosition(objects, changes), [objects, changes])
   const position = storedPosition?.objects === objects ? storedPosition.position : defaultPosition
@@ -66,7 +66,7 @@ export function useManifestVisit(
 }
 
 /** Returns the position of the setting for which the user clicked "Show in the manifests", if any. */
-function readRequestedPosition(objects: readonly ListedObject[]): StoredPosition | null {
+function readRequestedPosition(objects: readonly DisplayedManifest[]): StoredPosition | null {
   const { path } = useRevealedSetting.getState()
   return path ? { objects, position: buildSettingPosition(path) } : null
 }
@@ -76,16 +76,16 @@ function buildSettingPosition(settingPath: Path): SettingPosition {
 }
 
 function chooseDefaultPosition(
-  objects: readonly ListedObject[],
+  objects: readonly DisplayedManifest[],
   changes: readonly ManifestChange[],
-): ManifestVisit {
+): ManifestPosition {
   if (changes.length > 0) return { kind: 'change', changeIndex: 0 }
   const controlPlane = objects.find(isControlPlane)
-  return { kind: 'line', lineNumber: controlPlane ? findKindLine(controlPlane) : 1 }
+  return { kind: 'line', lineNumber: controlPlane ? findKindLineNumber(controlPlane) : 1 }
 }
 
-export function findVisitLines(
-  position: ManifestVisit,
+export function findPositionLines(
+  position: ManifestPosition,
   changes: readonly ManifestChange[],
   explanation: ManifestExplanation | null,
 ): PositionLines {
@@ -96,7 +96,7 @@ export function findVisitLines(
   if (position.kind === 'change') {
     const change = changes[position.changeIndex]
     return {
-      highlightedLines: changes.flatMap(({ lines: lineNumbers }) => lineNumbers),
+      highlightedLines: changes.flatMap(({ lineNumbers }) => lineNumbers),
       currentLine: change && chooseLineToExplain(change, explanation),
     }
   }
@@ -112,5 +112,5 @@ function chooseLineToExplain(
     const origins = explanation?.lines[lineNumber - 1]?.origins ?? []
     return origins.length > 0
   }
-  return change.lines.find(isFromSetting) ?? change.lines[0] ?? change.gap
+  return change.lineNumbers.find(isFromSetting) ?? change.lineNumbers[0] ?? change.lineAboveRemoval
 }

@@ -40,13 +40,13 @@ export function SenderRemarks({ note }: { readonly note: string }): React.JSX.El
   return (
     <div className={styles['notes']}>
       {note !== '' && (
-        <section aria-label={messages.fromSender()}>
+        <section aria-label={messages.senderNoteLabel()}>
           <p dir="auto">{note}</p>
         </section>
       )}
       {comments.length > 0 && (
         <details open={comments.length <= maxExpandedComments}>
-          <summary>{messages.comments()}</summary>
+          <summary>{messages.commentsHeading()}</summary>
           <dl>
             {comments.slice(0, maxShownComments).map(({ path, text }, index) => (
               // Several comments may have the same setting and text.

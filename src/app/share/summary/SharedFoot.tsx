@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/Button.tsx'
-import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import { fillReceivedWithLocalSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { reportLoadFailure } from '../../base/loading/load-failure.ts'
 import { setReceivedLink } from '../../base/routing/received-link.ts'
 import { navigate } from '../../base/routing/route.ts'
@@ -7,39 +7,41 @@ import { initialiseState } from '../../base/state/dispatch.ts'
 import { useIsNarrowScreen } from '../../base/state/output-view.ts'
 import { getWizardState, loadRulesAndTemplates } from '../../base/state/store.ts'
 import { messages } from './messages.ts'
-import type { Config } from '../../../core/config.ts'
+import type { Config } from '../../../core/index.ts'
 
 // The footer of the summary that a share link opens. It is shown if the user has a draft of the same virtual
 // cluster, and lets them choose between that draft and the version in the link.
 
 interface DraftProps {
-  readonly yours: Config
+  readonly userDraft: Config
 }
 
-export default function SharedLinkFooter({ yours: userDraft }: DraftProps): React.JSX.Element {
+export default function SharedLinkFooter({ userDraft }: DraftProps): React.JSX.Element {
   // The footer of a phone has room for only one button, so the summary shows the other one there.
   const isPhone = useIsNarrowScreen()
 
   function continueWithLinkVersion(): void {
     const linkConfig = getWizardState().config
     // A link has placeholders instead of secrets, so the secrets are taken from the draft.
-    const linkConfigWithSecrets = withOwnSecrets(linkConfig, userDraft)
+    const linkConfigWithSecrets = fillReceivedWithLocalSecrets(linkConfig, userDraft)
     continueWithConfig(linkConfigWithSecrets, { stepId: 'install' })
   }
 
   return (
     <>
-      {!isPhone && <KeepMyDraftButton yours={userDraft} />}
+      {!isPhone && <KeepMyDraftButton userDraft={userDraft} />}
       <Button variant="primary" onClick={continueWithLinkVersion}>
-        {messages.take()}
+        {messages.useLinkVersionButton()}
       </Button>
     </>
   )
 }
 
-export function KeepMyDraftButton({ yours: userDraft }: DraftProps): React.JSX.Element {
+export function KeepMyDraftButton({ userDraft }: DraftProps): React.JSX.Element {
   return (
-    <Button onClick={() => continueWithConfig(userDraft, { stepId: 'start' })}>{messages.keepMine()}</Button>
+    <Button onClick={() => continueWithConfig(userDraft, { stepId: 'start' })}>
+      {messages.keepDraftButton()}
+    </Button>
   )
 }
 

@@ -1,23 +1,28 @@
 import { Suspense, useMemo } from 'react'
 import { buildChangeRows } from '../../../core/cluster/changes/index.ts'
 import { redact } from '../../../core/cluster/secrets/index.ts'
-import { formatPath, getAtPath, type DerivedView, listActionableFindings } from '../../../core/index.ts'
-import { VerdictLine } from '../../../ui/Panel.tsx'
-import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import {
+  formatPath,
+  getAtPath,
+  type DerivedView,
+  listActionableFindings,
+  type Config,
+} from '../../../core/index.ts'
+import { StatusText } from '../../../ui/Panel.tsx'
+import { fillReceivedWithLocalSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/facts.ts'
 import { FindingCard, buildFindingKey } from '../../base/components/FindingCard.tsx'
 import { type ReceivedLink, findUneditedLink, useReceivedLink } from '../../base/routing/received-link.ts'
 import { useIsNarrowScreen } from '../../base/state/output-view.ts'
 import { useDeferredSelector, type WizardState } from '../../base/state/store.ts'
-import { useStepTitle } from '../../base/text/step-title.ts'
+import { useStepHeadingRef } from '../../base/text/step-title.ts'
 import { type ComparisonSides, withChartAndValues } from '../../compare/sides.ts'
-import { comparePair, SummaryChanges } from '../../compare/SummaryChanges.tsx'
+import { summariseAndCompareSides, SummaryChanges } from '../../compare/SummaryChanges.tsx'
 import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
 import { KeepMyDraftButton } from './SharedFoot.tsx'
 import { SenderRemarks } from './SenderRemarks.tsx'
 import styles from './SharedSummary.module.css'
-import type { Config } from '../../../core/config.ts'
 import { busyPlaceholder } from '../../base/loading/lazy-component.tsx'
 import { useRenderedSides } from '../../compare/render-sides.ts'
 
@@ -32,10 +37,10 @@ export default function SharedSummary(): React.JSX.Element | null {
   const state = useDeferredSelector((wizardState) => wizardState)
   const { config, view } = state
   const title = formatTitle(link, config)
-  const titleRef = useStepTitle('shared', title)
+  const titleRef = useStepHeadingRef('shared', title)
   const isPhone = useIsNarrowScreen()
   if (!link) return null
-  const userDraft = link.yours
+  const userDraft = link.userDraftOfSameRelease
   const isUnedited = findUneditedLink(config) !== null
   return (
     <div className={styles['page']}>
@@ -44,11 +49,13 @@ export default function SharedSummary(): React.JSX.Element | null {
       </h1>
       <OmissionNotices link={link} config={config} />
       <WorstEffect view={view} />
-      <SenderRemarks note={link.note} />
+      <SenderRemarks note={link.senderMessage} />
       <ComparisonOrSummary link={link} state={state} />
       <ErrorsAndWarnings view={view} />
-      <p className={styles['aside']}>{isUnedited ? messages.editable() : messages.yourCopy()}</p>
-      {isPhone && userDraft && <KeepMyDraftButton yours={userDraft} />}
+      <p className={styles['aside']}>
+        {isUnedited ? messages.firstEditCreatesCopy() : messages.copyWasCreated()}
+      </p>
+      {isPhone && userDraft && <KeepMyDraftButton userDraft={userDraft} />}
     </div>
   )
 }
@@ -59,7 +66,9 @@ export default function SharedSummary(): React.JSX.Element | null {
  */
 function formatTitle(link: ReceivedLink | null, config: Config): string {
   const releaseNames = listReleaseNames(config).join(', ')
-  return link?.isIncomplete ? messages.fromAddress(releaseNames) : messages.shared(releaseNames)
+  return link?.isIncomplete
+    ? messages.addressBarUrlTitle(releaseNames)
+    : messages.sharedLinkTitle(releaseNames)
 }
 
 interface OmissionNoticesProps {
@@ -69,7 +78,7 @@ interface OmissionNoticesProps {
 
 /** Says what the link does not contain, and whether the secrets in the user's draft make up for that. */
 function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Element {
-  const { notice: omissionNotice, yours: userDraft, isIncomplete } = link
+  const { notice: omissionNotice, userDraftOfSameRelease: userDraft, isIncomplete } = link
   const draftSecretsText = userDraft ? describeDraftSecrets(config, userDraft) : null
   const hasDraftSecrets = draftSecretsText !== null
   // A missing chart would make the notice an error. If the link is also complete and has the chart of the
@@ -82,7 +91,7 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
       {hasDraftSecrets && <p className={styles['aside']}>{draftSecretsText}</p>}
       {omissionNotice && !isNoticeRedundant && (
         <p>
-          <VerdictLine tone="warning">{omissionNotice.text}</VerdictLine>{' '}
+          <StatusText tone="warning">{omissionNotice.text}</StatusText>{' '}
           {isIncomplete && userDraft && <a href="#open">{messages.showDrafts()}</a>}
         </p>
       )}
@@ -97,12 +106,12 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
 function describeDraftSecrets(linkConfig: Config, userDraft: Config): string | null {
   const { redactedSecrets: draftSecrets } = redact(userDraft.overrides, userDraft.notSecret)
   if (draftSecrets.length === 0) return null
-  const mergedOverrides = withOwnSecrets(linkConfig, userDraft).overrides
+  const mergedOverrides = fillReceivedWithLocalSecrets(linkConfig, userDraft).overrides
   const lostPaths = draftSecrets
     .map(({ path }) => path)
     .filter((path) => getAtPath(mergedOverrides, path) !== getAtPath(userDraft.overrides, path))
-  if (lostPaths.length === 0) return messages.secretsStay()
-  return messages.secretsGo(lostPaths.map(formatPath).join(', '))
+  if (lostPaths.length === 0) return messages.secretsKept()
+  return messages.secretsDropped(lostPaths.map(formatPath).join(', '))
 }
 
 /** Names the worst effect that the configuration would have on the running cluster, if there is one. */
@@ -118,9 +127,9 @@ function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView 
   if (hasMissingValues && !isHarmful) return null
   return (
     <p>
-      <VerdictLine tone={isHarmful ? 'error' : 'plain'}>
+      <StatusText tone={isHarmful ? 'error' : 'plain'}>
         {worstChange.explanation || runningChanges.describeWorstEffect().title}
-      </VerdictLine>{' '}
+      </StatusText>{' '}
       <a href="#start">{messages.showEffects()}</a>
     </p>
   )
@@ -154,20 +163,23 @@ function ComparisonOrSummary({ link, state }: ComparisonOrSummaryProps): React.J
  * A link is compared with the running release, or else with the user's draft. Returns null if there is
  * neither.
  */
-function chooseComparisonSides({ yours: userDraft }: ReceivedLink, config: Config): ComparisonSides | null {
+function chooseComparisonSides(
+  { userDraftOfSameRelease: userDraft }: ReceivedLink,
+  config: Config,
+): ComparisonSides | null {
   const runningRelease = config.cluster.previous
   if (runningRelease) {
     return {
       baseline: 'previous',
-      from: { title: messages.running(), config: withChartAndValues(config, runningRelease) },
-      to: { title: messages.link(), config },
+      from: { title: messages.runningSideTitle(), config: withChartAndValues(config, runningRelease) },
+      to: { title: messages.linkSideTitle(), config },
     }
   }
   if (!userDraft) return null
   return {
     baseline: 'yours',
-    from: { title: messages.yours(), config: userDraft },
-    to: { title: messages.link(), config: withOwnSecrets(config, userDraft) },
+    from: { title: messages.draftSideTitle(), config: userDraft },
+    to: { title: messages.linkSideTitle(), config: fillReceivedWithLocalSecrets(config, userDraft) },
   }
 }
 
@@ -180,12 +192,15 @@ interface ComparisonProps {
 /** Lists the changes between the two sides. Without any, it summarises the configuration. */
 function Comparison({ sides, state, isLinkIncomplete }: ComparisonProps): React.JSX.Element {
   const renderResult = useRenderedSides(sides, state)
-  const comparison = useMemo(() => (renderResult.ok ? comparePair(renderResult.sides) : null), [renderResult])
+  const comparison = useMemo(
+    () => (renderResult.ok ? summariseAndCompareSides(renderResult.sides) : null),
+    [renderResult],
+  )
   const isComparedWithDraft = sides.baseline === 'yours'
   if (comparison && comparison.changes.length > 0) {
     return (
       <>
-        {isComparedWithDraft && <h2>{messages.changes(comparison.changes.length)}</h2>}
+        {isComparedWithDraft && <h2>{messages.draftChangeCount(comparison.changes.length)}</h2>}
         <SummaryChanges {...comparison} />
       </>
     )
@@ -194,7 +209,7 @@ function Comparison({ sides, state, isLinkIncomplete }: ComparisonProps): React.
   const isKnownToBeSame = comparison !== null && !isLinkIncomplete
   return (
     <>
-      {isKnownToBeSame && <p>{isComparedWithDraft ? messages.sameAsYours() : messages.sameAsRunning()}</p>}
+      {isKnownToBeSame && <p>{isComparedWithDraft ? messages.sameAsDraft() : messages.sameAsRunning()}</p>}
       <CurrentSummary />
     </>
   )

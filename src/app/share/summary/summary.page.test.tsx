@@ -1,25 +1,26 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   encodeLink,
   dumpYamlFragment,
   getAtPath,
   type Json,
-  markValuesToFill,
+  addTodoCommentsToNewFile,
+  type Edit,
+  type Config,
 } from '../../../core/index.ts'
 import { dispatchEdit } from '../../base/state/dispatch.ts'
 import { listRecentDrafts, saveDraft } from '../../base/state/drafts.ts'
 import { getWizardState } from '../../base/state/store.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
-import type { Edit, Config } from '../../../core/config.ts'
 import { initialConfig } from '../../base/state/initial-config.ts'
 
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const shop = (...edits: readonly Edit[]): Config =>
-  apply(defaultConfig, { release: { name: 'shop', namespace: 'team-shop' }, edits })
+  applyPatch(defaultConfig, { release: { name: 'shop', namespace: 'team-shop' }, edits })
 const linkOf = (config: Config, place = {}, notes = {}): string =>
   encodeLink(config, defaultConfig, place, notes).fragment
 
@@ -56,7 +57,7 @@ test('a link of a running cluster opens on the worst change and what it does', a
     set(`${etcd}.statefulSet.highAvailability.replicas`, 3),
   )
   const previous = { chart: before.chart, values: before.overrides }
-  const config = apply(before, {
+  const config = applyPatch(before, {
     cluster: { nodes: 3, previous },
     edits: [set(replicas, 1), set('telemetry.enabled', false)],
   })
@@ -72,7 +73,7 @@ test('a link of a running cluster opens on the worst change and what it does', a
 test('a link says what it is, and shows its warnings', async () => {
   await visitPage()
   const lb = set('controlPlane.service.spec.type', 'LoadBalancer')
-  const config = apply(getWizardState().config, { cluster: { platform: 'gke' }, edits: [lb] })
+  const config = applyPatch(getWizardState().config, { cluster: { platform: 'gke' }, edits: [lb] })
   await visitPage(linkOf(config))
   await hasHeading('Shared with you: my-vcluster')
   expect((await screen.findByRole('region', { name: 'Operation' })).textContent).toContain('Load balancer')
@@ -95,7 +96,7 @@ test.each([
   const page = await visitPage()
   const edits = [set('controlPlane.backingStore.database.external.dataSource', 'mysql://u:hunter2@db/d')]
   act(() => dispatchEdit({ edits, cluster: { tool: 'argo-cd' } }))
-  paste(linkOf(apply(page.config(), { cluster: { tool: 'flux' } })))
+  paste(linkOf(applyPatch(page.config(), { cluster: { tool: 'flux' } })))
   expect((await rows()).slice(1)).toEqual(['Install withYour draft Argo CD This link Flux'])
   const [button] = await screen.findAllByRole('button', { name })
   if (!button) throw new Error('No button')
@@ -169,7 +170,7 @@ test('a link that cannot be opened is reported, and the page works on', async ()
 test('the comments of the sender do not include what the wizard asks to fill in', async () => {
   const config = shop(set('controlPlane.backingStore.database.external.enabled', true))
   const file = `# Ask Kim\n# host: TO FILL IN, an address\n${dumpYamlFragment(config.overrides)}\n`
-  const text = markValuesToFill(file, config.overrides, [['controlPlane', 'endpoint']])
+  const text = addTodoCommentsToNewFile(file, config.overrides, [['controlPlane', 'endpoint']])
   expect(text).toContain('TO FILL IN,\n')
   await visitPage(linkOf({ ...config, text }, {}, { withComments: true }))
   const { parentElement } = await screen.findByText('Comments in the values file')

@@ -2,7 +2,7 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { asMap, type Json, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
-import { findShippedImageTag } from './kubernetes-image-tag.ts'
+import { findChartKubernetesImageTag } from './kubernetes-image-tag.ts'
 
 // Converts single values from the format of an older chart to that of a newer one. A function returns
 // undefined if the value has no equivalent in the newer format.
@@ -46,7 +46,7 @@ export function convertApiServerTag(oldTag: Json, catalog: Catalog): Json | unde
   if (typeof oldTag !== 'string') return undefined
   const kubeMinor = parseMinorNumber(oldTag)
   const tagOfChart25 = kubeMinor === null ? undefined : chart25TagsByKubeMinor[kubeMinor]
-  return tagOfChart25 ?? findShippedImageTag(catalog, oldTag) ?? undefined
+  return tagOfChart25 ?? findChartKubernetesImageTag(catalog, oldTag) ?? undefined
 }
 
 /**

@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { formatPath, getAtPath, read } from '../../text/values/tree.ts'
 import { findSimilarName } from './fields.ts'
-import { describeVersions, findOtherVersions } from './other-versions.ts'
+import { explainSettingOfOtherVersions, findSettingInOtherVersions } from './other-versions.ts'
 import { resolveSchema } from './schema.ts'
 
 // Turns the errors of the JSON schema library into messages that name the user's settings.
@@ -64,7 +64,7 @@ const formatSuffixPattern = /(\/allOf\/1)?\/format$/
 const additionalPropertiesSuffixPattern = /\/additionalProperties$/
 
 /** Returns a message and a path for each error that is worth showing, up to `maxRejections`. */
-export function explainErrors(
+export function explainSchemaErrors(
   schema: JsonObject,
   values: JsonObject,
   errors: readonly SchemaError[],
@@ -133,8 +133,8 @@ function findPatternOrFormat({ schema, error }: ErrorContext): Json | undefined 
 
 function describeUnknownKey(context: ErrorContext): string {
   const { values, path, chartMinor } = context
-  const settingOfOtherVersions = findOtherVersions(chartMinor, path, getAtPath(values, path))
-  if (settingOfOtherVersions) return describeVersions(settingOfOtherVersions)
+  const settingOfOtherVersions = findSettingInOtherVersions(chartMinor, path, getAtPath(values, path))
+  if (settingOfOtherVersions) return explainSettingOfOtherVersions(settingOfOtherVersions)
 
   const key = path.at(-1) ?? ''
   const quotedKey = JSON.stringify(key.slice(0, maxQuotedKeyLength))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import {
   diffValues,
   isSameJson,
@@ -47,7 +47,7 @@ function sample(catalog: Catalog, path: Path): Json {
 }
 
 const isValid = (catalog: Catalog, values: JsonObject): boolean =>
-  validateValues(catalog, coalesceValues(catalog.defaults, values)).length === 0 &&
+  validateValues(catalog, computeEffectiveValues(catalog.defaults, values)).length === 0 &&
   diffValues({}, values).every(({ path }) => supportsSetting(catalog, path))
 
 /** Each setting alone, with the switches above it on, and the first chart that has it with this value. */
@@ -78,19 +78,23 @@ test.runIf(isExhaustive)(
     for (const { path, values, first } of cases.values()) {
       let hopped = values
       for (const catalog of catalogs.slice(first)) {
-        const { values: after, moves, dropped } = migrateValues(values, catalog)
+        const { values: after, moves, droppedPaths } = migrateValues(values, catalog)
         hopped = migrateValues(hopped, catalog).values
         const checks = {
           valid: isValid(catalog, after),
           unchanged: after === values || !isValid(catalog, values),
-          accounted: isSameJson(dropped.reduce(unsetAtPath, moves.reduce(applyMove, values)), after),
-          oldPaths: dropped.every((candidate) => getAtPath(values, candidate) !== undefined),
+          accounted: isSameJson(droppedPaths.reduce(unsetAtPath, moves.reduce(applyMove, values)), after),
+          oldPaths: droppedPaths.every((candidate) => getAtPath(values, candidate) !== undefined),
           sameByHops: isSameJson(hopped, after) || returning.test(formatPath(path)),
         }
         for (const [name, holds] of Object.entries(checks))
           if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
-        for (const candidate of dropped) lost.add(formatPath(candidate))
-        if (after !== values && dropped.length === 0 && moves.every(({ to }) => to.length === 0))
+        for (const candidate of droppedPaths) lost.add(formatPath(candidate))
+        if (
+          after !== values &&
+          droppedPaths.length === 0 &&
+          moves.every(({ newPaths }) => newPaths.length === 0)
+        )
           unneeded.add(formatPath(path))
       }
     }
@@ -175,7 +179,7 @@ test.each<[name: string, chart: string, before: JsonObject, after: JsonObject, d
   const catalog = catalogs.find(({ minor }) => minor === chart)
   const migration = catalog && migrateValues(before, catalog)
   expect(migration?.values).toEqual(after)
-  expect(migration?.dropped.map(formatPath)).toEqual(dropped)
+  expect(migration?.droppedPaths.map(formatPath)).toEqual(dropped)
 })
 
 test.each([

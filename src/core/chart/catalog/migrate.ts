@@ -1,5 +1,5 @@
 import type { Edit } from '../../config.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import { isSameJson, getAtPath, isPathPrefix, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { groupItems } from '../../text/values/group-by.ts'
@@ -7,7 +7,7 @@ import type { Catalog } from './catalog.ts'
 import { findChartSetting, supportsSetting } from './fields.ts'
 import type { MovedSettingPart } from './moved-setting-parts.ts'
 import { type MovedSetting, movedSettings } from './moved-settings.ts'
-import { getReleasedMinor } from './other-versions.ts'
+import { getBuiltInChartMinor } from './other-versions.ts'
 
 // Migrates the user's overrides to a newer chart version, following the table `movedSettings`. A section can
 // move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`. A part is "dropped" if it has an
@@ -17,9 +17,9 @@ import { getReleasedMinor } from './other-versions.ts'
  * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
  */
 export interface SettingMove {
-  readonly from: Path
+  readonly oldPath: Path
   /** This is empty if the setting is only removed, because it was switched off or had no effect. */
-  readonly to: readonly Path[]
+  readonly newPaths: readonly Path[]
   readonly edits: readonly Edit[]
 }
 
@@ -30,7 +30,7 @@ export interface Migration {
   /** The moves in the order in which they apply. They lose nothing. */
   readonly moves: readonly SettingMove[]
   /** The old paths of the dropped parts. */
-  readonly dropped: readonly Path[]
+  readonly droppedPaths: readonly Path[]
 }
 
 /** A setting in the overrides that must be migrated. */
@@ -63,7 +63,7 @@ interface LeftoverParts {
  * version rejects and the next accepts again (volume snapshots in 0.36).
  */
 export function migrateValues(overrides: JsonObject, catalog: Catalog): Migration {
-  let migration: Migration = { values: overrides, moves: [], dropped: [] }
+  let migration: Migration = { values: overrides, moves: [], droppedPaths: [] }
   for (const entry of movedSettings) {
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
@@ -77,8 +77,9 @@ export function migrateValues(overrides: JsonObject, catalog: Catalog): Migratio
  * Checks whether the value is written for an older chart, and whether this entry is the one to migrate it.
  */
 function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): boolean {
-  const chartMinor = getReleasedMinor(catalog)
-  const isChartBeforeMove = chartMinor !== undefined && !isAtLeast(chartMinor, `0.${entry.removedInMinor}`)
+  const chartMinor = getBuiltInChartMinor(catalog)
+  const isChartBeforeMove =
+    chartMinor !== undefined && !isMinorAtLeast(chartMinor, `0.${entry.removedInMinor}`)
   if (isChartBeforeMove) return false
   if (entry.oldType) return hasOutdatedType(entry, value, catalog)
   return chooseEntry(entry.oldPath, catalog) === entry && !supportsSetting(catalog, entry.oldPath)
@@ -120,7 +121,7 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
   const { oldPath, successorPaths } = setting.entry
   const migratedParts = migrateParts(setting, migration.values, catalog)
   const leftoverParts = findLeftoverParts(setting, migratedParts, migration)
-  const allDroppedPaths = [...migration.dropped, ...leftoverParts.droppedPaths]
+  const allDroppedPaths = [...migration.droppedPaths, ...leftoverParts.droppedPaths]
 
   // The move removes the whole old setting only if that loses nothing.
   const hasDroppedParts = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
@@ -131,8 +132,8 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
     mustSetPath(path, oldPath, migration.values),
   )
   const move: SettingMove = {
-    from: oldPath,
-    to: successorPaths.filter((successor) =>
+    oldPath,
+    newPaths: successorPaths.filter((successor) =>
       migratedParts.newLeaves.some(({ path }) => isPathPrefix(successor, path)),
     ),
     edits: buildEdits(pathsToUnset, leavesToSet),
@@ -140,7 +141,7 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
   return {
     values: replaceOldSetting(migration.values, oldPath, leavesToSet),
     moves: pathsToUnset.length > 0 ? [...migration.moves, move] : migration.moves,
-    dropped: allDroppedPaths,
+    droppedPaths: allDroppedPaths,
   }
 }
 
@@ -222,7 +223,7 @@ function findLeftoverParts(
 ): LeftoverParts {
   // An earlier entry of the table may have moved or dropped a key of this section. The section as a whole is
   // then not a leftover; only its other keys are.
-  const pathsOfEarlierEntries = [...migration.moves.map((move) => move.from), ...migration.dropped]
+  const pathsOfEarlierEntries = [...migration.moves.map((move) => move.oldPath), ...migration.droppedPaths]
   const excludedPaths = [...migratedParts.oldPaths, ...pathsOfEarlierEntries]
   const leftoverParts: LeftoverParts = { droppedPaths: [], ineffectivePaths: [] }
   for (const path of listRemainingPaths(oldValue, entry.oldPath, excludedPaths)) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { type Catalog, loadCatalog } from './catalog.ts'
 import { convertOverrides } from './move-to-chart.ts'
@@ -47,7 +47,7 @@ test.each<JsonObject>([
   { sleepMode: { enabled: false } },
 ])('a rollback restores the running values: %j', (running) => {
   const moved = convertOverrides(running, old, next, running)
-  expect(validateValues(next, coalesceValues(next.defaults, moved))).toEqual([])
+  expect(validateValues(next, computeEffectiveValues(next.defaults, moved))).toEqual([])
   expect(convertOverrides(moved, next, old, running)).toEqual(running)
 })
 
@@ -57,7 +57,7 @@ test.each<[chart: string, values: JsonObject]>([
 ])('a setting whose type changed after %s goes there and back', async (chart, values) => {
   const first = await catalogOf(chart)
   const moved = convertOverrides(values, first, next)
-  expect(validateValues(next, coalesceValues(next.defaults, moved))).toEqual([])
+  expect(validateValues(next, computeEffectiveValues(next.defaults, moved))).toEqual([])
   expect(convertOverrides(moved, next, first)).toEqual(values)
   expect(convertOverrides(moved, next, first, values)).toEqual(values)
 })

@@ -52,8 +52,8 @@ export function convertOverrides(
 
 /** Finds the moves to a newer chart that lose no part of their setting. */
 function findLosslessMoves(overrides: JsonObject, catalog: Catalog): readonly SettingMove[] {
-  const { moves, dropped: droppedPaths } = migrateValues(overrides, catalog)
-  return moves.filter((move) => !droppedPaths.some((path) => isPathPrefix(move.from, path)))
+  const { moves, droppedPaths } = migrateValues(overrides, catalog)
+  return moves.filter((move) => !droppedPaths.some((path) => isPathPrefix(move.oldPath, path)))
 }
 
 /**
@@ -72,7 +72,7 @@ function undoUneditedMoves(
 }
 
 function undoMoveIfUnedited(values: JsonObject, move: SettingMove, runningValues: JsonObject): JsonObject {
-  const originalValue = getAtPath(runningValues, move.from)
+  const originalValue = getAtPath(runningValues, move.oldPath)
   if (originalValue === undefined) return values
   const setEdits = move.edits.filter((edit) => edit.op === 'set')
   const isUnedited = setEdits.every(({ path, value }) => isSameJson(getAtPath(values, path), value))
@@ -80,8 +80,8 @@ function undoMoveIfUnedited(values: JsonObject, move: SettingMove, runningValues
 
   let valuesWithoutMove = values
   for (const { path } of setEdits) valuesWithoutMove = unsetAtPath(valuesWithoutMove, path)
-  const isOldPathFree = getAtPath(valuesWithoutMove, move.from) === undefined
-  return isOldPathFree ? setAtPath(valuesWithoutMove, move.from, originalValue) : values
+  const isOldPathFree = getAtPath(valuesWithoutMove, move.oldPath) === undefined
+  return isOldPathFree ? setAtPath(valuesWithoutMove, move.oldPath, originalValue) : values
 }
 
 /** Settings that moved as a whole, without conversion, can simply move back. */

@@ -78,7 +78,7 @@ test('finds settings that belong several levels further down', async () => {
     splitDottedPath('controlPlane.backingStore.etcd.deploy.replicas'),
     await catalogOf('0.36'),
   )
-  expect(move?.to.map((path) => path.join('.'))).toEqual([
+  expect(move?.newPaths.map((path) => path.join('.'))).toEqual([
     'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
   ])
 })

@@ -5,7 +5,7 @@ import type { Catalog } from './catalog.ts'
 import { listSchemaKeys, supportsSetting } from './fields.ts'
 import { migrateValues, type SettingMove } from './migrate.ts'
 import { movedSettings } from './moved-settings.ts'
-import { findOtherVersions, getReleasedMinor } from './other-versions.ts'
+import { findSettingInOtherVersions, getBuiltInChartMinor } from './other-versions.ts'
 
 // Finds the right place for a setting that the chart rejects. Either the setting comes from an older chart,
 // or the user has written it too high up in the tree.
@@ -35,8 +35,8 @@ export function findSettingMove(overrides: JsonObject, path: Path, catalog: Cata
   const value = getAtPath(overrides, path)
   if (value === undefined) return null
   const migration = migrateValues(overrides, catalog)
-  const moves = migration.moves.filter((move) => isPathPrefix(path, move.from))
-  const firstDroppedPath = migration.dropped.find((droppedPath) => isPathPrefix(path, droppedPath))
+  const moves = migration.moves.filter((move) => isPathPrefix(path, move.oldPath))
+  const firstDroppedPath = migration.droppedPaths.find((droppedPath) => isPathPrefix(path, droppedPath))
   const isFromOlderChart = moves.length > 0 || firstDroppedPath !== undefined
   if (isFromOlderChart) return suggestMigration(path, { moves, firstDroppedPath }, catalog)
   return suggestMoveToSubsection(overrides, { path, value }, catalog)
@@ -61,14 +61,14 @@ function suggestMigration(
 ): SuggestedMove | null {
   const setEdits = moves.flatMap((move) => move.edits.filter(({ op }) => op === 'set'))
   const edits: SettingMove['edits'] = [{ op: 'unset', path: oldPath }, ...setEdits]
-  const newPaths = moves.flatMap((move) => move.to)
+  const newPaths = moves.flatMap((move) => move.newPaths)
   const isLossy = firstDroppedPath !== undefined
-  if (!isLossy || newPaths.length > 0) return { from: oldPath, to: newPaths, edits, isLossy }
+  if (!isLossy || newPaths.length > 0) return { oldPath, newPaths, edits, isLossy }
 
   // No value carries over, but there may be a setting to use instead, such as the distro k8s for k3s.
   const successorPaths = findSuccessors(catalog, firstDroppedPath)
   if (successorPaths.length === 0) return null
-  return { from: oldPath, to: successorPaths, edits, isLossy }
+  return { oldPath, newPaths: successorPaths, edits, isLossy }
 }
 
 /**
@@ -80,7 +80,7 @@ function suggestMoveToSubsection(
   catalog: Catalog,
 ): SuggestedMove | null {
   // A key that another chart version has at this path is not misplaced.
-  const existsInOtherVersion = findOtherVersions(getReleasedMinor(catalog), path) !== null
+  const existsInOtherVersion = findSettingInOtherVersions(getBuiltInChartMinor(catalog), path) !== null
   if (existsInOtherVersion) return null
   const correctPath = findKeyInSubsections(catalog, path)
   if (!correctPath || changesComponent(path, correctPath)) return null
@@ -88,8 +88,8 @@ function suggestMoveToSubsection(
   const removal = { op: 'unset', path } as const
   const isCorrectPathUnset = getAtPath(overrides, correctPath) === undefined
   return {
-    from: path,
-    to: [correctPath],
+    oldPath: path,
+    newPaths: [correctPath],
     edits: isCorrectPathUnset ? [removal, { op: 'set', path: correctPath, value }] : [removal],
   }
 }

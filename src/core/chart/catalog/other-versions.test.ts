@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../text/json.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
-import { describeVersions, findOtherVersions } from './other-versions.ts'
+import { explainSettingOfOtherVersions, findSettingInOtherVersions } from './other-versions.ts'
 
 test.each<[string, string, Json, string]>([
   ['0.20', 'integrations.kubeVirt', {}, 'integrations.kubeVirt exists only in 0.21 and later.'],
@@ -13,6 +13,6 @@ test.each<[string, string, Json, string]>([
   ['0.36', 'integrations.kubeVirt', {}, 'nothing'],
   ['0.36', 'integrations.kubeVrit', {}, 'nothing'],
 ])('%s and %s', (minor, path, value, expected) => {
-  const found = findOtherVersions(minor, splitDottedPath(path), value)
-  expect(found ? describeVersions(found) : 'nothing').toContain(expected)
+  const found = findSettingInOtherVersions(minor, splitDottedPath(path), value)
+  expect(found ? explainSettingOfOtherVersions(found) : 'nothing').toContain(expected)
 })

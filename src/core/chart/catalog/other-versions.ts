@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { patchSettings } from '../facts/patch-settings.ts'
-import { compareMinors, isPackageId, getNextMinor } from '../../text/formats/minor.ts'
+import { settingsAddedInPatches } from '../facts/patch-settings.ts'
+import { compareMinors, isUploadedChartId, getNextMinor } from '../../text/formats/minor.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
@@ -17,14 +17,14 @@ interface SettingLifetime extends Lifetime {
 }
 
 /** A setting that only other chart versions have. */
-export interface OtherVersions extends SettingLifetime {
+export interface SettingOfOtherVersions extends SettingLifetime {
   /** True if the setting was added in a later version, false if it was removed. */
   readonly isTooNew: boolean
   /**
    * A section that is too new can contain keys that need an even newer chart. This is the newest such key
    * that the user has set.
    */
-  readonly newest: SettingLifetime | null
+  readonly newestNestedSetting: SettingLifetime | null
 }
 
 /** A node in the tree of all settings. Its `data` is the lifetime of its setting. */
@@ -36,8 +36,8 @@ let cachedTree: LifetimeNode | undefined
  * Returns the minor version of a built-in chart. Returns undefined for a chart package from the user, which
  * has an ID in place of its minor version, and can have any settings.
  */
-export function getReleasedMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
-  return isPackageId(minorOrPackageId) ? undefined : minorOrPackageId
+export function getBuiltInChartMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
+  return isUploadedChartId(minorOrPackageId) ? undefined : minorOrPackageId
 }
 
 /**
@@ -46,11 +46,11 @@ export function getReleasedMinor({ minor: minorOrPackageId }: Catalog): string |
  * @param path the path up to the first key that the chart lacks
  * @param value the user's value at that path
  */
-export function findOtherVersions(
+export function findSettingInOtherVersions(
   chartMinor: string | undefined,
   path: Path,
   value?: Json,
-): OtherVersions | null {
+): SettingOfOtherVersions | null {
   if (chartMinor === undefined) return null
   const node = findLifetimeNode(path)
   if (!node?.data) return null
@@ -59,14 +59,14 @@ export function findOtherVersions(
   const isRemoved = last !== null && compareMinors(chartMinor, last) > 0
   if (!isTooNew && !isRemoved) return null
   const nestedSettings = isTooNew ? [...listNestedSettings(node, path, value)] : []
-  return { path, first, last, isTooNew, newest: findNewestSetting(nestedSettings, first) }
+  return { path, first, last, isTooNew, newestNestedSetting: findNewestSetting(nestedSettings, first) }
 }
 
 /** Checks whether a setting, or a section above it, was added after a chart minor version. */
 export function isNewerThanChart(chartMinor: string, path: Path): boolean {
-  if (isPackageId(chartMinor)) return false
+  if (isUploadedChartId(chartMinor)) return false
   for (let depth = 1; depth <= path.length; depth++) {
-    if (findOtherVersions(chartMinor, path.slice(0, depth))?.isTooNew) return true
+    if (findSettingInOtherVersions(chartMinor, path.slice(0, depth))?.isTooNew) return true
   }
   return false
 }
@@ -120,13 +120,13 @@ function findNewestSetting(
 }
 
 /** Says which versions have the setting: `integrations.kubeVirt exists only in 0.21 and later.` */
-export function describeVersions(setting: OtherVersions): string {
+export function explainSettingOfOtherVersions(setting: SettingOfOtherVersions): string {
   const { path, last, isTooNew } = setting
   const isRemoved = !isTooNew && last !== null
   if (isRemoved)
     return t`${formatPath(path)} was removed in ${getNextMinor(last)}: it exists only in ${formatLifetime(setting)}.`
-  if (!setting.newest) return describeLifetime(setting)
-  return `${describeLifetime(setting)} ${describeLifetime(setting.newest)}`
+  if (!setting.newestNestedSetting) return describeLifetime(setting)
+  return `${describeLifetime(setting)} ${describeLifetime(setting.newestNestedSetting)}`
 }
 
 function describeLifetime(setting: SettingLifetime): string {
@@ -135,7 +135,7 @@ function describeLifetime(setting: SettingLifetime): string {
 
 function formatLifetime({ path, first, last }: SettingLifetime): string {
   // If a patch version added the setting, the lifetime starts with that patch version.
-  const additionInPatch = patchSettings.find((setting) => setting.path === path.join('.'))
+  const additionInPatch = settingsAddedInPatches.find((setting) => setting.path === path.join('.'))
   const firstVersion = additionInPatch?.since ?? first
   if (last === null) return t`${firstVersion} and later`
   return firstVersion === last ? last : t`${firstVersion} to ${last}`

@@ -1,4 +1,4 @@
-import { isLaterPatch } from '../../text/formats/minor.ts'
+import { isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { splitDottedPath, setAtPath } from '../../text/values/tree.ts'
 
@@ -52,7 +52,9 @@ const changedDefaults: readonly ChangedDefault[] = [
 export function applyPatchDefaults(latestDefaults: JsonObject, chartVersion: string): JsonObject {
   let defaults = latestDefaults
   for (const { path, oldValue, changedInVersions } of changedDefaults) {
-    const isChangedInLaterPatch = changedInVersions.some((version) => isLaterPatch(version, chartVersion))
+    const isChangedInLaterPatch = changedInVersions.some((version) =>
+      isLaterPatchOfSameMinor(version, chartVersion),
+    )
     if (isChangedInLaterPatch) defaults = setAtPath(defaults, splitDottedPath(path), oldValue)
   }
   return defaults

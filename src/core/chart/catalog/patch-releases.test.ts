@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../load-version.ts'
+import { loadChartOfMinor } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
 import { getCatalogOfExactVersion } from './catalog.ts'
 
 // What the recorded output of Helm cannot show about patch releases.
 
 async function renderRelease(chartRelease: string, text: string, chartVersion?: string) {
-  const version = await loadVersion(chartRelease.replace(/\.\d+$/, ''))
+  const version = await loadChartOfMinor(chartRelease.replace(/\.\d+$/, ''))
   if (!version) throw new Error(`no chart ${chartRelease}`)
   const release = { name: 'shop', namespace: 'team', isUpgrade: false }
   return renderValues(
     { ...version, catalog: getCatalogOfExactVersion(version.catalog, chartRelease) },
-    { text, release, kubeVersion: '1.34.0', ...(chartVersion && { chartVersion }) },
+    { textOrValues: text, release, kubeVersion: '1.34.0', ...(chartVersion && { chartVersion }) },
   )
 }
 

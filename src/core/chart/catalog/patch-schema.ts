@@ -1,8 +1,8 @@
-import { isLaterPatch } from '../../text/formats/minor.ts'
+import { isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 import { getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
-import { removedInPatch } from '../facts/patch-settings.ts'
+import { settingRemovedInPatch } from '../facts/patch-settings.ts'
 import type { Catalog } from './catalog.ts'
 
 // We store only the schema of the latest patch version of each chart minor version. This file derives the
@@ -40,7 +40,7 @@ const schemaKeywordsByWildcard: Readonly<Record<string, string>> = {
 /**
  * Returns the schema of the catalog's exact chart version. It is the stored object if the two do not differ.
  */
-export const getReleaseSchema = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
+export const getSchemaOfExactVersion = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
   // A chart that the user supplied brings its own schema.
   if (catalog.userChart) return catalog.schema
   const schema = omitSettingsAddedLater(catalog)
@@ -50,7 +50,7 @@ export const getReleaseSchema = /* @__PURE__ */ memoizePerObject((catalog: Catal
 /**
  * Finds the patch version after the catalog's own that adds a setting whose last key is `key`, if any does.
  */
-export function findReleaseAddingKey(catalog: Catalog, key: string): string | undefined {
+export function findPatchVersionAddingKey(catalog: Catalog, key: string): string | undefined {
   const settingsWithKey = addedSettings.filter(({ path }) => path.endsWith(`.${key}`))
   const addingVersions = settingsWithKey.flatMap(({ addedInVersions }) => addedInVersions)
   return findLaterPatchVersion(catalog, addingVersions)
@@ -67,7 +67,7 @@ function omitSettingsAddedLater(catalog: Catalog): JsonObject {
 
 /** Patch versions have removed only one setting, which was a boolean. Earlier patches still accept it. */
 function restoreSettingRemovedLater(schema: JsonObject, catalog: Catalog): JsonObject {
-  const { path, releases: removedInVersions } = removedInPatch
+  const { path, removedInVersions } = settingRemovedInPatch
   const isRemovedLater = findLaterPatchVersion(catalog, removedInVersions) !== undefined
   if (!isRemovedLater) return schema
   return setAtPath(schema, locateDefinition(schema, path), { type: 'boolean' })
@@ -75,7 +75,7 @@ function restoreSettingRemovedLater(schema: JsonObject, catalog: Catalog): JsonO
 
 /** Finds the version in a list that has the catalog's minor version, and a higher patch number. */
 function findLaterPatchVersion({ chartVersion }: Catalog, versions: readonly string[]): string | undefined {
-  return versions.find((version) => isLaterPatch(version, chartVersion))
+  return versions.find((version) => isLaterPatchOfSameMinor(version, chartVersion))
 }
 
 /**

@@ -1,4 +1,4 @@
-import { Regex } from '../../text/go/regex/regex.ts'
+import { GoRegex } from '../../text/go/regex/regex.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 
@@ -27,7 +27,7 @@ const simplePatternSyntax = new RegExp(`^${characterSyntax}*(?:${repetitionSynta
  * Checks a single text against the pattern of a setting. If the pattern is invalid or takes too much work,
  * the text is accepted here, and the validation of the whole values file reports the problem.
  */
-export function fitsPattern(pattern: string, text: string): boolean {
+export function isAcceptedBySchemaPattern(pattern: string, text: string): boolean {
   resetPatternWorkBudget()
   try {
     return matchesGoPattern(pattern, text)
@@ -44,7 +44,7 @@ export function resetPatternWorkBudget(): void {
 
 /** @throws HelmError if Go cannot parse the pattern, or if the budget is used up */
 export function matchesGoPattern(pattern: string, text: string): boolean {
-  return new Regex(pattern, (steps) => workBudget.chargeSteps(steps)).matches(text)
+  return new GoRegex(pattern, (steps) => workBudget.chargeSteps(steps)).matches(text)
 }
 
 /** Checks whether a pattern is so simple that JavaScript matches it quickly, and just as Go does. */

@@ -6,7 +6,7 @@ import {
   validate,
   Validator,
 } from '@cfworker/json-schema'
-import { quoteMeta } from '../../text/go/regex/regex.ts'
+import { escapeForGoRegex } from '../../text/go/regex/regex.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { type KeyPatternSubschema, prepareSchemaForLibrary } from './prepare-schema.ts'
 import { isPatternSafeInJavaScript, matchesGoPattern, resetPatternWorkBudget } from './schema-patterns.ts'
@@ -124,7 +124,7 @@ function buildKeyListPattern(keys: readonly string[], patternIndex: number): str
   const uniquePrefix = `(?:){${patternIndex}}`
   // With this alternative, an empty list of keys matches nothing, not even the empty key.
   const neverMatchingClass = '[]'
-  const alternatives = [neverMatchingClass, ...keys.map(quoteMeta)].join('|')
+  const alternatives = [neverMatchingClass, ...keys.map(escapeForGoRegex)].join('|')
   return `${uniquePrefix}^(?:${alternatives})$`
 }
 

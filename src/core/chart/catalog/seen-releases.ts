@@ -37,7 +37,7 @@ const finalVersionPattern = /^\d+\.\d+\.(?<patch>\d+)$/
  * Checks whether the manifests and images that we render are exactly those of the catalog's chart version.
  * That is always so for a chart package that the user supplied.
  */
-export function hasSeenChart(catalog: Catalog): boolean {
+export function canRenderChartExactly(catalog: Catalog): boolean {
   const builtInVersion = getLatestPatchCatalog(catalog).chartVersion
   if (catalog.userChart || catalog.chartVersion === builtInVersion) return true
   const patchText = finalVersionPattern.exec(catalog.chartVersion)?.groups?.['patch']

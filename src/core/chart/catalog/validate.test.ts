@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
 import { validateValues } from './validate.ts'
 import { endsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
@@ -10,7 +10,7 @@ beforeAll(async () => {
   catalog = (await loadCatalog('0.36')) as Catalog
 })
 const check = (overrides: JsonObject): ReturnType<typeof validateValues> =>
-  validateValues(catalog, coalesceValues(catalog.defaults, overrides))
+  validateValues(catalog, computeEffectiveValues(catalog.defaults, overrides))
 
 it.each(endsOf(chartMinorsNewestFirst))(
   'accepts the defaults of %s and leaves its schema unchanged',

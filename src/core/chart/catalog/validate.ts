@@ -4,10 +4,10 @@ import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from 
 import { formatPath } from '../../text/values/tree.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 import type { Catalog } from './catalog.ts'
-import { explainErrors } from './explain-schema-errors.ts'
+import { explainSchemaErrors } from './explain-schema-errors.ts'
 import { findChartSetting } from './fields.ts'
-import { getReleasedMinor } from './other-versions.ts'
-import { findReleaseAddingKey, getReleaseSchema } from './patch-schema.ts'
+import { getBuiltInChartMinor } from './other-versions.ts'
+import { findPatchVersionAddingKey, getSchemaOfExactVersion } from './patch-schema.ts'
 import { SchemaValidator } from './schema-validator.ts'
 
 // Validates values against the JSON schema of a built-in chart, as Helm does before it renders.
@@ -35,7 +35,7 @@ const getFirstErrorValidator = /* @__PURE__ */ memoizePerObject(
   (schema: JsonObject) => new SchemaValidator(schema, { stopsAtFirstError: true }),
 )
 
-export const getThoroughValidator = /* @__PURE__ */ memoizePerObject(
+export const getAllErrorsValidator = /* @__PURE__ */ memoizePerObject(
   (schema: JsonObject) => new SchemaValidator(schema, { stopsAtFirstError: false }),
 )
 
@@ -46,11 +46,11 @@ export const getThoroughValidator = /* @__PURE__ */ memoizePerObject(
 export function validateValues(catalog: Catalog, values: JsonObject): HelmRejection[] {
   // The chart defaults are valid, so the quick checks only look at what differs from them.
   const changedValues = omitSharedDefaults(catalog.defaults, values)
-  const controlCharacterRejection = rejectUnreadable(changedValues)
+  const controlCharacterRejection = findControlCharacterRejection(changedValues)
   if (controlCharacterRejection) return [controlCharacterRejection]
   try {
     const areChangesValid =
-      getFirstErrorValidator(getReleaseSchema(catalog)).validate(changedValues).length === 0
+      getFirstErrorValidator(getSchemaOfExactVersion(catalog)).validate(changedValues).length === 0
     // After an error, all values are validated: a missing key may be one that the defaults have, and the list
     // must be complete.
     return areChangesValid ? [] : listSchemaRejections(catalog, values)
@@ -66,13 +66,13 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
 
 /** Creates and caches the validator of a chart ahead of the first call of `validateValues`. */
 export function prepareValidation(catalog: Catalog): void {
-  getFirstErrorValidator(getReleaseSchema(catalog))
+  getFirstErrorValidator(getSchemaOfExactVersion(catalog))
 }
 
 function listSchemaRejections(catalog: Catalog, values: JsonObject): HelmRejection[] {
-  const schema = getReleaseSchema(catalog)
-  const schemaErrors = getThoroughValidator(schema).validate(values)
-  const rejections = explainErrors(schema, values, schemaErrors, getReleasedMinor(catalog))
+  const schema = getSchemaOfExactVersion(catalog)
+  const schemaErrors = getAllErrorsValidator(schema).validate(values)
+  const rejections = explainSchemaErrors(schema, values, schemaErrors, getBuiltInChartMinor(catalog))
   return rejections.map((rejection) => rewordIfAddedInLaterPatch(catalog, rejection))
 }
 
@@ -81,12 +81,14 @@ function listSchemaRejections(catalog: Catalog, values: JsonObject): HelmRejecti
  */
 function rewordIfAddedInLaterPatch(catalog: Catalog, rejection: HelmRejection): HelmRejection {
   const { path = [] } = rejection
-  const addingVersion = findReleaseAddingKey(catalog, path.at(-1) ?? '')
+  const addingVersion = findPatchVersionAddingKey(catalog, path.at(-1) ?? '')
   if (!addingVersion) return rejection
   // Another setting may end in the same key, so the whole path is looked up. The schema in a catalog is
   // always that of the latest patch version.
   const existsInLatestPatch = Boolean(findChartSetting(catalog, path))
-  const existsInThisPatch = Boolean(findChartSetting({ ...catalog, schema: getReleaseSchema(catalog) }, path))
+  const existsInThisPatch = Boolean(
+    findChartSetting({ ...catalog, schema: getSchemaOfExactVersion(catalog) }, path),
+  )
   if (!existsInLatestPatch || existsInThisPatch) return rejection
   const message = t`${formatPath(path)} exists from chart ${addingVersion}, but this release uses ${catalog.chartVersion}.`
   return { ...rejection, message }
@@ -109,7 +111,7 @@ function omitSharedDefaults(defaults: JsonObject, values: JsonObject): JsonObjec
 }
 
 /** Returns null if no string or key in the values has a character that YAML forbids. */
-export function rejectUnreadable(values: JsonObject): HelmRejection | null {
+export function findControlCharacterRejection(values: JsonObject): HelmRejection | null {
   const path = findPathWithForbiddenCharacter(values)
   if (!path) return null
   const message = t`${formatPath(path)} contains a control character, which Helm rejects.`

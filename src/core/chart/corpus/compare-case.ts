@@ -9,7 +9,7 @@ import { getAtPath } from '../../text/values/tree.ts'
 // `helm template` for it.
 
 /** One recorded run of `helm template`. The field names are those of the stored JSON. */
-export interface CorpusCase {
+export interface RecordedHelmCase {
   readonly id: string
   /** A label for the origin of the case, such as `recorded`. */
   readonly source: string
@@ -42,8 +42,8 @@ interface RecordedResult {
 /** One difference from Helm's output. */
 export interface CaseDifference {
   /** The path of a template file, or one of `config`, `hash`, `order` and `error`. */
-  readonly where: string
-  readonly what: string
+  readonly location: string
+  readonly description: string
 }
 
 const configYamlPlaceholder = '@config'
@@ -52,13 +52,13 @@ const configYamlPlaceholder = '@config'
  * Renders a recorded case and compares the result with Helm's.
  * @param templateFileName limits the comparison to the manifests of one template, such as `service.yaml`
  */
-export function compareCase(
+export function compareWithRecordedCase(
   chart: LoadedChart,
-  recordedCase: CorpusCase,
+  recordedCase: RecordedHelmCase,
   templateFileName?: string,
 ): CaseDifference[] {
   const ourResult = renderValues(chart, {
-    text: recordedCase.values,
+    textOrValues: recordedCase.values,
     release: recordedCase.release,
     kubeVersion: recordedCase.kubeVersion,
     chartVersion: recordedCase.chart?.version ?? recordedCase.chartVersion,
@@ -66,7 +66,9 @@ export function compareCase(
   const helmResult = recordedCase.expect
   if (!ourResult.ok) return compareRejection(ourResult, helmResult)
   if (!helmResult.docs) {
-    return [{ where: 'error', what: `we render; Helm: ${helmResult.errorKind}: ${helmResult.error}` }]
+    return [
+      { location: 'error', description: `we render; Helm: ${helmResult.errorKind}: ${helmResult.error}` },
+    ]
   }
   const ourManifests = ourResult.manifests
   const helmManifests = helmResult.docs.map((manifest) => insertConfigYaml(manifest, ourResult.config))
@@ -82,7 +84,12 @@ export function compareCase(
 function compareRejection(ourResult: RejectedValues, helmResult: RecordedResult): CaseDifference[] {
   if (helmResult.errorKind === ourResult.kind) return []
   const helmOutcome = `${helmResult.errorKind ?? 'renders'} ${helmResult.error ?? ''}`
-  return [{ where: 'error', what: `we say ${ourResult.kind}: ${ourResult.message}; Helm: ${helmOutcome}` }]
+  return [
+    {
+      location: 'error',
+      description: `we say ${ourResult.kind}: ${ourResult.message}; Helm: ${helmOutcome}`,
+    },
+  ]
 }
 
 /**
@@ -100,14 +107,14 @@ function compareConfigYaml(ourResult: RenderedValues, helmResult: RecordedResult
   const differences: CaseDifference[] = []
   if (ourResult.config !== helmResult.config) {
     differences.push({
-      where: 'config',
-      what: describeFirstDifferentLine(ourResult.config, helmResult.config ?? ''),
+      location: 'config',
+      description: describeFirstDifferentLine(ourResult.config, helmResult.config ?? ''),
     })
   }
   if (ourResult.configHash !== helmResult.configHash) {
     differences.push({
-      where: 'hash',
-      what: `we have ${ourResult.configHash}, Helm ${helmResult.configHash}`,
+      location: 'hash',
+      description: `we have ${ourResult.configHash}, Helm ${helmResult.configHash}`,
     })
   }
   return differences
@@ -136,15 +143,15 @@ function compareManifests(
     // Pairing by position is preferred, because it also works if two manifests have the same ID.
     const ourIndex = isSameOrder ? helmIndex : ourIds.indexOf(formatManifestId(helmManifest))
     const description = describeManifestDifference(ourManifests[ourIndex], helmManifest)
-    if (description) differences.push({ where: helmManifest.source, what: description })
+    if (description) differences.push({ location: helmManifest.source, description })
   }
   for (const ourManifest of ourManifests) {
     const id = formatManifestId(ourManifest)
     if (!helmIds.includes(id))
-      differences.push({ where: ourManifest.source, what: `not in Helm's output: ${id}` })
+      differences.push({ location: ourManifest.source, description: `not in Helm's output: ${id}` })
   }
   const differsOnlyInOrder = differences.length === 0 && !isSameOrder
-  return differsOnlyInOrder ? [{ where: 'order', what: ourIds.join(', ') }] : differences
+  return differsOnlyInOrder ? [{ location: 'order', description: ourIds.join(', ') }] : differences
 }
 
 /** Returns null if the two manifests are equal. */

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../catalog/catalog.ts'
-import { loadVersion } from '../load-version.ts'
-import { compareCase, type CorpusCase } from './compare-case.ts'
+import { loadChartOfMinor } from '../load-version.ts'
+import { compareWithRecordedCase, type RecordedHelmCase } from './compare-case.ts'
 
 const folder = join(import.meta.dirname, 'cases')
 const files = readdirSync(folder).toSorted()
@@ -13,16 +13,16 @@ test('every chart version has recorded cases', () =>
   expect(files.map((file) => file.replace('.jsonl.gz', ''))).toEqual(chartMinorsNewestFirst.toSorted()))
 
 describe.each(files)('%s', async (file) => {
-  const version = await loadVersion(file.replace('.jsonl.gz', ''))
+  const version = await loadChartOfMinor(file.replace('.jsonl.gz', ''))
   const lines = gunzipSync(readFileSync(join(folder, file)))
     .toString('utf8')
     .split('\n')
     .filter(Boolean)
-  const records = lines.map((line) => JSON.parse(line) as CorpusCase)
+  const records = lines.map((line) => JSON.parse(line) as RecordedHelmCase)
   test('each case renders as helm template does', () => {
     expect(records).not.toEqual([])
     for (const record of records)
-      expect.soft(version && compareCase(version, record), `case ${record.id}`).toEqual([])
+      expect.soft(version && compareWithRecordedCase(version, record), `case ${record.id}`).toEqual([])
   })
 })
 
@@ -32,13 +32,13 @@ test('the releases before and after each change in a patch release render as hel
     .toString('utf8')
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as CorpusCase)
+    .map((line) => JSON.parse(line) as RecordedHelmCase)
   for (const record of records) {
-    const version = await loadVersion(record.chartVersion.replace(/\.\d+$/, ''))
+    const version = await loadChartOfMinor(record.chartVersion.replace(/\.\d+$/, ''))
     const release = version && {
       ...version,
       catalog: getCatalogOfExactVersion(version.catalog, record.chartVersion),
     }
-    expect.soft(release && compareCase(release, record), `case ${record.id}`).toEqual([])
+    expect.soft(release && compareWithRecordedCase(release, record), `case ${record.id}`).toEqual([])
   }
 })

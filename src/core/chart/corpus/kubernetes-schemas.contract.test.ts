@@ -15,9 +15,9 @@ import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import type { Manifest } from '../render/chart.ts'
 import type { Json } from '../../text/json.ts'
-import { loadVersion } from '../load-version.ts'
+import { loadChartOfMinor } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
-import type { CorpusCase } from './compare-case.ts'
+import type { RecordedHelmCase } from './compare-case.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 /** Classes that validate an object with Kubernetes' published schema, by apiVersion and kind. */
@@ -164,12 +164,12 @@ function check(minor: string, id: string, manifest: Manifest): Problem[] {
 }
 
 async function checkVersion(minor: string): Promise<Problem[]> {
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   const file = join(import.meta.dirname, `cases/${minor}.jsonl.gz`)
   const lines = gunzipSync(readFileSync(file)).toString('utf8').split('\n').filter(Boolean)
   return lines.flatMap((line) => {
-    const { id, values, release, kubeVersion } = JSON.parse(line) as CorpusCase
-    const result = version && renderValues(version, { text: values, release, kubeVersion })
+    const { id, values, release, kubeVersion } = JSON.parse(line) as RecordedHelmCase
+    const result = version && renderValues(version, { textOrValues: values, release, kubeVersion })
     return result?.ok ? result.manifests.flatMap((manifest) => check(minor, id, manifest)) : []
   })
 }

@@ -5,14 +5,14 @@ import type { Platform } from './platform.ts'
 // network policy needs for DNS and workload identity.
 
 /** The Service annotations that make a cloud's load balancer internal or public. */
-export interface CloudBalancer {
+export interface LoadBalancerAnnotations {
   readonly platform: Platform
   /** If a Service has several of these, the one that is listed first decides whether it is internal. */
-  readonly internal: Readonly<Record<string, string>>
+  readonly internalAnnotations: Readonly<Record<string, string>>
   /** We recognise these, but never write them. */
-  readonly older?: Readonly<Record<string, string>>
+  readonly legacyInternalAnnotations?: Readonly<Record<string, string>>
   /** This is missing if a load balancer of the platform is always public by default. */
-  readonly public?: Readonly<Record<string, string>>
+  readonly publicAnnotations?: Readonly<Record<string, string>>
 }
 
 const annotationPrefix = 'service.beta.kubernetes.io'
@@ -23,21 +23,21 @@ const annotationPrefix = 'service.beta.kubernetes.io'
  * of the AWS Load Balancer Controller, and the manuals of Amazon EKS, GKE and AKS.
  * @checked 2026-12-26
  */
-export const cloudBalancers: readonly CloudBalancer[] = [
+export const cloudLoadBalancerAnnotations: readonly LoadBalancerAnnotations[] = [
   {
     platform: 'eks',
-    internal: {
+    internalAnnotations: {
       [`${annotationPrefix}/aws-load-balancer-scheme`]: 'internal',
       [`${annotationPrefix}/aws-load-balancer-internal`]: 'true',
     },
-    public: { [`${annotationPrefix}/aws-load-balancer-scheme`]: 'internet-facing' },
+    publicAnnotations: { [`${annotationPrefix}/aws-load-balancer-scheme`]: 'internet-facing' },
   },
   {
     platform: 'gke',
-    internal: { 'networking.gke.io/load-balancer-type': 'Internal' },
-    older: { 'cloud.google.com/load-balancer-type': 'Internal' },
+    internalAnnotations: { 'networking.gke.io/load-balancer-type': 'Internal' },
+    legacyInternalAnnotations: { 'cloud.google.com/load-balancer-type': 'Internal' },
   },
-  { platform: 'aks', internal: { [`${annotationPrefix}/azure-load-balancer-internal`]: 'true' } },
+  { platform: 'aks', internalAnnotations: { [`${annotationPrefix}/azure-load-balancer-internal`]: 'true' } },
 ]
 
 const allowPorts = (...ports: readonly number[]): JsonObject => ({
@@ -62,7 +62,7 @@ const nodeLocalDnsAddress = '169.254.20.10/32'
  * A range that matches no real destination. It is used where a rule cannot be left out but must allow
  * nothing.
  */
-export const unreachableCidr = '127.0.0.1/32'
+export const allowNothingCidr = '127.0.0.1/32'
 
 /**
  * The egress rule for platforms whose DNS may not be the kube-dns pods, which are all that the chart allows.
@@ -79,7 +79,7 @@ export const unreachableCidr = '127.0.0.1/32'
  * GKE"; AKS manual, localdns-custom and azure-cni-powered-by-cilium.
  * @checked 2026-12-26
  */
-export const dnsEgress: Readonly<Partial<Record<Platform, JsonObject>>> = {
+export const dnsEgressByPlatform: Readonly<Partial<Record<Platform, JsonObject>>> = {
   eks: { to: toIpBlocks(...privateIpv4Ranges, privateIpv6Range, nodeLocalDnsAddress), ...allowPorts(53) },
   gke: {
     to: [
@@ -116,7 +116,7 @@ export const gkeIdentityEgress: JsonObject = {
  * The egress rule for the agent of EKS Pod Identity. Source: EKS manual, pod-identities.
  * @checked 2026-12-26
  */
-export const podIdentityEgress: JsonObject = {
+export const eksPodIdentityEgress: JsonObject = {
   to: [{ ipBlock: { cidr: '169.254.170.23/32' } }],
   ports: [{ port: 80, protocol: 'TCP' }],
 }

@@ -3,4 +3,4 @@
  * control plane uses 560 MiB and a busy one 644 MiB. Source: our measurements with vCluster 0.36.1.
  * @checked 2026-12-22
  */
-export const controlPlaneMemory = '1Gi'
+export const recommendedMemoryRequest = '1Gi'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defects, listNewerFixedReleases, hasDefect } from './defects.ts'
+import { defects, listNewerFixedVersions, hasDefect } from './defects.ts'
 
 test.each([
   ['runtime-classes-group', ['0.21.0', '0.23.3', '0.23'], ['0.20.6', '0.24.0']],
@@ -18,5 +18,5 @@ test.each([
 })
 
 test('an older release is not named as a fix', () => {
-  expect(listNewerFixedReleases('0.25.0', defects['service-range-fallback'])).toEqual(['0.25.1'])
+  expect(listNewerFixedVersions('0.25.0', defects['service-range-fallback'])).toEqual(['0.25.1'])
 })

@@ -17,7 +17,7 @@ export interface DefectContext {
 type ReadSetting = (path: string) => Json | undefined
 
 interface ListAddition {
-  readonly list: string
+  readonly listPath: string
   readonly item: JsonObject
 }
 
@@ -31,8 +31,8 @@ export interface DefectWarning {
   /** The setting at which the warning is shown. Without it, the warning is shown at the chart version. */
   readonly path?: string
   /** This is set if the workaround is to add an item to a list in the values. */
-  readonly add?: ListAddition
-  readonly applies: (readSetting: ReadSetting, context: DefectContext) => boolean
+  readonly workaroundListItem?: ListAddition
+  readonly isTriggered: (readSetting: ReadSetting, context: DefectContext) => boolean
 }
 
 /** The versions of vCluster that have a defect. */
@@ -77,11 +77,11 @@ export const defects = {
       workaround:
         'Allow get, list and watch for runtimeclasses of node.k8s.io in rbac.clusterRole.extraRules.',
       path: 'sync.fromHost.runtimeClasses.enabled',
-      add: {
-        list: 'rbac.clusterRole.extraRules',
+      workaroundListItem: {
+        listPath: 'rbac.clusterRole.extraRules',
         item: { apiGroups: ['node.k8s.io'], resources: ['runtimeclasses'], verbs: ['get', 'list', 'watch'] },
       },
-      applies: (readSetting) =>
+      isTriggered: (readSetting) =>
         readSetting('sync.fromHost.runtimeClasses.enabled') === true && lacksRuntimeClassRights(readSetting),
     },
   },
@@ -92,7 +92,7 @@ export const defects = {
       title: 'This chart gives the right to read the platform API key to an account in the wrong namespace',
       workaround: 'Keep the Secret with the key in the namespace of the release.',
       path: 'external.platform.apiKey.namespace',
-      applies: (readSetting, { namespace }) =>
+      isTriggered: (readSetting, { namespace }) =>
         Boolean(readSetting('external.platform.apiKey.namespace')) &&
         readSetting('external.platform.apiKey.namespace') !== namespace &&
         readSetting('external.platform.apiKey.createRBAC') !== false,
@@ -106,7 +106,7 @@ export const defects = {
       title:
         'This version assumes the Service range 10.96.0.0/12 if it cannot detect it, as on Kubernetes 1.33 and later',
       workaround: 'Set serviceCIDR to the Service range of the host cluster.',
-      applies: (readSetting, { kubeVersion }) =>
+      isTriggered: (readSetting, { kubeVersion }) =>
         (parseMinorNumber(kubeVersion) ?? 0) >= 33 && !readSetting('serviceCIDR'),
     },
   },
@@ -133,7 +133,7 @@ export const defects = {
     warning: {
       title: 'This chart does not restart the control plane for most changes, so they have no effect yet',
       workaround: 'Restart the control plane after each change of the values.',
-      applies: (readSetting) => readSetting('controlPlane.standalone.enabled') !== true,
+      isTriggered: (readSetting) => readSetting('controlPlane.standalone.enabled') !== true,
     },
   },
   // The network policy of the control plane admits no clients from outside.
@@ -155,7 +155,7 @@ export const defects = {
       title: 'With the metrics server integration, this release crashes after every restart',
       workaround: 'Use a later patch release, or disable the integration.',
       path: 'integrations.metricsServer.enabled',
-      applies: (readSetting) => readSetting('integrations.metricsServer.enabled') === true,
+      isTriggered: (readSetting) => readSetting('integrations.metricsServer.enabled') === true,
     },
   },
 } as const satisfies Readonly<Record<string, Defect>>
@@ -163,10 +163,10 @@ export const defects = {
 export type DefectId = keyof typeof defects
 
 /** Checks whether a version (`0.33.1`), or the last patch of a minor version (`0.33`), has a defect. */
-export const hasDefect = (version: string, id: DefectId): boolean => isAffected(defects[id], version)
+export const hasDefect = (version: string, id: DefectId): boolean => isInVersionRange(defects[id], version)
 
 /** Checks whether a version is at least `since`, older than its fix, and not among the exceptions. */
-export function isAffected(
+export function isInVersionRange(
   { since = '0.0.0', fixedIn, except = [] }: AffectedVersions,
   version: string,
 ): boolean {
@@ -185,7 +185,7 @@ export function isAffected(
 }
 
 /** Lists the versions after `version` that fix a defect. */
-export const listNewerFixedReleases = (version: string, { fixedIn }: Defect): readonly string[] =>
+export const listNewerFixedVersions = (version: string, { fixedIn }: Defect): readonly string[] =>
   fixedIn.filter((fixedVersion) => toSortableNumber(fixedVersion) > toSortableNumber(version))
 
 /** Finds the defects of a version that these values trigger. */
@@ -197,8 +197,8 @@ export function findTriggeredDefects(
   const readSetting: ReadSetting = (path) => getAtPath(values, splitDottedPath(path))
   const triggeredDefects: DefectWithWarning[] = []
   for (const { warning, ...defect } of Object.values<Defect>(defects)) {
-    if (!warning || !isAffected(defect, version)) continue
-    if (warning.applies(readSetting, context)) triggeredDefects.push({ ...defect, warning })
+    if (!warning || !isInVersionRange(defect, version)) continue
+    if (warning.isTriggered(readSetting, context)) triggeredDefects.push({ ...defect, warning })
   }
   return triggeredDefects
 }

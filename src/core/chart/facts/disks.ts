@@ -20,7 +20,7 @@ export const cloudDiskDrivers = {
  * staging/src/k8s.io/csi-translation-lib.
  * @checked 2026-12-23
  */
-export const migratedDrivers: Readonly<Record<string, string>> = {
+export const csiDriversByInTreePlugin: Readonly<Record<string, string>> = {
   'kubernetes.io/aws-ebs': cloudDiskDrivers.ebsAddOn,
   'kubernetes.io/azure-disk': 'disk.csi.azure.com',
   'kubernetes.io/azure-file': 'file.csi.azure.com',
@@ -36,14 +36,14 @@ export const migratedDrivers: Readonly<Record<string, string>> = {
  * deploy/disk_type_labels.sh.
  * @checked 2026-10-22
  */
-export const googleMachines = {
+export const googleMachineTypePatterns = {
   noPersistentDisk: /^(?:a4x?|c4d?|g4|h4d|m4|n4|x4)-/,
   probablyNoPersistentDisk: /^(?:c4a|n4[ad])-/,
   noHyperdisk: /^(?:e2|n1|n2d?|t2[ad]|c2d?)-/,
 } as const
 
 /** The disk type for machines without persistent disks. People give its storage class the same name. */
-export const hyperdiskClassName = 'hyperdisk-balanced'
+export const hyperdiskTypeAndClassName = 'hyperdisk-balanced'
 
 /**
  * The disk types behind the usual names of classes, for classes whose parameters were not read, or that the
@@ -58,9 +58,13 @@ const diskTypesByClassName: Readonly<Partial<Record<Platform, Readonly<Record<st
     standard: 'pd-standard',
     'standard-rwo': 'pd-balanced',
     'premium-rwo': 'pd-ssd',
-    [hyperdiskClassName]: hyperdiskClassName,
+    [hyperdiskTypeAndClassName]: hyperdiskTypeAndClassName,
   },
-  openshift: { 'standard-csi': 'pd-standard', 'ssd-csi': 'pd-ssd', [hyperdiskClassName]: hyperdiskClassName },
+  openshift: {
+    'standard-csi': 'pd-standard',
+    'ssd-csi': 'pd-ssd',
+    [hyperdiskTypeAndClassName]: hyperdiskTypeAndClassName,
+  },
 }
 
 /** Returns the disk type that the name of a storage class usually stands for, or null if it is unknown. */
@@ -86,4 +90,4 @@ export const isDiskType = (className: string, platform: Platform | null): boolea
  * several zones. Source: azure-aks-docs concepts-storage.md.
  * @checked 2026-08-21
  */
-export const zoneRedundantClasses = /^(?:default|managed(?:-csi)?(?:-premium)?)$/
+export const zoneRedundantClassPattern = /^(?:default|managed(?:-csi)?(?:-premium)?)$/

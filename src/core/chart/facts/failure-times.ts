@@ -10,7 +10,7 @@ export type SecondsRange = readonly [shortest: number, longest: number]
  * them. The other times are estimates. Source: our measurements with vCluster 0.36.1.
  * @checked 2026-12-17
  */
-export const recoveryEstimateSeconds = {
+export const recoverySecondsRanges = {
   start: { controlPlane: [7, 120], etcd: [10, 30], coredns: [5, 30] },
   attach: [10, 60],
 } as const satisfies { start: Readonly<Record<string, SecondsRange>>; attach: SecondsRange }
@@ -20,7 +20,7 @@ export const recoveryEstimateSeconds = {
  * Source: kubernetes pkg/controller/nodelifecycle.
  * @checked 2026-12-17
  */
-export function getNodeDetectionSeconds(kubeMinor: number): SecondsRange {
+export function getNodeDetectionSecondsRange(kubeMinor: number): SecondsRange {
   // The grace period starts at the kubelet's last report, and the node controller checks it periodically.
   const gracePeriodSeconds = kubeMinor >= 32 ? 50 : 40
   const reportIntervalSeconds = 10
@@ -35,13 +35,13 @@ export function getNodeDetectionSeconds(kubeMinor: number): SecondsRange {
 export const defaultTolerationSeconds = 300
 
 /** Seconds until the pods of a deleted Node are removed (kubernetes pkg/controller/podgc). */
-export const podGcSeconds: SecondsRange = [40, 85]
+export const podCleanupSecondsRange: SecondsRange = [40, 85]
 
 /**
  * Seconds until a volume is detached from a failed node by force (kubernetes
  * pkg/controller/volume/attachdetach).
  */
-export const forcedDetachSeconds: SecondsRange = [360, 370]
+export const forcedDetachSecondsRange: SecondsRange = [360, 370]
 
 /** Seconds between evictions from failed nodes on the host cluster. */
 export const evictionIntervalSeconds = 10
@@ -56,7 +56,7 @@ export const slowEvictionIntervalSeconds = 100
 export const hangingEtcdClientSeconds = 20
 
 /** The timing of the leader election between the replicas of the control plane. */
-export interface Lease {
+export interface LeaseTiming {
   /** The seconds for which the lease stays valid after a renewal. */
   readonly duration: number
   /** The seconds between two attempts to renew or take the lease. */
@@ -70,10 +70,10 @@ const maxRetryJitterFactor = 2.2
  * Estimates how long there is no leader after the leader fails. The same applies to an orderly shutdown,
  * because vCluster does not release the lease then.
  */
-export function estimateLeaderFailoverSeconds({
+export function estimateFailoverSecondsRange({
   duration: durationSeconds,
   retry: retryPeriodSeconds,
-}: Lease): SecondsRange {
+}: LeaseTiming): SecondsRange {
   // At best, the leader last renewed the lease a whole retry period before it failed.
   const shortestSeconds = Math.max(0, durationSeconds - retryPeriodSeconds)
   // At worst, a standby replica is late twice: in seeing the last renewal, from which it counts the duration,

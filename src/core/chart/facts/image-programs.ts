@@ -70,7 +70,7 @@ export const listImagePrograms = (image: string): readonly string[] | null =>
  * Builds the part of a `kubectl exec` command that runs inside the container, such as `-- ls /data`. The
  * image is named only for the compiler, which rejects a program that the image lacks.
  */
-export const buildImageCommand = <Image extends keyof typeof knownImages>(
+export const buildExecCommandForImage = <Image extends keyof typeof knownImages>(
   _image: Image,
   program: (typeof knownImages)[Image]['programs'][number],
   ...programArguments: readonly (ShellWord | ShellOption)[]

@@ -6,7 +6,7 @@ interface IntegrationCrd {
   /** The key of the integration below `integrations` in the values. */
   readonly integration: string
   /** Dotted paths below `integrations.<integration>`. The resource is synced if one of them is enabled. */
-  readonly switches: readonly string[]
+  readonly switchSubpaths: readonly string[]
 }
 
 /**
@@ -17,60 +17,60 @@ export const integrationResources: readonly IntegrationCrd[] = [
   {
     name: 'certificates.cert-manager.io',
     integration: 'certManager',
-    switches: ['sync.toHost.certificates'],
+    switchSubpaths: ['sync.toHost.certificates'],
   },
   {
     name: 'clusterissuers.cert-manager.io',
     integration: 'certManager',
-    switches: ['sync.fromHost.clusterIssuers'],
+    switchSubpaths: ['sync.fromHost.clusterIssuers'],
   },
   {
     name: 'clustersecretstores.external-secrets.io',
     integration: 'externalSecrets',
-    switches: ['sync.clusterStores'],
+    switchSubpaths: ['sync.clusterStores'],
   },
-  { name: 'datavolumes.cdi.kubevirt.io', integration: 'kubeVirt', switches: ['sync.dataVolumes'] },
+  { name: 'datavolumes.cdi.kubevirt.io', integration: 'kubeVirt', switchSubpaths: ['sync.dataVolumes'] },
   {
     name: 'destinationrules.networking.istio.io',
     integration: 'istio',
-    switches: ['sync.toHost.destinationRules'],
+    switchSubpaths: ['sync.toHost.destinationRules'],
   },
   {
     name: 'externalsecrets.external-secrets.io',
     integration: 'externalSecrets',
-    switches: ['sync.externalSecrets', 'sync.toHost.externalSecrets'],
+    switchSubpaths: ['sync.externalSecrets', 'sync.toHost.externalSecrets'],
   },
-  { name: 'gateways.networking.istio.io', integration: 'istio', switches: ['sync.toHost.gateways'] },
-  { name: 'issuers.cert-manager.io', integration: 'certManager', switches: ['sync.toHost.issuers'] },
+  { name: 'gateways.networking.istio.io', integration: 'istio', switchSubpaths: ['sync.toHost.gateways'] },
+  { name: 'issuers.cert-manager.io', integration: 'certManager', switchSubpaths: ['sync.toHost.issuers'] },
   {
     name: 'secretstores.external-secrets.io',
     integration: 'externalSecrets',
-    switches: ['sync.stores', 'sync.toHost.stores'],
+    switchSubpaths: ['sync.stores', 'sync.toHost.stores'],
   },
   {
     name: 'virtualmachineclones.clone.kubevirt.io',
     integration: 'kubeVirt',
-    switches: ['sync.virtualMachineClones'],
+    switchSubpaths: ['sync.virtualMachineClones'],
   },
   {
     name: 'virtualmachineinstancemigrations.kubevirt.io',
     integration: 'kubeVirt',
-    switches: ['sync.virtualMachineInstanceMigrations'],
+    switchSubpaths: ['sync.virtualMachineInstanceMigrations'],
   },
   {
     name: 'virtualmachineinstances.kubevirt.io',
     integration: 'kubeVirt',
-    switches: ['sync.virtualMachineInstances'],
+    switchSubpaths: ['sync.virtualMachineInstances'],
   },
   {
     name: 'virtualmachinepools.pool.kubevirt.io',
     integration: 'kubeVirt',
-    switches: ['sync.virtualMachinePools'],
+    switchSubpaths: ['sync.virtualMachinePools'],
   },
-  { name: 'virtualmachines.kubevirt.io', integration: 'kubeVirt', switches: ['sync.virtualMachines'] },
+  { name: 'virtualmachines.kubevirt.io', integration: 'kubeVirt', switchSubpaths: ['sync.virtualMachines'] },
   {
     name: 'virtualservices.networking.istio.io',
     integration: 'istio',
-    switches: ['sync.toHost.virtualServices'],
+    switchSubpaths: ['sync.toHost.virtualServices'],
   },
 ]

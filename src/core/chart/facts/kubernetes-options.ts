@@ -5,7 +5,7 @@ import flagTable from './kubernetes/flags.json'
 // feature gate or a command-line flag.
 
 /** The Kubernetes minor versions that have a feature gate or a flag, as numbers: 35 for 1.35. */
-export interface Availability {
+export interface OptionAvailability {
   /** The version that added the option. It is missing if the option is older than the table. */
   readonly first?: number
   /** The last version before the option was removed. It is missing if no version in the table removed it. */
@@ -16,7 +16,7 @@ export interface Availability {
 }
 
 /** A row of a table: options that have the same availability, with their names separated by spaces. */
-export interface OptionRow extends Availability {
+export interface OptionRow extends OptionAvailability {
   readonly names: string
 }
 
@@ -24,14 +24,14 @@ export interface OptionRow extends Availability {
  * Feature gates, or the flags of one component. `scripts/kubernetes-options.ts` generates the tables, which
  * name their sources.
  */
-export interface Options {
+export interface KubernetesOptionTable {
   /** The table covers all Kubernetes minor versions from `oldest` to `latest`. */
   readonly oldest: number
   readonly latest: number
-  readonly byName: ReadonlyMap<string, Availability>
+  readonly byName: ReadonlyMap<string, OptionAvailability>
 }
 
-const indexOptions = (rows: readonly OptionRow[]): Map<string, Availability> =>
+const indexOptions = (rows: readonly OptionRow[]): Map<string, OptionAvailability> =>
   new Map(
     rows.flatMap(({ names, ...availability }) =>
       names.split(' ').map((name) => [name, availability] as const),
@@ -42,11 +42,11 @@ const indexOptions = (rows: readonly OptionRow[]): Map<string, Availability> =>
  * Returns a function that unpacks a table. Most values files have no flags, so a table is unpacked on first
  * use.
  */
-function createTableLoader<Table extends Omit<Options, 'byName'>>(
+function createTableLoader<Table extends Omit<KubernetesOptionTable, 'byName'>>(
   generatedTable: Table,
   selectRows: (table: Table) => readonly OptionRow[],
-): () => Options {
-  let optionTable: Options | undefined
+): () => KubernetesOptionTable {
+  let optionTable: KubernetesOptionTable | undefined
   return () =>
     (optionTable ??= {
       oldest: generatedTable.oldest,
@@ -84,7 +84,7 @@ const hiddenCloudFlags: OptionRow = { last: 32, names: 'cloud-config cloud-provi
 /**
  * For each component, under its key in the values, a function that returns its flags, without their dashes.
  */
-export const componentOptions = {
+export const flagTableLoaders = {
   apiServer: createTableLoader(flagTable, ({ rows }) => [
     ...flagsOutsideGeneratedRange,
     hiddenCloudFlags,

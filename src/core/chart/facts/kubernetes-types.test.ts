@@ -6,8 +6,8 @@ const scalars = 'any bool bytes float int32 int64 intOrString quantity string ti
 
 it('defines every type that a field has', () => {
   const isDefined = (text: string): boolean => {
-    const { name, item, fields } = parseKubernetesType(text)
-    return item ? isDefined(item) : fields !== null || scalars.includes(name)
+    const { name, itemTypeText, fieldTypeTexts } = parseKubernetesType(text)
+    return itemTypeText ? isDefined(itemTypeText) : fieldTypeTexts !== null || scalars.includes(name)
   }
   const fields = Object.entries(table.types).flatMap(([owner, type]) =>
     Array.isArray(type)
@@ -21,18 +21,18 @@ it('defines every type that a field has', () => {
 it('reads the notation of types', () => {
   expect(parseKubernetesType('[]ContainerPort key containerPort,protocol')).toMatchObject({
     name: '[]',
-    item: 'ContainerPort',
-    keys: ['containerPort', 'protocol'],
-    isRequired: false,
+    itemTypeText: 'ContainerPort',
+    listMergeKeys: ['containerPort', 'protocol'],
+    isRequiredField: false,
   } satisfies Partial<KubernetesType>)
   expect(parseKubernetesType('*PathType!')).toMatchObject({
     name: 'string',
     enumValues: ['Exact', 'Prefix', 'ImplementationSpecific'],
     isPointer: true,
-    isRequired: true,
+    isRequiredField: true,
   } satisfies Partial<KubernetesType>)
   expect(parseKubernetesType('[]string set')).toMatchObject({
-    item: 'string',
-    keys: 'set',
+    itemTypeText: 'string',
+    listMergeKeys: 'set',
   } satisfies Partial<KubernetesType>)
 })

@@ -18,15 +18,15 @@ export interface KubernetesType {
    */
   readonly name: string
   /** This is null unless the type is a struct. */
-  readonly fields: TypeTextsByField | null
+  readonly fieldTypeTexts: TypeTextsByField | null
   /** This is empty unless the type is a list or a map. */
-  readonly item: string
+  readonly itemTypeText: string
   /** The fields by which server-side apply tells list items apart, or `set` if it compares whole items. */
-  readonly keys: readonly string[] | 'set' | null
+  readonly listMergeKeys: readonly string[] | 'set' | null
   readonly enumValues: readonly string[] | null
   /** For a pointer, an empty value counts as set. */
   readonly isPointer: boolean
-  readonly isRequired: boolean
+  readonly isRequiredField: boolean
 }
 
 type TypeTextsByField = Readonly<Record<string, string>>
@@ -75,17 +75,17 @@ function parseTypeText(text: string): KubernetesType {
   } = typeTextPattern.exec(text)?.groups ?? {}
   const baseType: KubernetesType = {
     name: typeName,
-    fields: null,
-    item: '',
-    keys: setMark ? 'set' : (keyList?.split(',') ?? null),
+    fieldTypeTexts: null,
+    itemTypeText: '',
+    listMergeKeys: setMark ? 'set' : (keyList?.split(',') ?? null),
     enumValues: null,
     isPointer: pointerMark === '*',
-    isRequired: requiredMark === '!',
+    isRequiredField: requiredMark === '!',
   }
-  if (collectionMark) return { ...baseType, name: collectionMark, item: typeName }
+  if (collectionMark) return { ...baseType, name: collectionMark, itemTypeText: typeName }
   const isScalar = !Object.hasOwn(definitionsByTypeName, typeName)
   if (isScalar) return baseType
   const definition = definitionsByTypeName[typeName]
   if (Array.isArray(definition)) return { ...baseType, name: 'string', enumValues: definition }
-  return { ...baseType, fields: definition as TypeTextsByField }
+  return { ...baseType, fieldTypeTexts: definition as TypeTextsByField }
 }

@@ -3,16 +3,16 @@
  * the validation of Helm and Kubernetes, and the templates of the chart.
  * @checked 2026-11-21
  */
-export const nameLimits = {
+export const maxNameLengths = {
   /** Helm itself accepts no longer release name. */
-  helm: 53,
+  helmRelease: 53,
   /**
    * Pods of a StatefulSet have a label with its name, a hyphen and a 10-character hash, and label values have
    * at most 63 characters.
    */
-  statefulSet: 52,
+  releaseWithStatefulSet: 52,
   /** The StatefulSet of etcd has the same limit, but adds `-etcd` to the release name. */
-  etcdStatefulSet: 47,
+  releaseWithEtcdStatefulSet: 47,
   /** The chart truncates the names of cluster-scoped objects to this length. */
   clusterRole: 63,
   namespace: 63,

@@ -7,9 +7,9 @@ interface NodeProvisioner {
   readonly title: string
   readonly platforms: readonly Platform[]
   /** The label whose value is the name of the pool. */
-  readonly pool: string
+  readonly poolLabel: string
   /** The labels of nodes that the cloud can reclaim at any time. */
-  readonly spot: Readonly<Record<string, string>>
+  readonly spotLabels: Readonly<Record<string, string>>
   /** The platform whose automatic mode uses this provisioner, and rejects the labels of the others. */
   readonly autoModePlatform?: Platform
 }
@@ -28,38 +28,38 @@ const provisioners: readonly NodeProvisioner[] = [
   {
     title: 'EKS managed node group',
     platforms: ['eks'],
-    pool: 'eks.amazonaws.com/nodegroup',
-    spot: { 'eks.amazonaws.com/capacityType': 'SPOT' },
+    poolLabel: 'eks.amazonaws.com/nodegroup',
+    spotLabels: { 'eks.amazonaws.com/capacityType': 'SPOT' },
   },
   // cloud.google.com/kubernetes-engine/docs: concepts/node-pools, concepts/spot-vms, how-to/preemptible-vms
   {
     title: 'GKE',
     platforms: ['gke'],
-    pool: 'cloud.google.com/gke-nodepool',
-    spot: { 'cloud.google.com/gke-spot': 'true', 'cloud.google.com/gke-preemptible': 'true' },
+    poolLabel: 'cloud.google.com/gke-nodepool',
+    spotLabels: { 'cloud.google.com/gke-spot': 'true', 'cloud.google.com/gke-preemptible': 'true' },
   },
   // learn.microsoft.com/azure/aks: use-labels, spot-node-pool
   {
     title: 'AKS',
     platforms: ['aks'],
-    pool: 'kubernetes.azure.com/agentpool',
-    spot: { 'kubernetes.azure.com/scalesetpriority': 'spot' },
+    poolLabel: 'kubernetes.azure.com/agentpool',
+    spotLabels: { 'kubernetes.azure.com/scalesetpriority': 'spot' },
   },
   // karpenter.sh/docs/concepts/scheduling. That Auto Mode rejects capacityType is one vendor's report:
   // komodorio/helm-charts#640.
   {
     title: 'Karpenter, EKS Auto Mode',
     platforms: ['eks', 'aks'],
-    pool: 'karpenter.sh/nodepool',
-    spot: { 'karpenter.sh/capacity-type': 'spot' },
+    poolLabel: 'karpenter.sh/nodepool',
+    spotLabels: { 'karpenter.sh/capacity-type': 'spot' },
     autoModePlatform: 'eks',
   },
   // Autopilot allows only a list of labels, without gke-nodepool: GoogleCloudPlatform/ai-on-gke#983.
   {
     title: 'GKE Autopilot',
     platforms: ['gke'],
-    pool: 'cloud.google.com/compute-class',
-    spot: { 'cloud.google.com/gke-spot': 'true' },
+    poolLabel: 'cloud.google.com/compute-class',
+    spotLabels: { 'cloud.google.com/gke-spot': 'true' },
     autoModePlatform: 'gke',
   },
 ]
@@ -67,10 +67,13 @@ const provisioners: readonly NodeProvisioner[] = [
 /** Stands for the pool label on a platform without known labels, until the user replaces it. */
 export const placeholderPoolLabel = 'example.com/your-label'
 
-export const poolLabels: readonly string[] = [...provisioners.map(({ pool }) => pool), placeholderPoolLabel]
+export const poolLabels: readonly string[] = [
+  ...provisioners.map(({ poolLabel }) => poolLabel),
+  placeholderPoolLabel,
+]
 
 export const spotLabels: ReadonlyMap<string, string> = new Map(
-  provisioners.flatMap((provisioner) => Object.entries(provisioner.spot)),
+  provisioners.flatMap((provisioner) => Object.entries(provisioner.spotLabels)),
 )
 
 /** Matches `kubernetes.io/os` and `kubernetes.io/arch`, also with the old prefix `beta.`. */
@@ -79,11 +82,11 @@ const osOrArchLabelPattern = /^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/
 /** Returns the label that usually holds the name of a node pool on a platform, or else the placeholder. */
 export function getPoolLabel(platform: Platform | null, mode: ClusterMode = {}): string {
   const [usualProvisioner] = listKnownProvisioners(platform, mode)
-  return usualProvisioner?.pool ?? placeholderPoolLabel
+  return usualProvisioner?.poolLabel ?? placeholderPoolLabel
 }
 
 /** Lists the provisioners that could be in use. On a platform without known labels, these are all of them. */
-export const listNodeManagers = (
+export const listPossibleNodeProvisioners = (
   platform: Platform | null,
   mode: ClusterMode = {},
 ): readonly NodeProvisioner[] =>
@@ -93,7 +96,7 @@ export const hasKnownNodeLabels = (platform: Platform | null): boolean =>
   listKnownProvisioners(platform).length > 0
 
 /** Any label can identify a node pool, except those for the system and processor that an image needs. */
-export const canNamePool = (label: string): boolean => !osOrArchLabelPattern.test(label)
+export const canBePoolLabel = (label: string): boolean => !osOrArchLabelPattern.test(label)
 
 function listKnownProvisioners(
   platform: Platform | null,

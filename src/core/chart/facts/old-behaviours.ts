@@ -1,4 +1,4 @@
-import { type AffectedVersions, defects, isAffected } from './defects.ts'
+import { type AffectedVersions, defects, isInVersionRange } from './defects.ts'
 
 // Lists what patch versions changed in the chart's templates. Most changes were copied to several minor
 // versions, so each is described once, as the behaviour before it, and the templates ask for it by its ID.
@@ -44,4 +44,4 @@ const oldBehaviours = {
 export const hasOldBehaviour = (
   { templatesVersion }: { readonly templatesVersion: string },
   behaviourId: keyof typeof oldBehaviours,
-): boolean => isAffected(oldBehaviours[behaviourId], templatesVersion)
+): boolean => isInVersionRange(oldBehaviours[behaviourId], templatesVersion)

@@ -2,7 +2,7 @@
  * Settings that a patch version of the chart added. Earlier patches of the same minor version reject them.
  * Source: the release notes of vCluster.
  */
-export const patchSettings: readonly { readonly path: string; readonly since: string }[] = [
+export const settingsAddedInPatches: readonly { readonly path: string; readonly since: string }[] = [
   { path: 'controlPlane.serviceMonitor.interval', since: '0.37.3' },
   { path: 'integrations.argoCD.cluster', since: '0.37.4' },
   { path: 'controlPlane.backingStore.etcd.embedded.defragTimeout', since: '0.37.7' },
@@ -12,7 +12,7 @@ export const patchSettings: readonly { readonly path: string; readonly since: st
  * The only setting that a patch version of the chart has removed. Earlier patches of the same minor version
  * accept it as a boolean. Source: chart/values.schema.json at each tag of loft-sh/vcluster.
  */
-export const removedInPatch = {
+export const settingRemovedInPatch = {
   path: 'controlPlane.backingStore.etcd.deploy.headlessService.enabled',
-  releases: ['0.20.6', '0.21.2'],
+  removedInVersions: ['0.20.6', '0.21.2'],
 } as const

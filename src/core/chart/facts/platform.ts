@@ -24,13 +24,13 @@ interface PlatformFacts {
    */
   readonly isCloud?: true
   /** This is null if a new cluster has no default. */
-  readonly defaultClass?: string | null
-  readonly classes?: readonly string[]
+  readonly defaultStorageClass?: string | null
+  readonly storageClasses?: readonly string[]
   /** The storage class for etcd, which the user may have to create. */
-  readonly fastClass?: string
-  readonly hasLoadBalancer?: boolean
+  readonly fastStorageClass?: string
+  readonly hasBuiltInLoadBalancer?: boolean
   /** This is null if a new cluster has no Ingress controller. */
-  readonly ingressClass?: string | null
+  readonly builtInIngressClass?: string | null
 }
 
 /**
@@ -39,17 +39,17 @@ interface PlatformFacts {
  * @checked 2026-12-25
  */
 const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
-  eks: { isCloud: true, defaultClass: null, classes: ['gp2'], fastClass: 'gp3' },
+  eks: { isCloud: true, defaultStorageClass: null, storageClasses: ['gp2'], fastStorageClass: 'gp3' },
   gke: {
     isCloud: true,
-    defaultClass: 'standard-rwo',
-    classes: ['dynamic-rwo', 'premium-rwo', 'standard-rwo', 'standard'],
-    fastClass: 'dynamic-rwo',
+    defaultStorageClass: 'standard-rwo',
+    storageClasses: ['dynamic-rwo', 'premium-rwo', 'standard-rwo', 'standard'],
+    fastStorageClass: 'dynamic-rwo',
   },
   aks: {
     isCloud: true,
-    defaultClass: 'default',
-    classes: [
+    defaultStorageClass: 'default',
+    storageClasses: [
       'default',
       'managed',
       'managed-csi',
@@ -57,20 +57,24 @@ const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
       'managed-csi-premium',
       'managed-csi-premium-v2',
     ],
-    fastClass: 'managed-csi-premium',
+    fastStorageClass: 'managed-csi-premium',
   },
   openshift: {},
-  'bare-metal': { hasLoadBalancer: false },
+  'bare-metal': { hasBuiltInLoadBalancer: false },
   k3s: {
-    defaultClass: 'local-path',
-    classes: ['local-path'],
-    hasLoadBalancer: true,
-    ingressClass: 'traefik',
+    defaultStorageClass: 'local-path',
+    storageClasses: ['local-path'],
+    hasBuiltInLoadBalancer: true,
+    builtInIngressClass: 'traefik',
   },
-  rke2: { defaultClass: null, hasLoadBalancer: false },
-  talos: { defaultClass: null, hasLoadBalancer: false, ingressClass: null },
+  rke2: { defaultStorageClass: null, hasBuiltInLoadBalancer: false },
+  talos: { defaultStorageClass: null, hasBuiltInLoadBalancer: false, builtInIngressClass: null },
   // Docker Desktop calls its class hostpath, unless it runs kind.
-  kind: { defaultClass: 'standard', classes: ['standard', 'hostpath'], fastClass: 'standard' },
+  kind: {
+    defaultStorageClass: 'standard',
+    storageClasses: ['standard', 'hostpath'],
+    fastStorageClass: 'standard',
+  },
   other: {},
 }
 
@@ -86,10 +90,12 @@ export const getPlatformFacts = (platform: Platform | null): PlatformFacts =>
  */
 export const firstKubernetesVersions = {
   /** For `dynamic-rwo`, GKE needs at least the build 1.35.3-gke.1290000. */
-  classes: { 'dynamic-rwo': '1.35.3', 'managed-csi-premium-v2': '1.35' } as Readonly<Record<string, string>>,
+  withStorageClass: { 'dynamic-rwo': '1.35.3', 'managed-csi-premium-v2': '1.35' } as Readonly<
+    Record<string, string>
+  >,
   /** From this version, the storage classes of AKS create zone-redundant disks. */
-  zoneRedundantDisks: '1.29',
-  withoutNginx: '1.36',
+  withZoneRedundantDisks: '1.29',
+  withoutIngressNginx: '1.36',
 }
 
 /** Matches the start of `1.35` or `v1.35.3-gke.1290000`. */
@@ -101,21 +107,21 @@ export function isBuiltInStorageClass(
   platform: Platform | null,
   kubeVersion: string | null,
 ): boolean {
-  if (!getPlatformFacts(platform).classes?.includes(className)) return false
-  return findVersionRequiredForClass(className, platform, kubeVersion) === null
+  if (!getPlatformFacts(platform).storageClasses?.includes(className)) return false
+  return findUnmetKubeVersionForClass(className, platform, kubeVersion) === null
 }
 
 /**
  * If `kubeVersion` is too old for the platform to create a storage class, returns the version that it needs.
  * Otherwise returns null.
  */
-export function findVersionRequiredForClass(
+export function findUnmetKubeVersionForClass(
   className: string,
   platform: Platform | null,
   kubeVersion: string | null,
 ): string | null {
-  if (!getPlatformFacts(platform).classes?.includes(className)) return null
-  const requiredVersion = firstKubernetesVersions.classes[className]
+  if (!getPlatformFacts(platform).storageClasses?.includes(className)) return null
+  const requiredVersion = firstKubernetesVersions.withStorageClass[className]
   if (requiredVersion === undefined) return null
   return isOlderKubernetesVersion(kubeVersion, requiredVersion) ? requiredVersion : null
 }

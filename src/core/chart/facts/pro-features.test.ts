@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findEnabledProFeature, findRelatedProFeature } from './pro-features.ts'
+import { findProFeatureOfSetting, findRelatedProFeature } from './pro-features.ts'
 
 test.each([
   ['privateNodes.enabled', '0.36', 'free'],
@@ -10,7 +10,7 @@ test.each([
   ['experimental.sleepMode.enabled', '0.23', 'dev'],
   ['telemetry.enabled', '0.36', undefined],
 ])('%s in %s needs %s', (path, minor, tier) => {
-  expect(findEnabledProFeature(path.split('.'), minor)?.tier).toBe(tier)
+  expect(findProFeatureOfSetting(path.split('.'), minor)?.tier).toBe(tier)
 })
 
 test.each([
@@ -18,6 +18,6 @@ test.each([
   ['integrations.istio.sync.toHost.gateways.enabled', undefined, 'prod'],
   ['integrations.metricsServer.enabled', undefined, undefined],
 ])('%s is a part of a feature of %s, and an option of a feature of %s', (path, above, around) => {
-  expect(findEnabledProFeature(path.split('.'), '0.36')?.tier).toBe(above)
+  expect(findProFeatureOfSetting(path.split('.'), '0.36')?.tier).toBe(above)
   expect(findRelatedProFeature(path.split('.'), '0.36')?.tier).toBe(around)
 })

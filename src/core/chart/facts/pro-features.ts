@@ -6,10 +6,10 @@ import type { Path } from '../../text/json.ts'
  * Tiers of vCluster Platform in August 2026, lowest first: `free` needs a connected platform, the others are
  * paid.
  */
-export type Tier = 'free' | 'dev' | 'prod' | 'scale'
+export type LicenceTier = 'free' | 'dev' | 'prod' | 'scale'
 
 /** The names of the tiers as the vendor writes them. */
-export const tierNames: Readonly<Record<Tier, string>> = {
+export const tierNames: Readonly<Record<LicenceTier, string>> = {
   free: 'Free',
   dev: 'Dev',
   prod: 'Prod',
@@ -22,31 +22,31 @@ export interface ProFeature {
   /** The value that enables it: `true`, or a non-empty string, list or map. `*` matches any key. */
   readonly path: Path
   /** The chart minor versions in which it needs a licence, as numbers: 20 means 0.20. */
-  readonly since: number
-  readonly until: number
-  readonly tier: Tier
+  readonly firstChartMinor: number
+  readonly lastChartMinor: number
+  readonly tier: LicenceTier
   /** If this is true, the open-source image exits at startup when the feature is enabled. */
-  readonly isRejected: boolean
+  readonly needsProImage: boolean
   /** A sentence that follows the message about the licence, and names an alternative that needs none. */
   readonly freeAlternative?: string
 }
 
-type FeatureOptions = Partial<Pick<ProFeature, 'until' | 'isRejected' | 'freeAlternative'>>
+type FeatureOptions = Partial<Pick<ProFeature, 'lastChartMinor' | 'needsProImage' | 'freeAlternative'>>
 
 /** Unless the options say otherwise, a feature needs the Pro image, and has no last chart version. */
 const defineFeature = (
   name: string,
   path: string,
   since: number,
-  tier: Tier,
+  tier: LicenceTier,
   options: FeatureOptions = {},
 ): ProFeature => ({
   name,
   path: path.split('.'),
-  since,
-  until: Infinity,
+  firstChartMinor: since,
+  lastChartMinor: Infinity,
   tier,
-  isRejected: true,
+  needsProImage: true,
   ...options,
 })
 
@@ -65,7 +65,7 @@ export const proFeatures: readonly ProFeature[] = [
     21,
     'scale',
     {
-      isRejected: false,
+      needsProImage: false,
     },
   ),
   defineFeature('An external database', 'controlPlane.backingStore.database.external.enabled', 20, 'prod', {
@@ -74,39 +74,39 @@ export const proFeatures: readonly ProFeature[] = [
   defineFeature('Embedded CoreDNS', 'controlPlane.coredns.embedded', 20, 'free', {
     freeAlternative: 'CoreDNS in its own pods needs none.',
   }),
-  defineFeature('networking.resolveDNS', 'networking.resolveDNS', 20, 'free', { isRejected: false }),
+  defineFeature('networking.resolveDNS', 'networking.resolveDNS', 20, 'free', { needsProImage: false }),
   defineFeature('The central host path mapper', 'controlPlane.hostPathMapper.central', 20, 'free', {
-    isRejected: false,
+    needsProImage: false,
     freeAlternative: 'One mapper for each virtual cluster needs none.',
   }),
   ...['validatingWebhooks', 'mutatingWebhooks'].map((kind) =>
     defineFeature('Central admission', `policies.centralAdmission.${kind}`, 20, 'scale', {
-      isRejected: false,
+      needsProImage: false,
     }),
   ),
   defineFeature('experimental.denyProxyRequests', 'experimental.denyProxyRequests', 20, 'scale', {
-    isRejected: false,
+    needsProImage: false,
   }),
   defineFeature('An isolated control plane', 'experimental.isolatedControlPlane.enabled', 20, 'scale', {
-    until: 27,
+    lastChartMinor: 27,
   }),
-  defineFeature('disableSync', 'experimental.syncSettings.disableSync', 20, 'scale', { until: 25 }),
+  defineFeature('disableSync', 'experimental.syncSettings.disableSync', 20, 'scale', { lastChartMinor: 25 }),
   defineFeature(
     'rewriteKubernetesService',
     'experimental.syncSettings.rewriteKubernetesService',
     20,
     'scale',
     {
-      until: 25,
+      lastChartMinor: 25,
     },
   ),
   defineFeature('Scheduled snapshots', 'external.platform.autoSnapshot.enabled', 20, 'prod', {
-    until: 31,
-    isRejected: false,
+    lastChartMinor: 31,
+    needsProImage: false,
   }),
   defineFeature('A connection to vCluster Platform', 'external.platform', 20, 'free', {
-    until: 31,
-    isRejected: false,
+    lastChartMinor: 31,
+    needsProImage: false,
   }),
   defineFeature('Syncing custom resources to the host', 'sync.toHost.customResources', 21, 'free'),
   defineFeature('Syncing custom resources from the host', 'sync.fromHost.customResources', 21, 'free'),
@@ -121,12 +121,12 @@ export const proFeatures: readonly ProFeature[] = [
   defineFeature('Resource claim templates', 'sync.toHost.resourceClaimTemplates.enabled', 32, 'free'),
   defineFeature('Device classes', 'sync.fromHost.deviceClasses.enabled', 32, 'free'),
   defineFeature('Sleep', 'experimental.sleepMode.enabled', 22, 'dev', {
-    until: 23,
-    isRejected: false,
+    lastChartMinor: 23,
+    needsProImage: false,
     freeAlternative: 'Use "vcluster pause" instead.',
   }),
   defineFeature('Sleep', 'sleepMode.enabled', 24, 'dev', {
-    until: 31,
+    lastChartMinor: 31,
     freeAlternative: 'Use "vcluster pause" instead.',
   }),
   defineFeature('Sleep', 'sleep', 32, 'dev', { freeAlternative: 'Use "vcluster pause" instead.' }),
@@ -142,8 +142,12 @@ export const proFeatures: readonly ProFeature[] = [
   defineFeature('The Istio integration', 'integrations.istio.enabled', 25, 'prod'),
   defineFeature('The KubeVirt integration', 'integrations.kubeVirt.enabled', 21, 'scale'),
   // The open-source image has no check for these.
-  defineFeature('The Argo CD integration', 'integrations.argoCD.enabled', 35, 'dev', { isRejected: false }),
-  defineFeature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', { isRejected: false }),
+  defineFeature('The Argo CD integration', 'integrations.argoCD.enabled', 35, 'dev', {
+    needsProImage: false,
+  }),
+  defineFeature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', {
+    needsProImage: false,
+  }),
 ]
 
 /**
@@ -151,14 +155,14 @@ export const proFeatures: readonly ProFeature[] = [
  * `usesFips`.
  */
 export const fipsFeature = defineFeature('FIPS', 'controlPlane.statefulSet.image.repository', 20, 'scale', {
-  isRejected: false,
+  needsProImage: false,
 })
 
 /**
  * Finds the Pro feature that a setting, or a part of one (`sleep.auto.afterInactivity`), would enable in a
  * chart minor version such as `0.36`.
  */
-export function findEnabledProFeature(path: Path, minorVersion: string): ProFeature | undefined {
+export function findProFeatureOfSetting(path: Path, minorVersion: string): ProFeature | undefined {
   return listFeaturesOfVersion(minorVersion).find((feature) => matchesWildcardPrefix(path, feature.path))
 }
 
@@ -175,7 +179,9 @@ export function findRelatedProFeature(path: Path, minorVersion: string): ProFeat
 
 function listFeaturesOfVersion(minorVersion: string): readonly ProFeature[] {
   const chartMinor = Number(minorVersion.split('.')[1])
-  return proFeatures.filter((feature) => feature.since <= chartMinor && chartMinor <= feature.until)
+  return proFeatures.filter(
+    (feature) => feature.firstChartMinor <= chartMinor && chartMinor <= feature.lastChartMinor,
+  )
 }
 
 function matchesWildcardPrefix(path: Path, prefix: Path): boolean {

@@ -103,12 +103,12 @@ ${expressionLines.join('\n')}
   return `    {{- if ${alert.renderCondition} }}\n${rule}\n    {{- end }}`
 }
 
-export function isAlertRules(manifest: string): boolean {
+export function isAlertRulesManifest(manifest: string): boolean {
   return periodPattern.test(manifest) && readEmbeddedManifest(manifest).kind === 'PrometheusRule'
 }
 
 /** Reads the settings from a PrometheusRule, which the user may have edited. */
-export function readAlertRules(manifest: string): AlertSettings {
+export function readAlertSettings(manifest: string): AlertSettings {
   const labels = read.object(readEmbeddedManifest(manifest).object, labelsPath)
   const labelTexts = Object.keys(labels).map((key) => `${key}=${read.scalarAsString(labels, [key])}`)
   const { seconds } = periodPattern.exec(manifest)?.groups ?? {}
@@ -120,13 +120,13 @@ export function areAlertLabelsLocked(manifest: string): boolean {
   return isManifestValueComputed(manifest, labelsPath)
 }
 
-export function setAlertLabels(manifest: string, labels: string): string {
+export function replaceAlertLabels(manifest: string, labels: string): string {
   const valuesByKey = Object.fromEntries(splitLabels(labels).map(([key = '', value = '']) => [key, value]))
   const labelsYaml = formatLabelsAsFlowMap(labels)
   return setManifestValue(manifest, labelsPath, valuesByKey, labelsYaml)
 }
 
-export function setBackupPeriod(manifest: string, seconds: number): string {
+export function replaceBackupPeriod(manifest: string, seconds: number): string {
   return manifest.replace(periodPattern, `$<assignment>${seconds}`)
 }
 

@@ -4,24 +4,24 @@ import {
   type BackupJob,
   getBackupCronJobName,
   buildBackupJobManifest,
-  type BackupSetting,
+  type BackupSettingName,
   defaultBackupJob,
 } from './backup-job.ts'
 import {
   isBackupJob,
-  isBackupSettingLocked,
+  isBackupSettingUnreadable,
   readBackupJob,
   setBackupSetting,
-  setBackupUser,
+  adaptBackupUser,
 } from './backup-settings.ts'
 import { buildAlertRulesManifest, defaultAlertLabels } from './alert-rules.ts'
-import { budgetedApps, buildDisruptionBudgetManifest } from './disruption-budget.ts'
-import { buildSizeMonitorManifest } from './size-monitor.ts'
+import { disruptionBudgetComponents, buildDisruptionBudgetManifest } from './disruption-budget.ts'
+import { buildEtcdSizeServiceMonitor } from './size-monitor.ts'
 import { isUneditedManifest } from './unedited.ts'
 
 const empty: BackupJob = { ...defaultBackupJob, storage: 's3' }
 
-test.each<[BackupSetting, string[], string[]]>([
+test.each<[BackupSettingName, string[], string[]]>([
   ['schedule', ['0 */6 * * 1-5', '@daily'], ['0 "3" *']],
   ['keep', ['1', '9999'], ['', '0', '10000', '1x', '-1']],
   [
@@ -84,7 +84,7 @@ test.each([
   }
 })
 
-test.each<[BackupSetting, string, string]>([
+test.each<[BackupSettingName, string, string]>([
   ['schedule', '"0 3 * * *"', '{{ .Values.global.schedule }}'],
   ['schedule', '  schedule:', '  {{ if $a }}\n  schedule: "@daily"\n  {{ else }}\n  schedule:'],
   ['keep', keep, '{name: KEEP, valueFrom: {configMapKeyRef: {name: a, key: b}}}'],
@@ -92,12 +92,12 @@ test.each<[BackupSetting, string, string]>([
   ['secret', 'envFrom: [', 'envFrom: [{configMapRef: {name: a}}, '],
 ])('%s is locked if %j is written as %j', (setting, from, to) => {
   const text = buildBackupJobManifest(filled).replace(from, to)
-  expect([isBackupJob(text), isBackupSettingLocked(text, setting)]).toEqual([true, true])
+  expect([isBackupJob(text), isBackupSettingUnreadable(text, setting)]).toEqual([true, true])
   expect(setBackupSetting(text, setting, '1')).toBe(text)
 })
 
 test.each([true, false])('a job stays unedited when its platform changes; OpenShift: %s', (isOpenShift) => {
-  const moved = setBackupUser(buildBackupJobManifest({ ...filled, isOpenShift: !isOpenShift }), {
+  const moved = adaptBackupUser(buildBackupJobManifest({ ...filled, isOpenShift: !isOpenShift }), {
     isOpenShift,
   })
   expect(moved).toBe(buildBackupJobManifest({ ...filled, isOpenShift }))
@@ -106,7 +106,7 @@ test.each([true, false])('a job stays unedited when its platform changes; OpenSh
 
 test.each(['runAsUser', 'fsGroup'])('a job with its own %s keeps it on OpenShift', (key) => {
   const own = buildBackupJobManifest(filled).replace(`${key}: 65532`, `${key}: 1000`)
-  expect(setBackupUser(own, { isOpenShift: true })).toBe(own)
+  expect(adaptBackupUser(own, { isOpenShift: true })).toBe(own)
 })
 
 test.each([
@@ -141,8 +141,8 @@ test('no generated manifest has syntax that Flux or Terraform replaces', () => {
     buildBackupJobManifest(defaultBackupJob),
     buildBackupJobManifest(filled),
     buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod: 3600 }),
-    buildSizeMonitorManifest(defaultAlertLabels),
-    ...budgetedApps.map(buildDisruptionBudgetManifest),
+    buildEtcdSizeServiceMonitor(defaultAlertLabels),
+    ...disruptionBudgetComponents.map(buildDisruptionBudgetManifest),
   ]
   expect(manifests.join('').match(/.*(?:[$%]\{|\$\$).*/g)).toBeNull()
 })

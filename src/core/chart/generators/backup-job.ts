@@ -1,4 +1,4 @@
-import { snapshotScript, storeScripts } from './backup-scripts.ts'
+import { snapshotScript, saveBackupScriptsByStorage } from './backup-scripts.ts'
 
 // Generates a CronJob that takes snapshots of deployed etcd and saves them on a volume or in S3. Saved jobs
 // are compared with this text to tell whether the user edited them, so even its spacing must not change.
@@ -24,7 +24,7 @@ export interface BackupJob {
 }
 
 /** The name of a setting that the user types as text, such as `schedule` or `bucket`. */
-export type BackupSetting = Exclude<keyof BackupJob, 'storage' | 'isOpenShift'>
+export type BackupSettingName = Exclude<keyof BackupJob, 'storage' | 'isOpenShift'>
 
 export const defaultBackupJob: BackupJob = {
   storage: 'volume',
@@ -42,7 +42,7 @@ export const defaultBackupJob: BackupJob = {
  * The texts that the form accepts for each setting. No pattern allows a login, or the syntax of YAML,
  * templates or shells.
  */
-export const backupSettingPatterns: Readonly<Record<BackupSetting, RegExp>> = {
+export const backupSettingPatterns: Readonly<Record<BackupSettingName, RegExp>> = {
   schedule: /^[\w*,/?@ -]*$/,
   keep: /^[1-9]\d{0,3}$/,
   size: /^(?:[1-9]\d{0,5}[GT]i)?$/,
@@ -164,7 +164,7 @@ function formatSavingContainer(job: BackupJob): string {
   - sh
   - -ec
   - |
-    ${indentNextLines(4, storeScripts[job.storage])}
+    ${indentNextLines(4, saveBackupScriptsByStorage[job.storage])}
   env:
   - {name: NAME, value: {{ .Release.Name | quote }}}
   ${formatEnvItem('KEEP', job.keep)}

@@ -80,7 +80,7 @@ const saveInS3Script = joinLines(
 )
 
 /** Neither script deletes old backups before it has verified the saved copy. */
-export const storeScripts = { volume: saveOnVolumeScript, s3: saveInS3Script }
+export const saveBackupScriptsByStorage = { volume: saveOnVolumeScript, s3: saveInS3Script }
 
 /**
  * Builds the end of a script, which runs `removeCommand` for each surplus backup `$old`. If a bucket forbids

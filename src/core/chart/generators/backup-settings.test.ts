@@ -1,15 +1,20 @@
 import { expect, test } from 'vitest'
 import { readEmbeddedManifest } from '../../text/values/manifest-text.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
-import { type BackupJob, buildBackupJobManifest, type BackupSetting, defaultBackupJob } from './backup-job.ts'
 import {
-  isBackupSettingLocked,
+  type BackupJob,
+  buildBackupJobManifest,
+  type BackupSettingName,
+  defaultBackupJob,
+} from './backup-job.ts'
+import {
+  isBackupSettingUnreadable,
   findCustomSnapshotImage,
   readBackupJob,
   setBackupAffinity,
-  setBackupScratchSpace,
+  adaptBackupScratchSpace,
   setBackupSetting,
-  setBackupUser,
+  adaptBackupUser,
 } from './backup-settings.ts'
 
 const s3: BackupJob = { ...defaultBackupJob, storage: 's3', bucket: 's3://ab', secret: 'keys' }
@@ -47,7 +52,7 @@ test('the storage is known even if the job cannot be read', () => {
   expect(readBackupJob(`${toVolume}# no BUCKET`)).toEqual(defaultBackupJob)
 })
 
-test.each<[string, string, BackupSetting[]]>([
+test.each<[string, string, BackupSettingName[]]>([
   ['nothing edited', toVolume, []],
   ['no claim', toS3, ['size']],
   ['a claim in a comment', `${toS3}  # claimName: old`, ['size']],
@@ -56,7 +61,7 @@ test.each<[string, string, BackupSetting[]]>([
   ['only a ConfigMap', toS3.replace('secretRef', 'configMapRef'), ['size', 'secret']],
 ])('a job with %s locks only what cannot be edited', (_, text, locked) => {
   const settings = ['schedule', 'keep', 'size', 'secret'] as const
-  expect(settings.filter((setting) => isBackupSettingLocked(text, setting))).toEqual(locked)
+  expect(settings.filter((setting) => isBackupSettingUnreadable(text, setting))).toEqual(locked)
 })
 
 test('the size is set, replaced and removed in the line of the claim', () => {
@@ -98,7 +103,7 @@ test('a provider of the user stays when the server changes', () => {
 
 test('a job that may run as root keeps its security context', () => {
   const own = toS3.replace('runAsNonRoot: true, ', '')
-  expect(setBackupUser(own, { isOpenShift: true })).toBe(own)
+  expect(adaptBackupUser(own, { isOpenShift: true })).toBe(own)
 })
 
 test.each([
@@ -110,14 +115,14 @@ test.each([
 })
 
 test('GKE gets scratch space for 2 copies of a full store, unless the user has chosen a size', () => {
-  const onGke = setBackupScratchSpace(toVolume, 'gke')
+  const onGke = adaptBackupScratchSpace(toVolume, 'gke')
   expect(onGke).toBe(toVolume.replace('400Mi', '4500Mi'))
-  expect([setBackupScratchSpace(onGke, 'eks'), setBackupScratchSpace(toVolume, null)]).toEqual([
+  expect([adaptBackupScratchSpace(onGke, 'eks'), adaptBackupScratchSpace(toVolume, null)]).toEqual([
     toVolume,
     toVolume,
   ])
   const own = toVolume.replace('400Mi', '1Gi')
-  expect(setBackupScratchSpace(own, 'gke')).toBe(own)
+  expect(adaptBackupScratchSpace(own, 'gke')).toBe(own)
 })
 
 test('the node affinity of etcd is added once and removed again, and one of the user stays', () => {

@@ -9,7 +9,7 @@ import type { Platform } from '../facts/platform.ts'
 import {
   backupAppLabel,
   type BackupJob,
-  type BackupSetting,
+  type BackupSettingName,
   chooseS3Provider,
   formatSecretEnvSources,
 } from './backup-job.ts'
@@ -104,7 +104,7 @@ export function findCustomSnapshotImage(manifest: string): string | null {
  * Checks whether the text of the manifest does not reveal a setting, because it comes from a template or a
  * ConfigMap, for example. Such a setting can be neither checked nor edited.
  */
-export function isBackupSettingLocked(manifest: string, setting: BackupSetting): boolean {
+export function isBackupSettingUnreadable(manifest: string, setting: BackupSettingName): boolean {
   if (setting === 'size') return !claimLinePattern.test(manifest)
   const path = findSettingPath(manifest, setting)
   if (isManifestValueComputed(manifest, path)) return true
@@ -121,9 +121,9 @@ export function isBackupSettingLocked(manifest: string, setting: BackupSetting):
 }
 
 /** Changes one setting, and leaves the other lines as they are. */
-export function setBackupSetting(manifest: string, setting: BackupSetting, text: string): string {
+export function setBackupSetting(manifest: string, setting: BackupSettingName, text: string): string {
   const oldText = readBackupJob(manifest)[setting]
-  if (oldText === text || isBackupSettingLocked(manifest, setting)) return manifest
+  if (oldText === text || isBackupSettingUnreadable(manifest, setting)) return manifest
   if (setting === 'size') return setVolumeSize(manifest, text)
   if (setting === 'schedule') return setManifestValue(manifest, findSettingPath(manifest, setting), text)
   if (setting === 'secret') return setSecretName(manifest, text)
@@ -154,7 +154,7 @@ function setEndpoint(manifest: string, endpoint: string): string {
 }
 
 /** Adds our fixed user ID, or removes it for OpenShift. A security context that the user changed is kept. */
-export function setBackupUser(manifest: string, { isOpenShift }: Pick<BackupJob, 'isOpenShift'>): string {
+export function adaptBackupUser(manifest: string, { isOpenShift }: Pick<BackupJob, 'isOpenShift'>): string {
   const oldContext = read.object(readEmbeddedManifest(manifest).object, securityContextPath)
   const { runAsNonRoot, runAsUser, fsGroup, ...otherFields } = oldContext
   const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== fixedUserId)
@@ -175,7 +175,7 @@ export function setBackupUser(manifest: string, { isOpenShift }: Pick<BackupJob,
  * lowers the limit of scratch space to its request, which must then hold two snapshots of 2 GiB.
  * Source: kelos-dev/kelos pull request 296.
  */
-export function setBackupScratchSpace(manifest: string, platform: Platform | null): string {
+export function adaptBackupScratchSpace(manifest: string, platform: Platform | null): string {
   // These are the end of the generated line `requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}`.
   const usualRequest = '128Mi, ephemeral-storage: 400Mi}'
   const gkeRequest = '128Mi, ephemeral-storage: 4500Mi}'

@@ -4,8 +4,8 @@ import { isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.t
 // Generates the PodDisruptionBudgets that we add to the values as extra manifests, and recognises them later.
 
 /** The components whose pods can get a budget. `vcluster` is the control plane. */
-export const budgetedApps = ['vcluster', 'vcluster-etcd', 'coredns'] as const
-export type BudgetedApp = (typeof budgetedApps)[number]
+export const disruptionBudgetComponents = ['vcluster', 'vcluster-etcd', 'coredns'] as const
+export type DisruptionBudgetComponent = (typeof disruptionBudgetComponents)[number]
 
 /**
  * The budget for CoreDNS. It cannot use `maxUnavailable`, which needs the replica count of the pods' owner:
@@ -25,7 +25,7 @@ spec:
 `
 
 /** Builds a PodDisruptionBudget as a chart template, in which Helm fills in the release name. */
-export function buildDisruptionBudgetManifest(component: BudgetedApp): string {
+export function buildDisruptionBudgetManifest(component: DisruptionBudgetComponent): string {
   if (component === 'coredns') return coreDnsBudgetManifest
   const suffix = component === 'vcluster' ? '' : '-etcd'
   return `apiVersion: policy/v1
@@ -42,7 +42,7 @@ spec:
 }
 
 /** Checks whether a manifest is equivalent to the generated budget, however it is formatted. */
-export function isBudgetManifest(manifest: string, component: BudgetedApp): boolean {
+export function isBudgetManifest(manifest: string, component: DisruptionBudgetComponent): boolean {
   const userBudget = readEmbeddedManifest(manifest).object
   const generatedBudget = readEmbeddedManifest(buildDisruptionBudgetManifest(component)).object
   const limitField = component === 'coredns' ? 'spec.minAvailable' : 'spec.maxUnavailable'

@@ -25,13 +25,13 @@ const folderAssignmentPattern = /^ *folder=[^\r\n]*\r?/gm
 const folderIndentPattern = /^ *(?=folder=)/m
 
 /** Checks whether this is the faulty line, also if the user has protected it from both tools with `$${…}`. */
-export function isOldFolderLine(line: string): boolean {
+export function isFaultyS3ScriptLine(line: string): boolean {
   const unescapedLine = line.trim().replaceAll('$${', '${')
   return unescapedLine === faultyLine
 }
 
 /** Checks whether this is the faulty line after a tool has substituted any values for its variables. */
-export function isSubstitutedFolderLine(line: string): boolean {
+export function isSubstitutedS3ScriptLine(line: string): boolean {
   const statements = line.trim().split('; ')
   const [firstAssignment = '', secondAssignment = '', thirdAssignment = ''] = statements
   const hasFormOfFaultyLine =
@@ -46,19 +46,19 @@ export function isSubstitutedFolderLine(line: string): boolean {
 }
 
 /** Replaces the faulty line, substituted or not, with the current script. Nothing else changes. */
-export function updateFolderLine(manifest: string): string {
+export function repairS3Script(manifest: string): string {
   return replaceFolderLines(manifest, needsRepair, s3FolderScript)
 }
 
 function needsRepair(line: string): boolean {
-  return isOldFolderLine(line) || isSubstitutedFolderLine(line)
+  return isFaultyS3ScriptLine(line) || isSubstitutedS3ScriptLine(line)
 }
 
 /**
  * Restores the faulty line where Flux has emptied its variables, so that the job can be recognised as
  * unedited. A line with other substituted values is not restored: they are the user's, and may be secret.
  */
-export function refillEmptiedFolderLine(manifest: string): string {
+export function undoFluxSubstitutionInS3Script(manifest: string): string {
   return replaceFolderLines(manifest, (line) => line === emptiedLine, faultyLine)
 }
 
@@ -66,7 +66,7 @@ export function refillEmptiedFolderLine(manifest: string): string {
  * Converts a current job to the text that versions 1.2.0 to 1.4.0 wrote, so that a saved job can be compared
  * with it. The job of 1.1.0 differs in more than this line.
  */
-export function downgradeToOldFolderLine(manifest: string): string {
+export function revertToFaultyS3Script(manifest: string): string {
   const [indent = ''] = folderIndentPattern.exec(manifest) ?? []
   const indentedScript = s3FolderScript.replaceAll('\n', `\n${indent}`)
   // With a callback, `replace` gives no special meaning to the dollar signs in the line.

@@ -11,7 +11,7 @@ const monitorName = '{{ .Release.Name }}-etcd-size'
  * metrics, and because charts before 0.24 write its label `release` twice if the user sets that label too.
  * @param labels the labels by which Prometheus selects it, in the form `key=value,key=value`
  */
-export const buildSizeMonitorManifest = (labels: string): string =>
+export const buildEtcdSizeServiceMonitor = (labels: string): string =>
   `{{ if or .Values.controlPlane.backingStore.etcd.deploy.enabled .Values.controlPlane.backingStore.etcd.embedded.enabled -}}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -46,7 +46,7 @@ spec:
 {{- end }}
 `
 
-export function isSizeMonitor(manifest: string): boolean {
+export function isEtcdSizeServiceMonitor(manifest: string): boolean {
   const { kind, name } = readEmbeddedManifest(manifest)
   return kind === 'ServiceMonitor' && name === monitorName
 }

@@ -5,30 +5,30 @@ import {
   buildAlertRulesManifest,
   type AlertSettings,
   areValidAlertLabels,
-  isAlertRules,
-  readAlertRules,
+  isAlertRulesManifest,
+  readAlertSettings,
   defaultAlertLabels,
-  setAlertLabels,
-  setBackupPeriod,
+  replaceAlertLabels,
+  replaceBackupPeriod,
 } from './alert-rules.ts'
 import {
   backupSettingPatterns,
   type BackupJob,
   buildBackupJobManifest,
-  type BackupSetting,
+  type BackupSettingName,
   defaultBackupJob,
 } from './backup-job.ts'
 import {
   isBackupJob,
   readBackupJob,
   setBackupAffinity,
-  setBackupScratchSpace,
+  adaptBackupScratchSpace,
   setBackupSetting,
-  setBackupUser,
+  adaptBackupUser,
 } from './backup-settings.ts'
-import { budgetedApps, buildDisruptionBudgetManifest } from './disruption-budget.ts'
-import { refillEmptiedFolderLine, downgradeToOldFolderLine } from './old-s3-script.ts'
-import { isSizeMonitor, buildSizeMonitorManifest } from './size-monitor.ts'
+import { disruptionBudgetComponents, buildDisruptionBudgetManifest } from './disruption-budget.ts'
+import { undoFluxSubstitutionInS3Script, revertToFaultyS3Script } from './old-s3-script.ts'
+import { isEtcdSizeServiceMonitor, buildEtcdSizeServiceMonitor } from './size-monitor.ts'
 
 // Tells whether a manifest that the wizard generated (a backup job, alerts or a disruption budget) is still
 // unedited. It also recognises what earlier versions of the wizard generated, which users still have in their
@@ -44,7 +44,7 @@ const earlierManifestHashes = new Set([
 ])
 
 const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: 0 }
-const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSetting[]
+const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
 
 /**
  * Checks whether a manifest is exactly what some version of the wizard generates for the settings in it. Even
@@ -58,8 +58,9 @@ export function isUneditedManifest(manifest: string): boolean {
 
 const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string): boolean => {
   if (isBackupJob(manifest)) return isUneditedJob(undoAutomaticChanges(manifest))
-  if (isAlertRules(manifest) || isSizeMonitor(manifest)) return isUneditedMonitoringManifest(manifest)
-  const budgetManifests = budgetedApps.map(buildDisruptionBudgetManifest)
+  if (isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest))
+    return isUneditedMonitoringManifest(manifest)
+  const budgetManifests = disruptionBudgetComponents.map(buildDisruptionBudgetManifest)
   return budgetManifests.includes(manifest)
 })
 
@@ -67,7 +68,7 @@ const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string):
  * Recognises the backup job that version 1.1.0 of the wizard wrote. Only that job verified its snapshot with
  * a trial restore, for which its script chose the tool etcdutl.
  */
-export function isOldBackupJob(manifest: string): boolean {
+export function isBackupJobWithTrialRestore(manifest: string): boolean {
   return isBackupJob(manifest) && manifest.includes('tool=etcdutl')
 }
 
@@ -76,17 +77,17 @@ export function isOldBackupJob(manifest: string): boolean {
  * space that we adapt.
  */
 function undoAutomaticChanges(manifest: string): string {
-  const withScriptVariables = refillEmptiedFolderLine(manifest)
+  const withScriptVariables = undoFluxSubstitutionInS3Script(manifest)
   const withoutEtcdAffinity = setBackupAffinity(withScriptVariables, { shouldFollowEtcd: false })
   // The platform `other` gets the default scratch space.
-  return setBackupScratchSpace(withoutEtcdAffinity, 'other')
+  return adaptBackupScratchSpace(withoutEtcdAffinity, 'other')
 }
 
 function isUneditedJob(manifest: string): boolean {
   const job = readBackupJob(manifest)
   const areSettingsValid = backupSettingNames.every((name) => backupSettingPatterns[name].test(job[name]))
   if (!areSettingsValid) return false
-  if (isOldBackupJob(manifest)) {
+  if (isBackupJobWithTrialRestore(manifest)) {
     return matchesEarlierHash(manifest, {
       applySettings: applyJobSettings,
       userSettings: job,
@@ -96,15 +97,15 @@ function isUneditedJob(manifest: string): boolean {
   const currentManifest = buildBackupJobManifest(job)
   if (manifest === currentManifest) return true
   // The jobs of versions 1.2.0 to 1.4.0 differ from the current one only in a line of the S3 script.
-  return manifest === downgradeToOldFolderLine(currentManifest)
+  return manifest === revertToFaultyS3Script(currentManifest)
 }
 
 function isUneditedMonitoringManifest(manifest: string): boolean {
-  const userSettings = readAlertRules(manifest)
+  const userSettings = readAlertSettings(manifest)
   if (!areValidAlertLabels(userSettings.labels)) return false
   const currentManifests = [
     buildAlertRulesManifest(userSettings),
-    buildSizeMonitorManifest(userSettings.labels),
+    buildEtcdSizeServiceMonitor(userSettings.labels),
   ]
   if (currentManifests.includes(manifest)) return true
   return matchesEarlierHash(manifest, {
@@ -133,7 +134,7 @@ function matchesEarlierHash<Settings>(
 }
 
 function applyJobSettings(manifest: string, job: BackupJob): string {
-  let updatedManifest = setBackupUser(manifest, { isOpenShift: job.isOpenShift })
+  let updatedManifest = adaptBackupUser(manifest, { isOpenShift: job.isOpenShift })
   for (const name of backupSettingNames) {
     updatedManifest = setBackupSetting(updatedManifest, name, job[name])
   }
@@ -141,5 +142,5 @@ function applyJobSettings(manifest: string, job: BackupJob): string {
 }
 
 function applyAlertSettings(manifest: string, { labels, backupPeriod }: AlertSettings): string {
-  return setBackupPeriod(setAlertLabels(manifest, labels), backupPeriod)
+  return replaceBackupPeriod(replaceAlertLabels(manifest, labels), backupPeriod)
 }

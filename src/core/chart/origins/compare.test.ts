@@ -58,10 +58,10 @@ test('a difference has the old and the new content', () =>
   expect(
     compareTrial(inFile('a', { a: 1, b: 2, list: [1] }), inFile('a', { a: 3, c: 4, list: [5, 1, 6] })),
   ).toStrictEqual([
-    { path: ['0', 'a'], kind: 'changed', before: 1, after: 3 },
-    { path: ['0', 'b'], kind: 'gone', before: 2 },
-    { path: ['0', 'list'], kind: 'added', after: [5, 6] },
-    { path: ['0'], kind: 'added', after: { c: 4 } },
+    { path: ['0', 'a'], kind: 'changed', realValue: 1, trialValue: 3 },
+    { path: ['0', 'b'], kind: 'gone', realValue: 2 },
+    { path: ['0', 'list'], kind: 'added', trialValue: [5, 6] },
+    { path: ['0'], kind: 'added', trialValue: { c: 4 } },
   ] satisfies TrialDifference[]))
 
 const object = (kind: string, name: string, n = 1): JsonObject => ({ kind, metadata: { name }, n })

@@ -18,15 +18,15 @@ export interface TrialDifference {
    * has fewer copies of a repeated list item, so this copy may or may not be gone.
    */
   readonly kind: 'changed' | 'gone' | 'added' | 'ambiguous'
-  readonly before?: Json
-  readonly after?: Json
+  readonly realValue?: Json
+  readonly trialValue?: Json
 }
 
 /**
  * Renders the chart with other overrides, and returns how the manifests differ from the real ones. It returns
  * null if the chart rejects the overrides.
  */
-export type Trial = (overrides: JsonObject) => readonly TrialDifference[] | null
+export type RunTrial = (overrides: JsonObject) => readonly TrialDifference[] | null
 
 /** A real manifest, with its position among all manifests. */
 interface IndexedManifest extends Manifest {
@@ -83,7 +83,7 @@ function compareItem(
   itemPath: Path,
 ): Iterable<TrialDifference> {
   const realItem = realItems[index] as Json
-  if (pairing.ambiguousIndexes.has(index)) return [{ path: itemPath, kind: 'ambiguous', before: realItem }]
+  if (pairing.ambiguousIndexes.has(index)) return [{ path: itemPath, kind: 'ambiguous', realValue: realItem }]
   const partnerIndex = pairing.partners[index]
   const trialItem = partnerIndex === undefined ? undefined : trialItems[partnerIndex]
   return compareValues(realItem, trialItem, itemPath)
@@ -91,7 +91,7 @@ function compareItem(
 
 function compareValues(realValue: Json, trialValue: Json | undefined, path: Path): Iterable<TrialDifference> {
   if (isSameJson(realValue, trialValue)) return []
-  if (trialValue === undefined) return [{ path, kind: 'gone', before: realValue }]
+  if (trialValue === undefined) return [{ path, kind: 'gone', realValue }]
   if (isObject(realValue) && isObject(trialValue)) return compareMaps(realValue, trialValue, path)
   if (Array.isArray(realValue) && Array.isArray(trialValue)) return compareLists(realValue, trialValue, path)
   const isMultilineText = typeof realValue === 'string' && realValue.includes('\n')
@@ -100,7 +100,7 @@ function compareValues(realValue: Json, trialValue: Json | undefined, path: Path
   }
   // A map or list that became something else counts as gone.
   const wasMapOrList = typeof realValue === 'object' && realValue !== null
-  return [{ path, kind: wasMapOrList ? 'gone' : 'changed', before: realValue, after: trialValue }]
+  return [{ path, kind: wasMapOrList ? 'gone' : 'changed', realValue, trialValue }]
 }
 
 function* compareMaps(realMap: JsonObject, trialMap: JsonObject, path: Path): Generator<TrialDifference> {
@@ -108,7 +108,7 @@ function* compareMaps(realMap: JsonObject, trialMap: JsonObject, path: Path): Ge
     yield* compareValues(realValue, getAtPath(trialMap, [key]), [...path, key])
   }
   for (const [key, trialValue] of Object.entries(trialMap)) {
-    if (!Object.hasOwn(realMap, key)) yield { path, kind: 'added', after: { [key]: trialValue } }
+    if (!Object.hasOwn(realMap, key)) yield { path, kind: 'added', trialValue: { [key]: trialValue } }
   }
 }
 
@@ -119,5 +119,5 @@ function* compareLists(realItems: JsonArray, trialItems: JsonArray, path: Path):
   }
   const pairedIndexes = new Set(pairing.partners)
   const addedItems = trialItems.filter((_, index) => !pairedIndexes.has(index))
-  if (addedItems.length > 0) yield { path, kind: 'added', after: addedItems }
+  if (addedItems.length > 0) yield { path, kind: 'added', trialValue: addedItems }
 }

@@ -1,7 +1,7 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { read, unsetAtPath } from '../../text/values/tree.ts'
-import type { Trial, TrialDifference } from './compare.ts'
+import type { RunTrial, TrialDifference } from './compare.ts'
 
 // Finds fields of the manifests that have several causes. If two settings each add the same RBAC rule,
 // resetting one of them to the chart default changes nothing. So we render the chart with groups of the
@@ -48,7 +48,7 @@ const listIndexPattern = /^\d+$/
  * @param isExplained tells whether a single setting is already known to alter a field
  */
 export function* findJointCauses(
-  runTrial: Trial,
+  runTrial: RunTrial,
   overrides: JsonObject,
   userSettings: readonly Path[],
   isExplained: (fieldPath: Path) => boolean,
@@ -73,11 +73,11 @@ function isAlteration({ kind }: TrialDifference): boolean {
  * A difference whose real value has no list `rules` gives nothing.
  */
 function listGoneRbacRules(difference: TrialDifference): readonly TrialDifference[] {
-  const rbacRules = read.list(difference.before, ['rules'])
+  const rbacRules = read.list(difference.realValue, ['rules'])
   return rbacRules.map((rbacRule, index): TrialDifference => ({
     path: [...difference.path, 'rules', String(index)],
     kind: 'gone',
-    before: rbacRule,
+    realValue: rbacRule,
   }))
 }
 
@@ -125,7 +125,7 @@ function* dropNeedlessChunks(
 /**
  * Each group is rendered only once, because the searches for different fields try many of the same groups.
  */
-function createCachedTryReset(runTrial: Trial, overrides: JsonObject): TryReset {
+function createCachedTryReset(runTrial: RunTrial, overrides: JsonObject): TryReset {
   const outcomesByGroup = new Map<string, GetOutcome>()
   return function* (settings, fieldPath) {
     if (settings.length === 0) return 'same'
@@ -157,8 +157,8 @@ function indexOutcomes(differences: readonly TrialDifference[]): GetOutcome {
   const differingItemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
   const differingItemKeys = new Set(differingItemPaths.map((path) => JSON.stringify(path)))
   return (fieldPath) => {
-    if (alteredBlocks.covers(fieldPath)) return 'altered'
-    if (ambiguousBlocks.covers(fieldPath)) return 'unknown'
+    if (alteredBlocks.hasPathOrAncestor(fieldPath)) return 'altered'
+    if (ambiguousBlocks.hasPathOrAncestor(fieldPath)) return 'unknown'
     // A list item that differs inside may be another item that took its place.
     return differingItemKeys.has(JSON.stringify(fieldPath)) ? 'unknown' : 'same'
   }

@@ -1,7 +1,7 @@
 import { groupItems } from '../../text/values/group-by.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { dumpManifests } from '../../text/values/write-yaml.ts'
-import type { ExplainedManifest, FieldOrigin } from './origins.ts'
+import type { ManifestWithOrigins, FieldOrigin } from './origins.ts'
 import { createStartLineFinder } from './yaml-line-paths.ts'
 
 // Prints rendered manifests with comments that name the settings from which their fields come, such as
@@ -11,11 +11,11 @@ import { createStartLineFinder } from './yaml-line-paths.ts'
 const unsafeCharacterPattern = /[^ -~\p{L}]/gu
 
 /** Writes the manifests as YAML, with each origin as a comment on the first line of its field. */
-export function formatYamlWithOrigins(manifests: readonly ExplainedManifest[]): string {
+export function formatYamlWithOrigins(manifests: readonly ManifestWithOrigins[]): string {
   return manifests.map(formatCommentedManifest).join('')
 }
 
-function formatCommentedManifest(manifest: ExplainedManifest): string {
+function formatCommentedManifest(manifest: ManifestWithOrigins): string {
   const yaml = dumpManifests([manifest])
   const findStartLine = createStartLineFinder(yaml)
   const originsByLineNumber = groupItems(manifest.origins ?? [], ({ path }) => {

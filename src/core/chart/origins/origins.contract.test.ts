@@ -3,7 +3,7 @@ import { parseAllDocuments } from 'yaml'
 import type { JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read, setAtPath } from '../../text/values/tree.ts'
 import { dumpManifests } from '../../text/values/write-yaml.ts'
-import { loadVersion } from '../load-version.ts'
+import { loadChartOfMinor } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
 import { formatYamlWithOrigins, traceSettings, attachOrigins } from './index.ts'
 
@@ -17,9 +17,12 @@ async function explained(settings: JsonObject, minor = '0.36') {
     (values, [path, value]) => setAtPath(values, splitDottedPath(path), value),
     {},
   )
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   const [steps, result] = version
-    ? [traceSettings(version, { ...input, overrides }), renderValues(version, { ...input, text: overrides })]
+    ? [
+        traceSettings(version, { ...input, overrides }),
+        renderValues(version, { ...input, textOrValues: overrides }),
+      ]
     : []
   if (!steps || !result?.ok) throw new Error('not explained')
   const traces = [...steps.yours, ...steps.defaults].flat()

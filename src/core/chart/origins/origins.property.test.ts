@@ -11,11 +11,11 @@ import {
   unsetAtPath,
 } from '../../text/values/tree.ts'
 import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
-import { loadVersion } from '../load-version.ts'
+import { loadChartOfMinor } from '../load-version.ts'
 import { createValuesMerger, type LoadedChart } from '../render-config.ts'
 import type { Manifest } from '../render/chart.ts'
 import { createOriginFinder, traceSettings } from './index.ts'
-import { listTracedSettings, listTrialValues } from './trial-values.ts'
+import { listTracedSettings, listTrialValueGroups } from './trial-values.ts'
 
 // Checks the origins of random values by changing the named settings. It does not use the comparison of
 // manifests that found them.
@@ -108,7 +108,7 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
   const reset = (settings: readonly Path[]) =>
     render(settings.reduce((all, path) => unsetAtPath(all, path), overrides))
   const change = (setting: Path) =>
-    listTrialValues(getAtPath(overrides, setting) ?? null)
+    listTrialValueGroups(getAtPath(overrides, setting) ?? null)
       .flat()
       .map((value) => render(setAtPath(overrides, setting, value)))
 
@@ -158,7 +158,7 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
 test.each(endsOf(chartMinorsNewestFirst))(
   'in %s, a named setting alters its line, alone or together with the other named settings',
   async (minor) => {
-    const version = await loadVersion(minor)
+    const version = await loadChartOfMinor(minor)
     if (!version) throw new Error(`no chart ${minor}`)
     const counts: Record<string, number> = {}
     assert(

@@ -25,7 +25,7 @@ export interface FieldOrigin {
   readonly isYours: boolean
 }
 
-export interface ExplainedManifest extends Manifest {
+export interface ManifestWithOrigins extends Manifest {
   readonly origins?: readonly FieldOrigin[]
 }
 
@@ -55,7 +55,7 @@ export function createOriginFinder(traces: readonly SettingTrace[]): FindTraces 
 export function attachOrigins(
   manifests: readonly Manifest[],
   traces: readonly SettingTrace[],
-): readonly ExplainedManifest[] {
+): readonly ManifestWithOrigins[] {
   const tracesByManifestIndex = groupItems(traces, ({ manifestPath }) => manifestPath[0] ?? '')
   return manifests.map((manifest, index) => {
     const manifestTraces = tracesByManifestIndex.get(String(index)) ?? []

@@ -5,9 +5,9 @@ import { isMultilineText, isOffOrEmptyValue, type TracedSetting } from './trial-
 // where each of them ends up in the manifests.
 
 interface MarkedSetting {
-  readonly marked: Json
+  readonly markedValue: Json
   /** Returns the paths in the values whose marks occur in a part of a manifest. */
-  readonly pathsIn: (renderedValue: Json | undefined) => readonly Path[]
+  readonly findMarkedPaths: (renderedValue: Json | undefined) => readonly Path[]
 }
 
 /** Marks are numbered from here, above all port numbers, so that a port is never mistaken for a mark. */
@@ -22,8 +22,8 @@ const markPattern = /7\d{5}(?!\d)/g
 export function markScalars(setting: TracedSetting): MarkedSetting {
   const pathsByMark = new Map<number, Path>()
   return {
-    marked: addMarks(setting.value, setting.path, pathsByMark),
-    pathsIn: (renderedValue) => findPathsOfMarks(renderedValue, pathsByMark),
+    markedValue: addMarks(setting.value, setting.path, pathsByMark),
+    findMarkedPaths: (renderedValue) => findPathsOfMarks(renderedValue, pathsByMark),
   }
 }
 

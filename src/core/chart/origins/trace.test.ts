@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { read } from '../../text/values/tree.ts'
 import type { LoadedChart } from '../render-config.ts'
 import type { Chart, RenderInput } from '../render/chart.ts'
@@ -13,7 +13,7 @@ type Templates = (values: JsonObject, input: RenderInput) => readonly (JsonObjec
 
 function chartOf(defaults: JsonObject, templates: Templates, own = true): LoadedChart {
   const chart: Pick<Chart, 'mergeWithDefaults' | 'render'> = {
-    mergeWithDefaults: (overrides) => coalesceValues(defaults, overrides),
+    mergeWithDefaults: (overrides) => computeEffectiveValues(defaults, overrides),
     render(input) {
       const manifests = templates(input.values, input)?.flatMap((object, file) =>
         object ? [{ source: String(file), object }] : [],

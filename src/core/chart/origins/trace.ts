@@ -3,12 +3,12 @@ import { PathSet } from '../../text/values/path-set.ts'
 import { isSameJson, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { type LoadedChart, createValuesMerger } from '../render-config.ts'
 import type { Manifest, RenderInput } from '../render/chart.ts'
-import { compareTrial, type Trial, type TrialDifference } from './compare.ts'
+import { compareTrial, type RunTrial, type TrialDifference } from './compare.ts'
 import { findJointCauses } from './joint-causes.ts'
 import {
   isMultilineText,
   isOffOrEmptyValue,
-  listTrialValues,
+  listTrialValueGroups,
   type TracedSetting,
   listTracedSettings,
 } from './trial-values.ts'
@@ -69,7 +69,7 @@ export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-lar
 
 /** What all steps of one run share. */
 interface Tracer {
-  readonly runTrial: Trial
+  readonly runTrial: RunTrial
   readonly overrides: JsonObject
 }
 
@@ -121,7 +121,7 @@ export function* streamTraceProgress(
  * Returns a function that renders other overrides, and lists how the manifests differ from the real ones. It
  * returns null if the chart rejects those overrides.
  */
-function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: TraceInput): Trial {
+function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: TraceInput): RunTrial {
   const { chart, catalog } = loadedChart
   // A chart that the user supplied keeps the version in its Chart.yaml.
   const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
@@ -140,7 +140,7 @@ function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: Tr
   const equivalentManifests = render({ ...overrides, ...meaninglessOverride }) ?? realManifests
   const volatilePaths = new PathSet(compareTrial(realManifests, equivalentManifests).map(({ path }) => path))
   const isVolatileChange = ({ kind, path }: TrialDifference): boolean =>
-    kind === 'changed' && volatilePaths.overlaps(path)
+    kind === 'changed' && volatilePaths.hasPathAncestorOrDescendant(path)
   return (trialOverrides) => {
     const manifests = render(trialOverrides)
     if (!manifests) return null
@@ -174,7 +174,7 @@ function traceByChanging(
 ): readonly SettingTrace[] {
   const isFilledListOrMap = typeof setting.value === 'object' && !isOffOrEmptyValue(setting.value)
   if (isFilledListOrMap) return traceByMarking(tracer, setting, source)
-  const groupsOfAlternatives = listTrialValues(setting.value)
+  const groupsOfAlternatives = listTrialValueGroups(setting.value)
   return groupsOfAlternatives.flatMap((alternatives) =>
     traceFirstAcceptedValue(tracer, setting.path, alternatives, source),
   )
@@ -186,13 +186,13 @@ function traceByMarking(
   setting: TracedSetting,
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
-  const { marked: markedValue, pathsIn: findMarkedSettings } = markScalars(setting)
+  const { markedValue, findMarkedPaths: findMarkedSettings } = markScalars(setting)
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
-  for (const { kind, path: manifestPath, before, after } of differences) {
-    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedSettings(before).length === 0
+  for (const { kind, path: manifestPath, realValue, trialValue } of differences) {
+    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedSettings(realValue).length === 0
     if (!isChangeOfUnmarkedValue) continue
-    for (const settingPath of findMarkedSettings(after)) {
+    for (const settingPath of findMarkedSettings(trialValue)) {
       traces.push({ settingPath, manifestPath, role: 'value', source })
     }
   }
@@ -231,7 +231,7 @@ function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['sou
 }
 
 /** @param trialValue the value that the trial gave the setting; missing if the trial removed the setting */
-function deduceRole({ kind, after }: TrialDifference, trialValue?: Json): SettingTrace['role'] {
+function deduceRole({ kind, trialValue: after }: TrialDifference, trialValue?: Json): SettingTrace['role'] {
   if (kind === 'changed') return 'value'
   if (kind !== 'added') return 'presence'
   const wasTrialValueAdded = isSameJson(after, trialValue)
@@ -255,10 +255,10 @@ function traceByRemoving(
   )
   const differences = runTrial(unsetAtPath(overrides, settingPath)) ?? []
   return differences
-    .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.overlaps(path))
+    .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.hasPathAncestorOrDescendant(path))
     .map((difference) => {
       const isCopyOfSetting =
-        difference.kind === 'gone' && (isMultilineText(value) || isSameJson(difference.before, value))
+        difference.kind === 'gone' && (isMultilineText(value) || isSameJson(difference.realValue, value))
       const role = isCopyOfSetting ? 'value' : deduceRole(difference)
       return { settingPath, manifestPath: difference.path, role, source: 'yours' }
     })

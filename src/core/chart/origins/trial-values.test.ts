@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { isOffOrEmptyValue, listTrialValues, listTracedSettings } from './trial-values.ts'
+import { isOffOrEmptyValue, listTrialValueGroups, listTracedSettings } from './trial-values.ts'
 import { markScalars } from './scalar-marks.ts'
 
 test('a list or free-form map is one setting, and a section is split', () => {
@@ -40,11 +40,11 @@ test.each<[Json, unknown[][]]>([
   ['v1.36.1', [[expect.any(String), 'v1.36.2']]],
   ['one\ntwo', []],
 ])('in place of %j, values are tried that the chart will usually accept', (value, expected) =>
-  expect(listTrialValues(value)).toEqual(expected),
+  expect(listTrialValueGroups(value)).toEqual(expected),
 )
 
 const kept = { on: true, off: false, none: null, empty: '', script: 'a\nb' }
-const { marked, pathsIn } = markScalars({
+const { markedValue: marked, findMarkedPaths: pathsIn } = markScalars({
   path: ['list'],
   value: [{ key: 'gpu', n: 5 }, 'v7', kept],
   defaultValue: [],

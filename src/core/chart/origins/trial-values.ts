@@ -41,7 +41,7 @@ export function* listTracedSettings(
  * Chooses what to try in place of a scalar or an empty value. Each group of alternatives gives one trial. For
  * example, `3` has one group: 4, or else 2.
  */
-export function listTrialValues(value: Json): readonly Alternatives[] {
+export function listTrialValueGroups(value: Json): readonly Alternatives[] {
   if (isMultilineText(value)) return []
   // `auto` behaves like either boolean, so both need a trial.
   if (value === 'auto') return [[true], [false]]

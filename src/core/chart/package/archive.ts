@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { Gunzip } from 'fflate'
 import { t } from '../../../i18n/index.ts'
 import { decodeUtf8 } from '../../text/go/encodings.ts'
-import { type PackedFile } from '../../text/go/template/built-in.ts'
+import { type ChartPackageFile } from '../../text/go/template/built-in.ts'
 
 // Unpacks a Helm chart package (`.tgz`), and rejects one that is damaged, too large, or has unsafe paths.
 
@@ -48,8 +48,8 @@ const paxPathPattern = /^\d+ path=(?<filePath>.*)$/m
 const byteOrderMark = [0xef, 0xbb, 0xbf]
 
 /** Unpacks a chart package. The names of the files are relative to its single top-level folder. */
-export function readTgz(data: Uint8Array): PackedFile[] {
-  const files: PackedFile[] = []
+export function readTgz(data: Uint8Array): ChartPackageFile[] {
+  const files: ChartPackageFile[] = []
   let longPath = ''
   for (const entry of readTarEntries(gunzip(data))) {
     if (regularFileFlags.includes(entry.typeFlag)) files.push(toChartFile(entry, longPath || entry.shortPath))
@@ -122,7 +122,7 @@ function readTarString(bytes: Uint8Array, { offset, length }: ByteRange): string
   return decodeUtf8(zeroIndex < 0 ? field : field.subarray(0, zeroIndex))
 }
 
-function toChartFile({ byteCount, content }: TarEntry, filePath: string): PackedFile {
+function toChartFile({ byteCount, content }: TarEntry, filePath: string): ChartPackageFile {
   if (byteCount > maxFileBytes) {
     throw new ChartRejection(t`${filePath} is larger than ${maxFileBytes / bytesPerMiB} MiB.`)
   }

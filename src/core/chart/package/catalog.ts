@@ -6,7 +6,7 @@ import {
   type ChartSchemaNode,
 } from '../catalog/schema.ts'
 import { isObject, type Json, type JsonObject, asMap } from '../../text/json.ts'
-import type { PackedChart } from './chart.ts'
+import type { ParsedChart } from './chart.ts'
 import { resolveChartValues } from './values.ts'
 import { listChartSettings } from '../catalog/list-settings.ts'
 
@@ -44,7 +44,7 @@ const removalMessagePattern = /fail "(?<removedPath>[\w.]+) was removed in /g
  * @param versionFacts what we know about the chart version, but the package does not contain
  */
 export function buildPackageCatalog(
-  chart: PackedChart,
+  chart: ParsedChart,
   versionFacts: Pick<Catalog, 'minor' | 'kubernetesVersionSupport'>,
 ): Catalog {
   const schema = buildCombinedSchema(chart, rootPointer)
@@ -82,7 +82,7 @@ function isDeprecated({ deprecated, description }: JsonObject): boolean {
 }
 
 /** Finds the settings at and below each path that a template reports as removed. */
-function findRejectedPaths(catalog: Catalog, chart: PackedChart): string[] {
+function findRejectedPaths(catalog: Catalog, chart: ParsedChart): string[] {
   const removalMessages = chart.templates.flatMap(({ text }) => [...text.matchAll(removalMessagePattern)])
   const removedPaths = removalMessages.map(({ groups }) => groups?.['removedPath'] ?? '')
   const settingPaths = listChartSettings(catalog).map(({ path }) => formatWildcardPath(path))
@@ -125,7 +125,7 @@ function listChildSchemas(node: ChartSchemaNode): readonly ChildSchema[] {
  * Combines a chart's schema, or one inferred from its defaults, with those of its subcharts. `pointer` is its
  * location in the result, such as `#/properties/vcluster` for a subchart.
  */
-function buildCombinedSchema(chart: PackedChart, pointer: string): JsonObject {
+function buildCombinedSchema(chart: ParsedChart, pointer: string): JsonObject {
   const chartSchema = relocateReferences(chart.schema ?? inferSchema(chart.values), pointer) as JsonObject
   if (chart.subcharts.length === 0) return chartSchema
   const subchartEntries = chart.subcharts.map((subchart) => [

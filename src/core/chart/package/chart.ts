@@ -3,7 +3,7 @@ import { decodeUtf8 } from '../../text/go/encodings.ts'
 import { toGoString } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
-import type { PackedFile } from '../../text/go/template/built-in.ts'
+import type { ChartPackageFile } from '../../text/go/template/built-in.ts'
 import { type JsonObject, isObject, type Json, asMap, asList, parseJson } from '../../text/json.ts'
 import { ChartRejection, readTgz } from './archive.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
@@ -11,7 +11,7 @@ import { mergeValues } from '../../text/values/coalesce.ts'
 // Parses the files of a Helm chart into its metadata, default values, schema, templates and subcharts.
 
 /** An entry of a chart's `dependencies`. */
-export interface Dependency {
+export interface ChartDependency {
   readonly name: string
   readonly version: string
   readonly alias: string
@@ -21,7 +21,7 @@ export interface Dependency {
 }
 
 /** A Helm chart, as read from its package or folder. */
-export interface PackedChart {
+export interface ParsedChart {
   /** The name in Chart.yaml, or the alias used by the parent chart. */
   readonly name: string
   readonly version: string
@@ -29,16 +29,16 @@ export interface PackedChart {
   /** The supported Kubernetes versions; empty for all. */
   readonly kubeVersion: string
   /** What templates see as `.Chart`. */
-  readonly metadata: JsonObject
+  readonly chartObject: JsonObject
   readonly values: JsonObject
   /** Null if there is none. */
   readonly schema: JsonObject | null
   readonly templates: readonly { readonly name: string; readonly text: string }[]
   /** What templates see as `.Files`. */
-  readonly files: readonly PackedFile[]
+  readonly files: readonly ChartPackageFile[]
   /** The subcharts that Chart.yaml lists; null if it has no such list. */
-  readonly requirements: readonly Dependency[] | null
-  readonly subcharts: readonly PackedChart[]
+  readonly dependencies: readonly ChartDependency[] | null
+  readonly subcharts: readonly ParsedChart[]
 }
 
 /** Maximum nesting of charts, deeper than any real one. */
@@ -63,7 +63,7 @@ const textFieldNames = [
 const documentMarkerPattern = /^---(?=\s|$)/m
 
 /** Reads a chart from its files, including packed subcharts. */
-export function readChart(files: readonly PackedFile[], depth = 0): PackedChart {
+export function readChart(files: readonly ChartPackageFile[], depth = 0): ParsedChart {
   if (depth > maxChartDepth) throw new ChartRejection(t`The charts are nested too deeply.`)
   const chartYaml = readChartYaml(files)
   const name = scalarToString(chartYaml['name'])
@@ -75,18 +75,18 @@ export function readChart(files: readonly PackedFile[], depth = 0): PackedChart 
     version,
     isLibrary: scalarToString(chartYaml['type']).toLowerCase() === 'library',
     kubeVersion: scalarToString(chartYaml['kubeVersion']),
-    metadata: buildChartObject(chartYaml),
+    chartObject: buildChartObject(chartYaml),
     values: readDefaultValues(files),
     schema: readSchema(files),
     templates: templateFiles.map((file) => ({ name: file.name, text: decodeUtf8(file.data) })),
     files: files.filter(isVisibleToTemplates),
-    requirements: parseDependencies(chartYaml['dependencies']),
+    dependencies: parseDependencies(chartYaml['dependencies']),
     subcharts: readSubcharts(files, depth),
   }
 }
 
 /** Reads Chart.yaml, together with requirements.yaml, where charts for Helm 2 list their dependencies. */
-function readChartYaml(files: readonly PackedFile[]): JsonObject {
+function readChartYaml(files: readonly ChartPackageFile[]): JsonObject {
   const chartFile = files.find(({ name }) => name === 'Chart.yaml')
   if (!chartFile) throw new ChartRejection(t`There is no Chart.yaml, so this is not a Helm chart.`)
   const chartYaml = parseYamlMap(chartFile.name, decodeUtf8(chartFile.data))
@@ -96,7 +96,7 @@ function readChartYaml(files: readonly PackedFile[]): JsonObject {
 }
 
 /** Reads values.yaml and merges all of its documents, as Helm 4 does. Helm 3.17 read only the first. */
-function readDefaultValues(files: readonly PackedFile[]): JsonObject {
+function readDefaultValues(files: readonly ChartPackageFile[]): JsonObject {
   const file = files.find(({ name }) => name === 'values.yaml')
   if (!file) return {}
   const documents = decodeUtf8(file.data).split(documentMarkerPattern)
@@ -114,7 +114,7 @@ function parseYamlMap(fileName: string, text: string): JsonObject {
   throw new ChartRejection(t`${fileName} is not a map.`)
 }
 
-function readSchema(files: readonly PackedFile[]): JsonObject | null {
+function readSchema(files: readonly ChartPackageFile[]): JsonObject | null {
   const file = files.find(({ name }) => name === 'values.schema.json')
   if (!file) return null
   const schema = parseJson(decodeUtf8(file.data))
@@ -122,13 +122,13 @@ function readSchema(files: readonly PackedFile[]): JsonObject | null {
   return isObject(schema) ? schema : null
 }
 
-function isVisibleToTemplates({ name }: PackedFile): boolean {
+function isVisibleToTemplates({ name }: ChartPackageFile): boolean {
   return !reservedFileNames.includes(name) && !name.startsWith('templates/') && !name.startsWith('charts/')
 }
 
 /** Reads each archive and each folder in `charts/` as a chart. */
-function readSubcharts(files: readonly PackedFile[], depth: number): PackedChart[] {
-  const subcharts: PackedChart[] = []
+function readSubcharts(files: readonly ChartPackageFile[], depth: number): ParsedChart[] {
+  const subcharts: ParsedChart[] = []
   for (const [entryName, entryFiles] of groupFilesOfChartsFolder(files)) {
     const [firstFile] = entryFiles
     if (entryName.endsWith('.tgz') && firstFile) {
@@ -145,8 +145,10 @@ function readSubcharts(files: readonly PackedFile[], depth: number): PackedChart
  * Groups the files by their entry in `charts/`, and makes their names relative to it. `charts/db/values.yaml`
  * becomes `values.yaml` under `db`, and the file `charts/db.tgz` gets an empty name under `db.tgz`.
  */
-function groupFilesOfChartsFolder(files: readonly PackedFile[]): ReadonlyMap<string, readonly PackedFile[]> {
-  const filesByEntryName = new Map<string, PackedFile[]>()
+function groupFilesOfChartsFolder(
+  files: readonly ChartPackageFile[],
+): ReadonlyMap<string, readonly ChartPackageFile[]> {
+  const filesByEntryName = new Map<string, ChartPackageFile[]>()
   for (const { name, data } of files) {
     const [topFolder, entryName = '', ...innerNames] = name.split('/')
     const isSkippedByHelm =
@@ -159,12 +161,12 @@ function groupFilesOfChartsFolder(files: readonly PackedFile[]): ReadonlyMap<str
   return filesByEntryName
 }
 
-function parseDependencies(entries: Json | undefined): readonly Dependency[] | null {
+function parseDependencies(entries: Json | undefined): readonly ChartDependency[] | null {
   if (!Array.isArray(entries)) return null
   return asList(entries).filter(isObject).map(parseDependency)
 }
 
-function parseDependency(entry: JsonObject): Dependency {
+function parseDependency(entry: JsonObject): ChartDependency {
   const readText = (key: string): string => scalarToString(entry[key])
   return {
     name: readText('name'),

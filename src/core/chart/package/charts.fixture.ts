@@ -1,11 +1,11 @@
 import { gzipSync } from 'fflate'
 import { encodeUtf8 } from '../../text/go/encodings.ts'
-import type { PackedFile } from './open-package.ts'
+import type { ChartPackageFile } from './open-package.ts'
 
 /** Files of a chart by path, as strings. */
 export type ChartTexts = Readonly<Record<string, string>>
 
-export const packedFiles = (texts: ChartTexts): PackedFile[] =>
+export const packedFiles = (texts: ChartTexts): ChartPackageFile[] =>
   Object.entries(texts).map(([name, text]) => ({ name, data: encodeUtf8(text) }))
 
 /** A chart that is recognised as vCluster, in an unreleased version with a new setting. */

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, setOwnProperty } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
-import type { PackedChart } from './chart.ts'
+import type { ParsedChart } from './chart.ts'
 
 // Ports how Helm merges ("coalesces") overrides with the defaults of a chart and its subcharts. Keys are
 // written with `setOwnProperty`, because a plain assignment would mishandle the key `__proto__`.
@@ -13,7 +13,7 @@ type NullHandling = 'remove-nulls' | 'keep-nulls'
 
 /** Merges the overrides with the defaults of a chart and its subcharts. The values of an outer chart win. */
 export function coalesceChartValues(
-  chart: PackedChart,
+  chart: ParsedChart,
   overrides: JsonObject,
   nullHandling: NullHandling,
 ): MutableValues {
@@ -22,7 +22,7 @@ export function coalesceChartValues(
   return values
 }
 
-function coalesceInPlace(chart: PackedChart, values: MutableValues, nullHandling: NullHandling): void {
+function coalesceInPlace(chart: ParsedChart, values: MutableValues, nullHandling: NullHandling): void {
   addTopLevelDefaults(chart, values, nullHandling)
   for (const subchart of chart.subcharts) {
     if (!Object.hasOwn(values, subchart.name)) setOwnProperty(values, subchart.name, {})
@@ -36,7 +36,7 @@ function coalesceInPlace(chart: PackedChart, values: MutableValues, nullHandling
 /**
  * Adds the defaults of one chart to `values`. At this level, a null is removed even if its default is null.
  */
-function addTopLevelDefaults(chart: PackedChart, values: MutableValues, nullHandling: NullHandling): void {
+function addTopLevelDefaults(chart: ParsedChart, values: MutableValues, nullHandling: NullHandling): void {
   for (const [key, defaultValue] of Object.entries(copyNestedMaps(chart.values))) {
     const value = values[key]
     if (!Object.hasOwn(values, key)) {

@@ -1,7 +1,7 @@
 import { getBaseName } from '../../text/basics.ts'
 import { decodeUtf8 } from '../../text/go/encodings.ts'
 import { compileGlob } from '../../text/go/glob.ts'
-import { type PackedFile } from '../../text/go/template/built-in.ts'
+import { type ChartPackageFile } from '../../text/go/template/built-in.ts'
 
 // Applies the `.helmignore` of a chart's folder as Helm does. For a packed chart, this happened during
 // packaging.
@@ -23,13 +23,13 @@ interface FileOrFolder {
 const builtInRuleText = 'templates/.?*'
 
 /** Returns the files of a chart's folder without those that its `.helmignore` excludes. */
-export function applyHelmIgnore(files: readonly PackedFile[]): PackedFile[] {
+export function applyHelmIgnore(files: readonly ChartPackageFile[]): ChartPackageFile[] {
   const rules = readIgnoreRules(files)
   const isIgnored = (entry: FileOrFolder): boolean => rules.some((rule) => isIgnoredByRule(entry, rule))
   return files.filter((file) => !listFoldersAndFile(file.name).some(isIgnored))
 }
 
-function readIgnoreRules(files: readonly PackedFile[]): readonly IgnoreRule[] {
+function readIgnoreRules(files: readonly ChartPackageFile[]): readonly IgnoreRule[] {
   const ignoreFile = files.find(({ name }) => name === '.helmignore')
   const fileLines = ignoreFile ? decodeUtf8(ignoreFile.data).split('\n') : []
   const ruleTexts = fileLines

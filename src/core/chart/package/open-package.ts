@@ -10,22 +10,22 @@ import {
 } from '../catalog/catalog.ts'
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Chart, Manifest } from '../render/chart.ts'
-import { configYamlBySecret } from '../render/manifests.ts'
+import { decodedConfigYamlCache } from '../render/manifests.ts'
 import type { LoadedChart } from '../render-config.ts'
-import { isAtLeast, parseMinorNumber } from '../../text/formats/minor.ts'
+import { isMinorAtLeast, parseMinorNumber } from '../../text/formats/minor.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
-import type { PackedFile } from '../../text/go/template/built-in.ts'
+import type { ChartPackageFile } from '../../text/go/template/built-in.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { ChartRejection, readTgz } from './archive.ts'
 import { buildPackageCatalog } from './catalog.ts'
-import { type PackedChart, readChart } from './chart.ts'
+import { type ParsedChart, readChart } from './chart.ts'
 import { convertToRenderFailure, renderPackage } from './render.ts'
 import { resolveChartValues, type ResolvedChart } from './values.ts'
 import { applyHelmIgnore } from './helm-ignore.ts'
 import { validateWithSubcharts } from './validate-values.ts'
 export { ChartRejection } from './archive.ts'
-export { type PackedFile } from '../../text/go/template/built-in.ts'
+export { type ChartPackageFile } from '../../text/go/template/built-in.ts'
 
 export { extractVclusterSection } from './vcluster-section.ts'
 
@@ -44,7 +44,7 @@ export interface OpenedChartPackage extends LoadedChart, UserChart {
 
 /** The vCluster chart in a package, and the path of its section in the values. */
 interface VclusterLocation {
-  readonly vclusterChart: PackedChart
+  readonly vclusterChart: ParsedChart
   readonly sectionPath: Path
 }
 
@@ -61,7 +61,7 @@ const digestLength = 16
  *   and `acceptsAnyChart` is not set
  */
 export async function openChartPackage(
-  source: Uint8Array | readonly PackedFile[],
+  source: Uint8Array | readonly ChartPackageFile[],
   nowMs: number,
   { acceptsAnyChart = false }: { readonly acceptsAnyChart?: boolean | undefined } = {},
 ): Promise<OpenedChartPackage> {
@@ -92,7 +92,7 @@ export async function openChartPackage(
 }
 
 /** Finds the vCluster chart, which is the chart itself or one of its subcharts. */
-function findVcluster(chart: PackedChart): VclusterLocation | null {
+function findVcluster(chart: ParsedChart): VclusterLocation | null {
   const isVcluster = isObject(chart.values['controlPlane']) && isObject(chart.values['sync'])
   if (isVcluster) return { vclusterChart: chart, sectionPath: [] }
   for (const subchart of chart.subcharts) {
@@ -110,7 +110,7 @@ async function guessVersionFacts(packageVersion: string) {
   const [newestMinor = ''] = chartMinorsNewestStableFirst
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const bareVersion = vclusterVersionPattern.exec(packageVersion)?.groups?.['bareVersion']
-  const isVclusterVersion = bareVersion !== undefined && isAtLeast(bareVersion, oldestMinor)
+  const isVclusterVersion = bareVersion !== undefined && isMinorAtLeast(bareVersion, oldestMinor)
   const nearestMinor = isVclusterVersion ? `0.${parseMinorNumber(bareVersion)}` : newestMinor
   const nearestCatalog = (await loadCatalog(nearestMinor)) ?? (await loadCatalog(newestMinor))
   return {
@@ -120,7 +120,7 @@ async function guessVersionFacts(packageVersion: string) {
 }
 
 /** Identifies the contents, packed or not, by the start of a SHA-256 over names and files. */
-function hashFiles(files: readonly PackedFile[]): string {
+function hashFiles(files: readonly ChartPackageFile[]): string {
   const hash = sha256.create()
   for (const { name, data } of files.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     hash.update(encodeUtf8(`${name}\n${data.length}\n`)).update(data)
@@ -142,7 +142,7 @@ const nestValues = (path: Path, values: JsonObject): JsonObject =>
  * return all objects that the package renders.
  */
 function createPackageChart(
-  rootChart: PackedChart,
+  rootChart: ParsedChart,
   sectionPath: Path,
   wrapperValues: JsonObject,
   nowMs: number,
@@ -226,5 +226,5 @@ function rememberConfigYaml({ object }: Manifest): void {
   if (object?.['kind'] !== 'Secret') return
   const secretData = object['data']
   const encodedConfig = isObject(secretData) ? secretData['config.yaml'] : null
-  if (typeof encodedConfig === 'string') configYamlBySecret.set(object, decodeBase64(encodedConfig) ?? '')
+  if (typeof encodedConfig === 'string') decodedConfigYamlCache.set(object, decodeBase64(encodedConfig) ?? '')
 }

@@ -12,13 +12,13 @@ import {
   parseTemplateFiles,
   TemplateRun,
   type RunContext,
-  removeNoValueMarkers,
+  removeMissingValuePlaceholders,
   type SourceFile,
   type TemplateSet,
 } from '../../text/go/template/template-set.ts'
 import { deepCopyGoValue, isGoMap, registerGoTypeName, type GoMap } from '../../text/go/template/value.ts'
 import { ChartRejection } from './archive.ts'
-import type { PackedChart } from './chart.ts'
+import type { ParsedChart } from './chart.ts'
 import { satisfiesVersionConstraint } from './values.ts'
 import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 
@@ -29,7 +29,7 @@ import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-bud
  * @param chart the chart with only its enabled subcharts; `input.values` must include all defaults
  * @param now the current time for templates, in milliseconds since 1970
  */
-export function renderPackage(chart: PackedChart, input: RenderInput, now: number): RenderResult {
+export function renderPackage(chart: ParsedChart, input: RenderInput, now: number): RenderResult {
   try {
     if (chart.kubeVersion && !satisfiesVersionConstraint(chart.kubeVersion, input.kubeVersion))
       throw new ChartRejection(`chart requires kubeVersion: ${chart.kubeVersion}`)
@@ -86,7 +86,7 @@ const partialPattern = /(?:^|\/)_[^/]*$/
 
 /** Runs all template files and returns their output. Templates may change the values. */
 export function runTemplates(
-  chart: PackedChart,
+  chart: ParsedChart,
   { Values, Release }: { readonly Values: GoMap; readonly Release: GoMap },
   kubeVersion: string,
   { budget, ...context }: RunContext & { readonly budget: WorkBudget },
@@ -101,7 +101,7 @@ export function runTemplates(
   for (const file of files) {
     if (partialPattern.test(file.name)) continue
     file.dot['Template'] = { Name: file.name, BasePath: file.basePath }
-    const text = removeNoValueMarkers(run.include(file.name, file.dot))
+    const text = removeMissingValuePlaceholders(run.include(file.name, file.dot))
     // The notes are no manifest, but they must run too, because they can fail.
     if (!file.name.endsWith('NOTES.txt')) outputs.push({ source: file.name, text })
   }
@@ -109,9 +109,9 @@ export function runTemplates(
 }
 
 /** Replaces the version of a chart. A source checkout has another version than the package built from it. */
-function overrideVersion(chart: PackedChart, version = chart.version): PackedChart {
+function overrideVersion(chart: ParsedChart, version = chart.version): ParsedChart {
   if (version === chart.version) return chart
-  return { ...chart, metadata: { ...chart.metadata, Version: version, AppVersion: version } }
+  return { ...chart, chartObject: { ...chart.chartObject, Version: version, AppVersion: version } }
 }
 
 /** Sorts files into Helm's order for parsing and execution: the deepest first, then reverse alphabetical. */
@@ -123,7 +123,7 @@ function compareDeepestFirst(a: SourceFile, b: SourceFile): number {
 
 /** Returns the data that a chart's templates see as `.`, and the template files of it and its subcharts. */
 function prepareTemplateFiles(
-  chart: PackedChart,
+  chart: ParsedChart,
   { parentFolder, values, sharedData }: ChartScope,
 ): { dot: GoMap; files: TemplateFile[] } {
   const isRoot = parentFolder === null
@@ -157,18 +157,20 @@ function prepareTemplateFiles(
 }
 
 /** Copies `.Chart` for one render, with the Go type of its annotations. */
-function copyChartObject(chart: PackedChart): GoMap {
-  const annotations = registerGoTypeName('map[string]string', { ...(chart.metadata['Annotations'] as GoMap) })
-  return { ...(chart.metadata as GoMap), Annotations: annotations }
+function copyChartObject(chart: ParsedChart): GoMap {
+  const annotations = registerGoTypeName('map[string]string', {
+    ...(chart.chartObject['Annotations'] as GoMap),
+  })
+  return { ...(chart.chartObject as GoMap), Annotations: annotations }
 }
 
 const templateCache = new WeakMap<
-  PackedChart['templates'],
+  ParsedChart['templates'],
   { readonly fileNamesKey: string; readonly templateSet: TemplateSet }
 >()
 
 /** Parses a chart's templates again only if the selection of subcharts has changed. */
-function parseTemplatesCached(chart: PackedChart, files: readonly SourceFile[]): TemplateSet {
+function parseTemplatesCached(chart: ParsedChart, files: readonly SourceFile[]): TemplateSet {
   const fileNamesKey = files.map(({ name }) => name).join('\n')
   const cacheEntry = templateCache.get(chart.templates)
   if (cacheEntry?.fileNamesKey === fileNamesKey) return cacheEntry.templateSet

@@ -1,13 +1,17 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { getThoroughValidator, type HelmRejection, rejectUnreadable } from '../catalog/validate.ts'
-import type { PackedChart } from './chart.ts'
-import { explainErrors } from '../catalog/explain-schema-errors.ts'
+import {
+  getAllErrorsValidator,
+  type HelmRejection,
+  findControlCharacterRejection,
+} from '../catalog/validate.ts'
+import type { ParsedChart } from './chart.ts'
+import { explainSchemaErrors } from '../catalog/explain-schema-errors.ts'
 
 // Validates the effective values of a chart package as Helm does: the chart's schema applies to all of them,
 // and the schema of each subchart to that subchart's section.
 
-export function validateWithSubcharts(chart: PackedChart, values: JsonObject): HelmRejection[] {
-  const controlCharacterRejection = rejectUnreadable(values)
+export function validateWithSubcharts(chart: ParsedChart, values: JsonObject): HelmRejection[] {
+  const controlCharacterRejection = findControlCharacterRejection(values)
   if (controlCharacterRejection) return [controlCharacterRejection]
   return validateSection(chart, values, [])
 }
@@ -15,7 +19,7 @@ export function validateWithSubcharts(chart: PackedChart, values: JsonObject): H
 /**
  * Validates the values of one chart, which are at `sectionPath` in the whole values, and of its subcharts.
  */
-function validateSection(chart: PackedChart, values: JsonObject, sectionPath: Path): HelmRejection[] {
+function validateSection(chart: ParsedChart, values: JsonObject, sectionPath: Path): HelmRejection[] {
   const chartRejections = chart.schema ? validateAgainstSchema(chart.schema, values, sectionPath) : []
   const subchartRejections = chart.subcharts.flatMap((subchart) => {
     const subchartValues = values[subchart.name]
@@ -26,8 +30,8 @@ function validateSection(chart: PackedChart, values: JsonObject, sectionPath: Pa
 }
 
 function validateAgainstSchema(schema: JsonObject, values: JsonObject, sectionPath: Path): HelmRejection[] {
-  const allViolations = getThoroughValidator(schema).validate(values)
-  return explainErrors(schema, values, allViolations).map((rejection) => ({
+  const allViolations = getAllErrorsValidator(schema).validate(values)
+  return explainSchemaErrors(schema, values, allViolations).map((rejection) => ({
     ...rejection,
     path: [...sectionPath, ...(rejection.path ?? [])],
   }))

@@ -3,7 +3,7 @@ import { satisfiesVersionRange } from '../../text/go/semver-range.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
-import type { PackedChart, Dependency } from './chart.ts'
+import type { ParsedChart, ChartDependency } from './chart.ts'
 import {
   addMissingValues,
   coalesceChartValues,
@@ -17,21 +17,21 @@ import {
 
 /** A chart with only its enabled subcharts, and its effective values. */
 export interface ResolvedChart {
-  readonly chart: PackedChart
+  readonly chart: ParsedChart
   readonly values: JsonObject
 }
 
 /** In `import-values`, this path stands for the top level of the values. */
 const topLevelPath = '.'
 
-export function resolveChartValues(chart: PackedChart, overrides: JsonObject): ResolvedChart {
+export function resolveChartValues(chart: ParsedChart, overrides: JsonObject): ResolvedChart {
   assertDependenciesExist(chart)
   const resolvedChart = addImportedValues(keepEnabledSubcharts(chart, overrides))
   return { chart: resolvedChart, values: coalesceChartValues(resolvedChart, overrides, 'remove-nulls') }
 }
 
-function assertDependenciesExist(chart: PackedChart): void {
-  const dependencyNames = (chart.requirements ?? []).map(({ name }) => name)
+function assertDependenciesExist(chart: ParsedChart): void {
+  const dependencyNames = (chart.dependencies ?? []).map(({ name }) => name)
   const missingNames = dependencyNames.filter(
     (name) => !chart.subcharts.some((subchart) => subchart.name === name),
   )
@@ -46,8 +46,8 @@ function assertDependenciesExist(chart: PackedChart): void {
  * @param outerValues the user's overrides, together with the defaults of any outer charts
  * @param pathPrefix leads to the values of this chart if it is a subchart: `outer.inner.`
  */
-function keepEnabledSubcharts(chart: PackedChart, outerValues: JsonObject, pathPrefix = ''): PackedChart {
-  const dependencies = chart.requirements
+function keepEnabledSubcharts(chart: ParsedChart, outerValues: JsonObject, pathPrefix = ''): ParsedChart {
+  const dependencies = chart.dependencies
   if (!dependencies) return chart
   const subcharts = applyAliases(chart.subcharts, dependencies)
   const values = coalesceChartValues({ ...chart, subcharts }, outerValues, 'remove-nulls')
@@ -58,7 +58,7 @@ function keepEnabledSubcharts(chart: PackedChart, outerValues: JsonObject, pathP
   const enabledSubcharts = subcharts.filter(({ name }) => !disabledNames.has(name))
   return {
     ...chart,
-    requirements: dependencies.filter((dependency) => !disabledNames.has(getAliasOrName(dependency))),
+    dependencies: dependencies.filter((dependency) => !disabledNames.has(getAliasOrName(dependency))),
     subcharts: enabledSubcharts.map((subchart) =>
       keepEnabledSubcharts(subchart, values, `${pathPrefix}${subchart.name}.`),
     ),
@@ -67,10 +67,10 @@ function keepEnabledSubcharts(chart: PackedChart, outerValues: JsonObject, pathP
 
 /** Returns the subcharts that no dependency matches, and then one renamed subchart for each dependency. */
 function applyAliases(
-  subcharts: readonly PackedChart[],
-  dependencies: readonly Dependency[],
-): readonly PackedChart[] {
-  const listedSubcharts: PackedChart[] = []
+  subcharts: readonly ParsedChart[],
+  dependencies: readonly ChartDependency[],
+): readonly ParsedChart[] {
+  const listedSubcharts: ParsedChart[] = []
   for (const dependency of dependencies) {
     const subchart = subcharts.find((candidate) => matchesDependency(candidate, dependency))
     if (subchart) listedSubcharts.push(renameChart(subchart, getAliasOrName(dependency)))
@@ -81,11 +81,11 @@ function applyAliases(
   return [...unlistedSubcharts, ...listedSubcharts]
 }
 
-function renameChart(chart: PackedChart, name: string): PackedChart {
-  return { ...chart, name, metadata: { ...chart.metadata, Name: name } }
+function renameChart(chart: ParsedChart, name: string): ParsedChart {
+  return { ...chart, name, chartObject: { ...chart.chartObject, Name: name } }
 }
 
-function matchesDependency(subchart: PackedChart, dependency: Dependency): boolean {
+function matchesDependency(subchart: ParsedChart, dependency: ChartDependency): boolean {
   return subchart.name === dependency.name && satisfiesVersionConstraint(dependency.version, subchart.version)
 }
 
@@ -107,7 +107,7 @@ export function satisfiesVersionConstraint(range: string, version: string): bool
  * Without one, its tags decide.
  */
 export function isSubchartEnabled(
-  { condition, tags }: Pick<Dependency, 'condition' | 'tags'>,
+  { condition, tags }: Pick<ChartDependency, 'condition' | 'tags'>,
   values: JsonObject,
   pathPrefix = '',
 ): boolean {
@@ -127,12 +127,12 @@ export function isSubchartEnabled(
 /**
  * Adds to each chart's defaults what it takes from its subcharts with `import-values`. Its own values win.
  */
-function addImportedValues(chart: PackedChart): PackedChart {
+function addImportedValues(chart: ParsedChart): ParsedChart {
   // The subcharts come first, because a chart may import what they have imported.
   const subcharts = chart.subcharts.map(addImportedValues)
-  if (!chart.requirements) return { ...chart, subcharts }
+  if (!chart.dependencies) return { ...chart, subcharts }
   const defaults = coalesceChartValues({ ...chart, subcharts }, {}, 'keep-nulls')
-  addMissingValues(defaults, collectImportedValues(chart.requirements, defaults), 'keep-nulls')
+  addMissingValues(defaults, collectImportedValues(chart.dependencies, defaults), 'keep-nulls')
   return { ...chart, subcharts, values: defaults }
 }
 
@@ -140,7 +140,7 @@ function addImportedValues(chart: PackedChart): PackedChart {
  * Copies each imported map from its subchart's section to its path in the parent. The first import of a key
  * wins.
  */
-function collectImportedValues(dependencies: readonly Dependency[], defaults: JsonObject): JsonObject {
+function collectImportedValues(dependencies: readonly ChartDependency[], defaults: JsonObject): JsonObject {
   const importedValues: MutableValues = {}
   for (const dependency of dependencies) {
     for (const entry of dependency.importValues) {
@@ -155,7 +155,7 @@ function collectImportedValues(dependencies: readonly Dependency[], defaults: Js
   return importedValues
 }
 
-function getAliasOrName({ alias, name }: Dependency): string {
+function getAliasOrName({ alias, name }: ChartDependency): string {
   return alias || name
 }
 

@@ -1,6 +1,6 @@
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Release } from '../../config.ts'
-import type { FastEncodings } from '../../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../../text/go/encodings.ts'
 import type { HelmErrorKind } from '../../text/go/helm-error.ts'
 import type { JsonObject } from '../../text/json.ts'
 
@@ -31,7 +31,7 @@ export interface RenderInput {
    */
   readonly templatesVersion?: string | undefined
   /** Replaces the built-in encoding and hash functions with faster ones, such as those of Node.js. */
-  readonly encodings?: FastEncodings | undefined
+  readonly encodings?: ChartRenderEncoders | undefined
   /**
    * Lets the chart leave `config.yaml` and its hash empty. It is set when many renders are only compared with
    * each other, to find out which setting affects which field.

@@ -1,7 +1,7 @@
 import type { DeploymentStrategy } from 'kubernetes-types/apps/v1'
 import type { ServicePort, Container, EnvVar, Probe, Volume, VolumeMount } from 'kubernetes-types/core/v1'
 import type { PolicyRule } from 'kubernetes-types/rbac/v1'
-import { builtInEncodings, type FastEncodings } from '../../text/go/encodings.ts'
+import { portableRenderEncoders, type ChartRenderEncoders } from '../../text/go/encodings.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import type { JsonObject, Json } from '../../text/json.ts'
 export { HelmError, type HelmErrorKind } from '../../text/go/helm-error.ts'
@@ -74,7 +74,7 @@ interface TemplateData {
 /** The data and the functions that a template gets. */
 export interface TemplateContext extends TemplateData {
   /** The functions for Base64 and hashes. */
-  readonly encodings: FastEncodings
+  readonly encodings: ChartRenderEncoders
   /**
    * Reads `.Values.a.b.c` by a dotted path of fixed keys (never a user's key, which may contain dots). A
    * missing or null leaf is `undefined`; a missing or null parent throws the same template error as Go.
@@ -128,7 +128,7 @@ function copyWithValue(node: Json | undefined, keys: readonly string[], value: J
 
 interface ContextInput extends TemplateData {
   /** The default is the built-in encodings. */
-  readonly encodings?: FastEncodings | undefined
+  readonly encodings?: ChartRenderEncoders | undefined
 }
 
 /**
@@ -138,7 +138,7 @@ export function createContext(input: ContextInput): TemplateContext {
   let values = input.values
   const context: TemplateContext = {
     ...input,
-    encodings: input.encodings ?? builtInEncodings,
+    encodings: input.encodings ?? portableRenderEncoders,
     get values() {
       return values
     },

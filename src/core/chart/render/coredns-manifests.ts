@@ -3,21 +3,21 @@ import { quoteGoString } from '../../text/go/template/printf.ts'
 import { toYaml } from '../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import type { TemplateContext } from './context.ts'
-import { indentEveryLine, parseBlockScalars } from './literals.ts'
+import { indentEveryLine, readAsBlockScalars } from './literals.ts'
 
 // Charts up to 0.25 store the manifests of CoreDNS as text in a ConfigMap, and the control plane applies them
 // inside the virtual cluster. This file reproduces that text byte for byte.
 
 /** The ways in which the CoreDNS manifests differ between chart versions. */
-export interface CoreDnsShape {
+export interface CoreDnsVariant {
   /** The value of the label `k8s-app` on its objects. */
-  readonly label: string
+  readonly k8sAppLabel: string
   /**
    * The keys below `controlPlane.coredns.deployment`, such as `affinity`, that are copied into the pod spec.
    */
-  readonly scheduling: readonly string[]
+  readonly schedulingKeys: readonly string[]
   /** Writes the DNS zones that CoreDNS serves besides `cluster.local`, each with a leading space. */
-  zones(context: TemplateContext): string
+  formatExtraDnsZones(context: TemplateContext): string
 }
 
 interface Probe {
@@ -41,17 +41,17 @@ const readinessProbe: Probe = { path: '/ready', port: 8181, delaySeconds: 0, per
  * The chart prints each text, indented, below `key: |-`, and Helm reads it back as YAML. That can change its
  * white space, so we take the same two steps.
  */
-export function buildCoreDnsConfigData(context: TemplateContext, variant: CoreDnsShape): JsonObject {
+export function buildCoreDnsConfigData(context: TemplateContext, variant: CoreDnsVariant): JsonObject {
   const customManifests = context.getValue('controlPlane.coredns.overwriteManifests')
   if (isTruthyInGo(customManifests)) {
-    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, toGoStringOrEmpty(customManifests)) })
+    return readAsBlockScalars({ [manifestsKey]: indentEveryLine(2, toGoStringOrEmpty(customManifests)) })
   }
   if (!isEmbedded(context)) {
-    return parseBlockScalars({
+    return readAsBlockScalars({
       [manifestsKey]: indentEveryLine(2, formatDeployedManifests(context, variant)),
     })
   }
-  return parseBlockScalars({
+  return readAsBlockScalars({
     Corefile: formatCorefile(context, variant),
     [manifestsKey]: indentEveryLine(2, formatEmbeddedManifests(context, variant)),
   })
@@ -62,19 +62,19 @@ function isEmbedded(context: TemplateContext): boolean {
 }
 
 /** Writes the manifests for CoreDNS that runs in pods of its own. */
-function formatDeployedManifests(context: TemplateContext, variant: CoreDnsShape): string {
+function formatDeployedManifests(context: TemplateContext, variant: CoreDnsVariant): string {
   return [
     serviceAccountYaml,
     clusterRoleYaml,
     clusterRoleBindingYaml,
     formatConfigMap(context, variant),
     formatDeployment(context, variant),
-    formatService(context, { label: variant.label, hasOwnPods: true }),
+    formatService(context, { label: variant.k8sAppLabel, hasOwnPods: true }),
   ].join('\n---\n')
 }
 
 /** Writes the manifests for CoreDNS that runs inside the control plane. */
-function formatEmbeddedManifests(context: TemplateContext, variant: CoreDnsShape): string {
+function formatEmbeddedManifests(context: TemplateContext, variant: CoreDnsVariant): string {
   return `apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -83,11 +83,11 @@ metadata:
 data:
   NodeHosts: ""
 ---
-${formatService(context, { label: variant.label, hasOwnPods: false })}`
+${formatService(context, { label: variant.k8sAppLabel, hasOwnPods: false })}`
 }
 
 /** Returns the virtual cluster's domain after a space, or '' if it is the default. */
-export function formatClusterZone(context: TemplateContext): string {
+export function formatClusterDnsZone(context: TemplateContext): string {
   const domain = context.getValue('networking.advanced.clusterDomain')
   return isTruthyInGo(domain) && domain !== 'cluster.local' ? ` ${toGoStringOrEmpty(domain)}` : ''
 }
@@ -163,13 +163,13 @@ function formatImage(context: TemplateContext): string {
  * Writes the text below `Corefile: |-` with the indentation of the chart's template `vcluster.corefile`, in
  * templates/_coredns.tpl. The empty line before the import has no spaces.
  */
-function formatCorefile(context: TemplateContext, variant: CoreDnsShape): string {
+function formatCorefile(context: TemplateContext, variant: CoreDnsVariant): string {
   const customCorefile = context.getValue('controlPlane.coredns.overwriteConfig')
   if (isTruthyInGo(customCorefile)) return indentEveryLine(8, toGoStringOrEmpty(customCorefile))
   const needsVclusterPlugin = isEmbedded(context) && isTruthyInGo(context.getValue('networking.resolveDNS'))
   const pluginLine = needsVclusterPlugin ? '\n      vcluster' : ''
   const rewriteLine = formatNodeRewrite(context)
-  const extraZones = variant.zones(context)
+  const extraZones = variant.formatExtraDnsZones(context)
   const kubeconfigLine = isEmbedded(context) ? '\n          kubeconfig /data/vcluster/admin.conf' : ''
   const hostFallbackZone = fallsBackToHostDns(context) ? 'cluster.local ' : ''
   return `  .:1053 {
@@ -231,9 +231,9 @@ const volumesYaml = `
             name: coredns-custom
             optional: true`
 
-function formatDeployment(context: TemplateContext, { label, scheduling }: CoreDnsShape): string {
+function formatDeployment(context: TemplateContext, { k8sAppLabel, schedulingKeys }: CoreDnsVariant): string {
   const getSetting = (path: string): Json | undefined => context.getValue(`${deploymentSection}.${path}`)
-  const schedulingYaml = scheduling
+  const schedulingYaml = schedulingKeys
     .map((key) => formatFieldIfSet(key, getSetting(key), { indent: 6 }))
     .join('')
   const annotations = formatFieldIfSet('annotations', getSetting('annotations'), { indent: 2 })
@@ -247,7 +247,7 @@ metadata:
   name: coredns
   namespace: kube-system${annotations}
   labels:
-    k8s-app: ${label}
+    k8s-app: ${k8sAppLabel}
     kubernetes.io/name: "CoreDNS"${extraLabels}
 spec:
   replicas: ${toGoStringOrEmpty(getSetting('replicas'))}
@@ -257,11 +257,11 @@ spec:
       maxUnavailable: 1
   selector:
     matchLabels:
-      k8s-app: ${label}
+      k8s-app: ${k8sAppLabel}
   template:
     metadata:${podAnnotations}
       labels:
-        k8s-app: ${label}${extraPodLabels}
+        k8s-app: ${k8sAppLabel}${extraPodLabels}
     spec:
       priorityClassName: ${formatPriorityClass(context)}
       serviceAccountName: coredns
@@ -372,7 +372,7 @@ subjects:
     name: coredns
     namespace: kube-system`
 
-const formatConfigMap = (context: TemplateContext, variant: CoreDnsShape): string => `apiVersion: v1
+const formatConfigMap = (context: TemplateContext, variant: CoreDnsVariant): string => `apiVersion: v1
 kind: ConfigMap
 metadata:
   name: coredns

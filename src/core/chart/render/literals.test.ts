@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import { parseBlockScalars } from './literals.ts'
+import { readAsBlockScalars } from './literals.ts'
 
 it.each<[Record<string, string>, JsonObject]>([
   [{ a: '  x\n  y' }, { a: 'x\ny' }],
@@ -20,9 +20,9 @@ it.each<[Record<string, string>, JsonObject]>([
   [{ a: '  x\r\n  y' }, { a: 'x\ny' }],
   [{ a: '  # x' }, { a: '# x' }],
 ])('reads %j as %j', (texts, expected) => {
-  expect(parseBlockScalars(texts)).toEqual(expected)
+  expect(readAsBlockScalars(texts)).toEqual(expected)
 })
 
 it.each(['    x\n  y', '  x\r- y', '  \u0001'])('rejects %j', (text) => {
-  expect(() => parseBlockScalars({ a: text })).toThrow(expect.objectContaining({ kind: 'manifest' }))
+  expect(() => readAsBlockScalars({ a: text })).toThrow(expect.objectContaining({ kind: 'manifest' }))
 })

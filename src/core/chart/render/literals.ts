@@ -17,7 +17,7 @@ const trailingLineBreaksPattern = /\n+$/
  * the last line breaks: `{a: '  x\n    y\n'}` gives `{a: 'x\n  y'}`.
  * @throws HelmError if the result is not valid YAML, as when a line is indented less than the first
  */
-export function parseBlockScalars(textsByKey: Readonly<Record<string, string>>): JsonObject {
+export function readAsBlockScalars(textsByKey: Readonly<Record<string, string>>): JsonObject {
   return readWithoutYamlParser(textsByKey) ?? readWithYamlParser(textsByKey)
 }
 

@@ -16,9 +16,9 @@ import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import type { ChartSetting, ChartSettingType } from '../catalog/schema.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { loadVersion } from '../load-version.ts'
+import { loadChartOfMinor } from '../load-version.ts'
 import { renderValues, type RenderValuesResult } from '../render-values.ts'
-import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coalesce.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
@@ -115,7 +115,7 @@ const isPlain = (result: RenderValuesResult): boolean =>
     : result.kind !== 'values' && result.message !== ''
 
 describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor) => {
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   if (!version) throw new Error(`no chart ${minor}`)
   const { catalog } = version
   const { defaults } = catalog
@@ -125,7 +125,7 @@ describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor
   const switches = fields.filter(({ path, default: given }) => path.at(-1) === 'enabled' && given === false)
   const switchOn = constantFrom(...switches).chain((field) => write(field, constant(true)))
   const overrides = array(oneof(edit, edit, switchOn), { minLength: 1, maxLength: 12 }).map((edits) =>
-    edits.reduce((all, object) => coalesceValues(all, object)),
+    edits.reduce((all, object) => computeEffectiveValues(all, object)),
   )
   const release = { name: 'a', namespace: 'b', isUpgrade: false }
 
@@ -133,7 +133,7 @@ describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor
     let rendered = 0
     assert(
       property(overrides, constantFrom('1.26', 'v1.31.1', '1.35'), (given, kubeVersion) => {
-        const result = renderValues(version, { text: JSON.stringify(given), release, kubeVersion })
+        const result = renderValues(version, { textOrValues: JSON.stringify(given), release, kubeVersion })
         expect(isPlain(result)).toBe(true)
         if (result.ok) rendered++
       }),
@@ -145,11 +145,11 @@ describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor
   test('has the same result after minimising and writing the values', () => {
     assert(
       property(overrides, (input) => {
-        const effective = coalesceValues(defaults, input)
+        const effective = computeEffectiveValues(defaults, input)
         const least = minimiseOverrides(defaults, input)
-        expect(coalesceValues(defaults, least)).toEqual(effective)
+        expect(computeEffectiveValues(defaults, least)).toEqual(effective)
         const read = readValues(dumpValuesYaml(catalog, least))
-        expect(read.ok && coalesceValues(defaults, read.values)).toEqual(effective)
+        expect(read.ok && computeEffectiveValues(defaults, read.values)).toEqual(effective)
       }),
       { numRuns: runsOf(60) },
     )

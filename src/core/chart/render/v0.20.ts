@@ -4,8 +4,10 @@ import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as nextMinorChart } from './v0.21.ts'
 import { whenTruthy } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
-import type { ComponentTag } from './templates/component-containers.ts'
-import { createComponentContainers } from './templates/component-containers.ts'
+import {
+  type ChooseComponentImageTag,
+  createComponentContainersBuilder,
+} from './templates/component-containers.ts'
 import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 
 // The templates of vCluster chart 0.20, written as their differences from chart 0.21.
@@ -65,7 +67,7 @@ const defaultKubernetesTag = 'v1.30.2'
 /**
  * Returns a component's image tag. The distribution's version is used only if the tag is the chart's default.
  */
-const chooseComponentTag: ComponentTag = (context, component) => {
+const chooseComponentTag: ChooseComponentImageTag = (context, component) => {
   const version = context.getValue('controlPlane.distro.k8s.version')
   const configuredTag = context.getValue(`controlPlane.distro.k8s.${component}.image.tag`)
   return toGoStringOrEmpty(
@@ -77,7 +79,7 @@ const chooseComponentTag: ComponentTag = (context, component) => {
 const workloadParts = {
   chooseWorkloadKind: (context) =>
     context.versionSpecific.isVolumeClaimEnabled(context) ? 'StatefulSet' : 'Deployment',
-  buildKubernetesInitContainers: createComponentContainers(chooseComponentTag),
+  buildKubernetesInitContainers: createComponentContainersBuilder(chooseComponentTag),
   // The label `release` has no quotes in the control plane's selector, on its pods, and in deployed etcd.
   placesWithUnquotedReleaseName: ['selector', 'pods', 'etcd'],
 } satisfies Partial<WorkloadParts>
@@ -85,10 +87,10 @@ const workloadParts = {
 export const chart = deriveOlderChart(nextMinorChart, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
-      label: 'kube-dns',
-      scheduling: ['topologySpreadConstraints'],
+      k8sAppLabel: 'kube-dns',
+      schedulingKeys: ['topologySpreadConstraints'],
       // CoreDNS serves only `cluster.local`, whatever the cluster domain is.
-      zones: () => '',
+      formatExtraDnsZones: () => '',
     }),
   },
   versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },

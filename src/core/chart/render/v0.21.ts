@@ -36,10 +36,10 @@ export const chart = deriveOlderChart(newerChart, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
       // Only this label differs from chart 0.22, where it is `vcluster-kube-dns`.
-      label: 'kube-dns',
-      scheduling: ['affinity', 'tolerations', 'topologySpreadConstraints'],
+      k8sAppLabel: 'kube-dns',
+      schedulingKeys: ['affinity', 'tolerations', 'topologySpreadConstraints'],
       // CoreDNS serves no DNS zone besides `cluster.local`.
-      zones: () => '',
+      formatExtraDnsZones: () => '',
     }),
   },
   versionSpecific: {

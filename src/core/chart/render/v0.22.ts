@@ -1,5 +1,8 @@
 import { deriveOlderChart } from './context.ts'
-import { createComponentContainers, preferHostVersionToDefaultTag } from './templates/component-containers.ts'
+import {
+  createComponentContainersBuilder,
+  preferHostVersionToDefaultTag,
+} from './templates/component-containers.ts'
 import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { chart as newerChart } from './v0.23.ts'
@@ -26,16 +29,16 @@ const chooseImageTag = preferHostVersionToDefaultTag('v1.31.1')
 export const chart = deriveOlderChart(newerChart, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
-      label: 'vcluster-kube-dns',
-      scheduling: ['affinity', 'tolerations', 'topologySpreadConstraints'],
+      k8sAppLabel: 'vcluster-kube-dns',
+      schedulingKeys: ['affinity', 'tolerations', 'topologySpreadConstraints'],
       // Unlike in chart 0.23, CoreDNS serves no DNS zone besides `cluster.local`, whatever the cluster domain
       // is.
-      zones: () => '',
+      formatExtraDnsZones: () => '',
     }),
   },
   versionSpecific: {
     clusterRoleRules,
     conditionsNeedingClusterRole,
-    buildKubernetesInitContainers: createComponentContainers(chooseImageTag),
+    buildKubernetesInitContainers: createComponentContainersBuilder(chooseImageTag),
   },
 })

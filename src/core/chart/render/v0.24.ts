@@ -1,5 +1,8 @@
 import { deriveOlderChart } from './context.ts'
-import { createComponentContainers, preferHostVersionToDefaultTag } from './templates/component-containers.ts'
+import {
+  createComponentContainersBuilder,
+  preferHostVersionToDefaultTag,
+} from './templates/component-containers.ts'
 import { createEgressPolicyTemplate } from './templates/egress-policies.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
@@ -40,6 +43,6 @@ export const chart = deriveOlderChart(newerChart, {
     // Chart 0.25 also has `etcd.external`.
     backingStores: ['etcd.embedded', 'etcd.deploy', 'database.embedded', 'database.external'],
     // Each Kubernetes component has its own image, whereas chart 0.25 has one image for all of them.
-    buildKubernetesInitContainers: createComponentContainers(chooseImageTag),
+    buildKubernetesInitContainers: createComponentContainersBuilder(chooseImageTag),
   },
 })

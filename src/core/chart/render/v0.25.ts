@@ -2,7 +2,7 @@ import type { Probe } from 'kubernetes-types/core/v1'
 import { isTruthyInGo, toGoStringOrEmpty } from '../../text/go/print.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'
 import { type TemplateContext, deriveOlderChart } from './context.ts'
-import { formatClusterZone } from './coredns-manifests.ts'
+import { formatClusterDnsZone } from './coredns-manifests.ts'
 import { hasSeveralReplicas, whenTruthy, alwaysTrue, whenAll } from './templates/conditions.ts'
 import { k8sDistro } from './templates/container.ts'
 import {
@@ -80,9 +80,9 @@ export const chart = deriveOlderChart(newerChart, {
   templates: {
     // Chart 0.26 no longer has this ConfigMap, or the volume and mount for it that are added below.
     'coredns-configmap.yaml': createCoreDnsTemplate({
-      label: 'vcluster-kube-dns',
-      scheduling: ['affinity', 'tolerations', 'topologySpreadConstraints'],
-      zones: formatClusterZone,
+      k8sAppLabel: 'vcluster-kube-dns',
+      schedulingKeys: ['affinity', 'tolerations', 'topologySpreadConstraints'],
+      formatExtraDnsZones: formatClusterDnsZone,
     }),
   },
   versionSpecific: {

@@ -5,7 +5,7 @@ import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { fullCoreResourceRules } from './templates/role-rules.ts'
 import { buildSleepModeWakePorts } from './templates/services.ts'
-import { createCustomResourceRules } from './templates/shared-rules.ts'
+import { grantCustomResourceRules } from './templates/shared-rules.ts'
 import { chart as newerChart } from './v0.27.ts'
 import { buildKonnectivityPorts } from './v0.30.ts'
 
@@ -34,7 +34,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
     buildPolicyRule(externalSecretsApiGroup, ['secretstores'], rbacVerbs.all),
   ),
   // In chart 0.26, the key of a custom resource has no `/version` suffix to remove.
-  customResources: createCustomResourceRules('sync.toHost.customResources', rbacVerbs.all, {
+  customResources: grantCustomResourceRules('sync.toHost.customResources', rbacVerbs.all, {
     hasVersionSuffix: false,
   }),
 })
@@ -45,7 +45,7 @@ const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRule
     whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.clusterStores.enabled`)),
     buildPolicyRule(externalSecretsApiGroup, ['clustersecretstores'], rbacVerbs.getListWatch),
   ),
-  customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch, {
+  customResources: grantCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch, {
     hasVersionSuffix: false,
   }),
 })

@@ -1,5 +1,5 @@
 import { deriveOlderChart } from './context.ts'
-import { validateExportKubeConfig, createRemovedSettingsCheck } from './templates/checks.ts'
+import { validateExportKubeConfig, createRemovedSettingsValidator } from './templates/checks.ts'
 import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
@@ -50,7 +50,7 @@ const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.con
 })
 
 // Of these settings, chart 0.37 rejects only `deploy.volumeSnapshotController`.
-const rejectSnapshotSettings = createRemovedSettingsCheck(
+const rejectSnapshotSettings = createRemovedSettingsValidator(
   'sync.toHost.volumeSnapshots',
   'sync.toHost.volumeSnapshotContents',
   'sync.fromHost.volumeSnapshotClasses',

@@ -10,14 +10,14 @@ import { isSameJson, getAtPath } from '../../text/values/tree.ts'
  * Runs the trial for one setting. Returns null if the chart does not render, or if the limit of trials for
  * the whole values file is reached.
  */
-export interface SettingProbe {
+export interface SettingTrialRunner {
   (settingPath: Path): TrialOutcome | null
-  readonly isSpent: () => boolean
+  readonly isLimitReached: () => boolean
 }
 
 export interface TrialOutcome {
   readonly objects: readonly JsonObject[]
-  readonly faults: RejectionsById
+  readonly rejectionsById: RejectionsById
 }
 
 type RejectionsById = ReadonlyMap<string, readonly ApiServerRejection[]>
@@ -30,7 +30,7 @@ interface CauseSearchInput {
   readonly releaseName: string
   /** The rejections before any setting is removed. */
   readonly rejectionsById: RejectionsById
-  readonly runTrial: SettingProbe
+  readonly runTrial: SettingTrialRunner
 }
 
 /**
@@ -73,7 +73,7 @@ export function findCausingSetting(rejection: ApiServerRejection, input: CauseSe
   const likelySettings = sortByLikelihood(input.allSettings).slice(0, maxLikelySettingCount)
   const provenCause = likelySettings.find((setting) => tryRemoving(setting) === 'object-corrected')
   if (provenCause) return provenCause.path
-  if (input.runTrial.isSpent()) {
+  if (input.runTrial.isLimitReached()) {
     const [bestGuess] = likelySettings
     return bestGuess?.path ?? null
   }
@@ -125,7 +125,7 @@ function createRemovalTester(
   rejection: ApiServerRejection,
   { rejectionsById, runTrial }: CauseSearchInput,
 ): TryRemovingSetting {
-  const rejectionId = identifyFault(rejection)
+  const rejectionId = formatRejectionId(rejection)
   const objectId = formatObjectId(rejection.object)
   const countRejections = (rejections: RejectionsById): number => rejections.get(rejectionId)?.length ?? 0
   const countBefore = countRejections(rejectionsById)
@@ -134,7 +134,7 @@ function createRemovalTester(
     if (remainingTrialCount === 0) return 'none'
     remainingTrialCount -= 1
     const outcome = runTrial(setting.path)
-    if (!outcome || countRejections(outcome.faults) >= countBefore) return 'none'
+    if (!outcome || countRejections(outcome.rejectionsById) >= countBefore) return 'none'
     const isObjectStillRendered = outcome.objects.some((object) => formatObjectId(object) === objectId)
     return isObjectStillRendered ? 'object-corrected' : 'object-removed'
   }
@@ -194,7 +194,7 @@ function countCommonLastKeys(path: Path, otherPath: Path): number {
  * Returns an ID by which a rejection is recognized in a trial. It leaves out the positions in lists, which
  * change when an item is removed.
  */
-export function identifyFault({ object, path, reason }: ApiServerRejection): string {
+export function formatRejectionId({ object, path, reason }: ApiServerRejection): string {
   return JSON.stringify([formatObjectId(object), omitListIndices(path), reason])
 }
 

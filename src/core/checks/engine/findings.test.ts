@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import { paths } from '../../cluster/topology/paths.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import { type StatedClusterFacts, type Release, defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { buildRuleInput } from '../rule-input.ts'
 import { setAtPath } from '../../text/values/tree.ts'
 import { runRules } from './findings.ts'
@@ -22,7 +22,7 @@ async function run(
   overrides: JsonObject,
   { chart = '0.36', release, cluster }: Setup = {},
 ): Promise<readonly Finding[]> {
-  const version = await loadVersion(chart, cluster?.previous?.chart)
+  const version = await loadChartOfMinor(chart, cluster?.previous?.chart)
   if (!version) throw new Error(`no facts for ${chart}`)
   const config = {
     ...defaultConfig,
@@ -114,7 +114,7 @@ test('hides findings that depend on the store if several are enabled', async () 
 })
 
 test('hides advice about high availability for SQLite with several replicas', async () => {
-  const overrides = setAtPath(replicas(3), paths.leaseDuration, 30)
+  const overrides = setAtPath(replicas(3), valuePaths.leaseDuration, 30)
   const found = await ids(overrides)
   expect(found).toContain('ha-sqlite-replicas')
   for (const id of ['cp-antiaffinity-missing', 'pdb-missing', 'coredns-single', 'ha-lease-order'])
@@ -202,7 +202,7 @@ const anything: fc.Arbitrary<Json> = fc.letrec<{ json: Json }>((tie) => ({
   ),
 })).json
 const place = fc.constantFrom(
-  ...Object.values(paths),
+  ...Object.values(valuePaths),
   ['controlPlane'],
   ['sync'],
   ['policies', 'resourceQuota'],
@@ -245,7 +245,7 @@ describe('a larger volume claim', () => {
     ['for a known virtual cluster', { cluster: { previous } }, 'confirm'],
   ]
   test.each(setups)('%s', async (_, { release, cluster }, kind) => {
-    const version = await loadVersion('0.36')
+    const version = await loadChartOfMinor('0.36')
     if (!version) throw new Error('no such version')
     const config = {
       ...defaultConfig,

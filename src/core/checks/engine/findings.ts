@@ -1,13 +1,13 @@
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
-import { impliedValues } from '../../cluster/topology/without-host.ts'
+import { valuesImpliedByDeploymentMode } from '../../cluster/topology/without-host.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { findPlaceholderPaths, removePlaceholders } from '../../text/values/placeholders.ts'
-import { checkSafeFixes } from './fix-results.ts'
+import { downgradeHarmfulFixes } from './fix-results.ts'
 import { rules } from '../rules/index.ts'
 import { removeRedundantFindings } from './redundant.ts'
 import type { Finding, Fix, RunningClusterValues, Rule, RuleContext, RuleInput } from './rule.ts'
@@ -47,7 +47,7 @@ function buildRuleContext(input: RuleInput): RuleContext {
   const literalInput = placeholderPaths.length > 0 ? resetPlaceholdersToDefaults(input) : input
   // Standalone and Docker set some values themselves, such as `privateNodes.enabled`.
   const values = input.deploymentMode
-    ? coalesceValues(literalInput.values, impliedValues)
+    ? computeEffectiveValues(literalInput.values, valuesImpliedByDeploymentMode)
     : literalInput.values
   return {
     ...literalInput,
@@ -71,7 +71,7 @@ function isRenderedByChart(path: Path): boolean {
 function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
   const { catalog } = input
   const overrides = removePlaceholders(input.overrides, { shouldKeepListItems: true })
-  const values = coalesceValues(catalog.defaults, overrides)
+  const values = computeEffectiveValues(catalog.defaults, overrides)
   return {
     // This is only a fallback. If the input has its own `overridesAsWritten`, the next line replaces it.
     overridesAsWritten: input.overrides,
@@ -86,7 +86,7 @@ function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
 function buildRunningClusterValues({ cluster, catalog }: RuleInput): RunningClusterValues | null {
   const runningRelease = cluster.previous
   if (!runningRelease) return null
-  const values = coalesceValues(catalog.defaults, runningRelease.values)
+  const values = computeEffectiveValues(catalog.defaults, runningRelease.values)
   return {
     chartMinor: parseMinorNumber(runningRelease.chart) ?? 0,
     values,
@@ -137,7 +137,7 @@ function holdsDespitePlaceholders({ rule: ruleId, paths }: Finding, placeholderP
     const mayBePlaceholderKey = placeholderCharacterPattern.test(keyPath.join(''))
     if (!mayBePlaceholderKey) return true
   }
-  return !paths.some((path) => placeholderPaths.overlaps(path))
+  return !paths.some((path) => placeholderPaths.hasPathAncestorOrDescendant(path))
 }
 
 /** Removes the findings that others make redundant, and those about a backing store that we cannot know. */
@@ -170,7 +170,7 @@ function verifyFixes(
     judgedFindings.some(({ rule }) => rule === legacyValuesFormatRule.id)
   if (hasLegacyFormat) return judgedFindings.map(requireConfirmationForAllFixes)
   const adaptedFindings = adaptFixesToRunningCluster(judgedFindings, context)
-  return checkSafeFixes(adaptedFindings, context)
+  return downgradeHarmfulFixes(adaptedFindings, context)
 }
 
 function judgeFixesByEdits(finding: Finding, context: RuleContext, placeholderPaths: PathSet): Finding {
@@ -182,7 +182,7 @@ function judgeFixesByEdits(finding: Finding, context: RuleContext, placeholderPa
 
 function canApplyFix({ patch }: Fix, context: RuleContext, placeholderPaths: PathSet): boolean {
   const { edits = [] } = patch
-  const overwritesPlaceholder = edits.some(({ path }) => placeholderPaths.overlaps(path))
+  const overwritesPlaceholder = edits.some(({ path }) => placeholderPaths.hasPathAncestorOrDescendant(path))
   if (overwritesPlaceholder) return false
   const movesIntoDisabledSection = Boolean(findDisabledMoveTarget(context, edits))
   return !movesIntoDisabledSection

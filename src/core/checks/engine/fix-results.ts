@@ -27,7 +27,10 @@ interface FixBatch {
  * setting to another component, may override values that we cannot read, removes a rendered object, or adds
  * one that exists already.
  */
-export function checkSafeFixes(findings: readonly Finding[], context: RuleContext): readonly Finding[] {
+export function downgradeHarmfulFixes(
+  findings: readonly Finding[],
+  context: RuleContext,
+): readonly Finding[] {
   const candidates = listFixesToVerify(findings)
   const harmfulFixes = new Set([
     ...candidates.filter(
@@ -91,7 +94,9 @@ function mayOverrideUnreadableValue(fix: Fix, context: RuleContext): boolean {
   const fileValues = context.overridesAsWritten ?? context.overrides
   const fixedFileValues = listEdits(fix).reduce(applyEditToValues, fileValues)
   const addedSettings = diffValues(fileValues, fixedFileValues).filter(({ before }) => before === undefined)
-  return addedSettings.some(({ path }) => !isInsideList(fileValues, path) && unreadablePathSet.overlaps(path))
+  return addedSettings.some(
+    ({ path }) => !isInsideList(fileValues, path) && unreadablePathSet.hasPathAncestorOrDescendant(path),
+  )
 }
 
 function isInsideList(values: JsonObject, path: Path): boolean {
@@ -108,7 +113,9 @@ function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
   const batches: FixBatch[] = []
   for (const fix of fixes) {
     const fixPaths = listEdits(fix).map(({ path }) => path)
-    let batch = batches.find(({ editedPaths }) => !fixPaths.some((path) => editedPaths.overlaps(path)))
+    let batch = batches.find(
+      ({ editedPaths }) => !fixPaths.some((path) => editedPaths.hasPathAncestorOrDescendant(path)),
+    )
     if (!batch) {
       batch = { fixes: [], editedPaths: new PathSet() }
       batches.push(batch)

@@ -5,7 +5,7 @@ import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/res
 import { defaultConfig, type Edit } from '../../config.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import { findUnmatchedValues, pickEditedBranches, type UnmatchedValue } from './edited-values.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
@@ -63,7 +63,7 @@ function isHarmlessRemoval(
   finding: Finding,
   context: RuleContext,
 ): boolean {
-  if (isPlaceholder(removal.value)) return false
+  if (hasExternalPlaceholder(removal.value)) return false
   return (
     changesOnlySpelling(removal) ||
     addsOnlyQuotes(removal, context) ||
@@ -130,7 +130,7 @@ function isObsoleteWithoutEffect(
 ): boolean {
   if (supportsSetting(catalog, path)) return false
   return migrateValues(oldOverrides, catalog).moves.some((move) => {
-    const hasReplacement = move.to.length > 0
+    const hasReplacement = move.newPaths.length > 0
     return !hasReplacement && move.edits.some((edit) => isPathPrefix(edit.path, path))
   })
 }

@@ -1,4 +1,4 @@
-import { paths } from '../../cluster/topology/paths.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import { type Edit } from '../../config.ts'
 import { type Json, type Path, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
@@ -68,9 +68,9 @@ export const fix = {
 
 /** Adds a manifest to those that the chart deploys on the host cluster. */
 export function buildAddHostManifestEdit(values: JsonObject, manifest: string): Edit {
-  const currentManifests = read.string(values, paths.hostManifestsTemplate).replace(/\s+$/, '')
+  const currentManifests = read.string(values, valuePaths.hostManifestsTemplate).replace(/\s+$/, '')
   return editValue.set(
-    paths.hostManifestsTemplate,
+    valuePaths.hostManifestsTemplate,
     currentManifests === '' ? manifest : `${currentManifests}\n---\n${manifest}`,
   )
 }
@@ -83,7 +83,7 @@ export function buildManifestReplacementEdit(
   values: JsonObject,
   oldManifest: string,
   newManifest: string,
-  path = paths.hostManifestsTemplate,
+  path = valuePaths.hostManifestsTemplate,
 ): Edit {
   const isOldManifest = (text: string): boolean => text.trim() === oldManifest.trim()
   const newText = updateManifests(read.string(values, path), isOldManifest, () => newManifest)
@@ -95,9 +95,9 @@ export function buildManifestReplacementEdit(
  * protect nothing.
  */
 export function buildSingleReplicaEdits(values: JsonObject): readonly Edit[] {
-  const edits = [editValue.set(paths.controlPlaneReplicas, 1)]
-  const hasBudget = read.isTrue(values, [...paths.podDisruptionBudget, 'enabled'])
-  if (hasBudget) edits.push(editValue.unset(paths.podDisruptionBudget))
+  const edits = [editValue.set(valuePaths.controlPlaneReplicas, 1)]
+  const hasBudget = read.isTrue(values, [...valuePaths.podDisruptionBudget, 'enabled'])
+  if (hasBudget) edits.push(editValue.unset(valuePaths.podDisruptionBudget))
   return edits
 }
 

@@ -19,10 +19,10 @@ const questionFacts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 
  * Returns the ID that stands for the answer "not sure". The config stores it in `confirmedChecks`, along with
  * the IDs of everything else that the user has ticked off.
  */
-export const getUnsureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
+export const getNotSureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
 
 /** Answers all questions with "not sure". Used where nobody can be asked, as on the command line. */
-export const allUnsureAnswerIds: readonly string[] = questionFacts.map(getUnsureAnswerId)
+export const notSureAnswersToAllQuestions: readonly string[] = questionFacts.map(getNotSureAnswerId)
 
 const questionTexts: Readonly<Record<OptionalFactId, () => Pick<OpenQuestion, 'title' | 'why'>>> = {
   platform: () => ({
@@ -47,7 +47,7 @@ const questionTexts: Readonly<Record<OptionalFactId, () => Pick<OpenQuestion, 't
   }),
 }
 
-export interface AskedQuestions {
+export interface FindingsAndQuestions {
   readonly findings: readonly Finding[]
   readonly questions: readonly OpenQuestion[]
 }
@@ -56,11 +56,11 @@ export interface AskedQuestions {
  * Replaces the findings that depend on an unknown fact by a question about that fact. If the user has
  * answered "not sure", they are kept instead, with the severity `info`.
  */
-export function splitQuestions(
+export function replaceFindingsWithQuestions(
   allFindings: readonly Finding[],
   statedFacts: StatedClusterFacts,
   storedAnswerIds: readonly string[],
-): AskedQuestions {
+): FindingsAndQuestions {
   const shownFindings: Finding[] = []
   const findingsAwaitingAnswer: Finding[] = []
   for (const finding of allFindings) {
@@ -68,7 +68,7 @@ export function splitQuestions(
     const dependsOnUnknownFact = missingFact !== undefined && statedFacts[missingFact] === null
     if (!dependsOnUnknownFact) {
       shownFindings.push(finding)
-    } else if (storedAnswerIds.includes(getUnsureAnswerId(missingFact))) {
+    } else if (storedAnswerIds.includes(getNotSureAnswerId(missingFact))) {
       shownFindings.push({ ...finding, severity: 'info' })
     } else {
       findingsAwaitingAnswer.push(finding)

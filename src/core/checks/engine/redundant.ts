@@ -203,7 +203,7 @@ function indexLocations(findings: Findings): LocationIndex {
 
 /** If the index has `a.b`, this holds for a finding about `a.b` or `a.b.c`, but not for one about `a`. */
 function liesWithinLocations(finding: Finding, locations: LocationIndex): boolean {
-  return finding.paths.some((path) => locations.paths.covers(path))
+  return finding.paths.some((path) => locations.paths.hasPathOrAncestor(path))
 }
 
 /**
@@ -213,7 +213,7 @@ function liesWithinLocations(finding: Finding, locations: LocationIndex): boolea
 function overlapsLocations(finding: Finding, locations: LocationIndex): boolean {
   const hasSameFormField =
     finding.configField !== undefined && locations.configFields.has(finding.configField)
-  return hasSameFormField || finding.paths.some((path) => locations.paths.overlaps(path))
+  return hasSameFormField || finding.paths.some((path) => locations.paths.hasPathAncestorOrDescendant(path))
 }
 
 function isError({ severity }: Finding): boolean {

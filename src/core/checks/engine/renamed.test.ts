@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { resolveRuleId } from './renamed.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 
 test('muting an old rule ID hides only what that rule reported', () => {
   if (!version) throw new Error('no such version')
@@ -13,7 +13,7 @@ test('muting an old rule ID hides only what that rule reported', () => {
     controlPlane: { coredns: { embedded: true }, backingStore: { etcd: { embedded: { enabled: true } } } },
   }
   const muted = (rule: string): number =>
-    derive(apply(defaultConfig, { overrides, mutes: { [rule]: 'known' } }), version).mutedFindings.length
+    derive(applyPatch(defaultConfig, { overrides, mutes: { [rule]: 'known' } }), version).mutedFindings.length
   expect([muted('embedded-licence'), muted('coredns-embedded-licence'), muted('db-licence')]).toEqual([
     1, 1, 0,
   ])

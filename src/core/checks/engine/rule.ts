@@ -9,8 +9,8 @@ import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
 import type { StatedClusterFacts, OptionalFactId, ConfigPatch, Release } from '../../config.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import type { WrittenScalar } from '../../text/values/written.ts'
-import type { KubernetesCheck } from '../language/rejected-values.ts'
+import type { ScalarSpellingFinder } from '../../text/values/written.ts'
+import type { KubernetesTypeProblemFinder } from '../language/rejected-values.ts'
 import type { RequiredHostObject } from '../../cluster/needs/check.ts'
 import type { ValueToFill } from '../values-to-fill.ts'
 import type { RuleId } from './rule-ids.ts'
@@ -208,7 +208,7 @@ export interface RuleInput {
    */
   readonly overridesAsWritten?: JsonObject
   /** Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. */
-  readonly findScalarSpelling?: WrittenScalar
+  readonly findScalarSpelling?: ScalarSpellingFinder
   /**
    * Missing values that only a "TO FILL IN" comment in the file asks for, and that no other setting requires.
    */
@@ -237,7 +237,7 @@ export interface RuleInput {
    */
   readonly renderObjectsForOverrides?: (overrides: JsonObject) => readonly JsonObject[]
   /** Finds values that Kubernetes rejects. Missing if its schemas are not loaded. */
-  readonly findKubernetesRejections?: KubernetesCheck
+  readonly findKubernetesRejections?: KubernetesTypeProblemFinder
 
   // The release, and where it runs.
 

@@ -1,5 +1,5 @@
 import { t, translate } from '../../../i18n/index.ts'
-import { paths } from '../../cluster/topology/paths.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
@@ -126,8 +126,8 @@ function prefixComponentNames(findings: readonly RawFinding[]): readonly RawFind
 
 function findComponentName(finding: RawFinding): string | null {
   const [mainPath = []] = finding.paths
-  if (isPathPrefix(paths.etcdStatefulSet, mainPath)) return 'etcd'
-  if (isPathPrefix(paths.coredns, mainPath)) return 'CoreDNS'
-  if (isPathPrefix(paths.controlPlaneStatefulSet, mainPath)) return t`Control plane`
+  if (isPathPrefix(valuePaths.etcdStatefulSet, mainPath)) return 'etcd'
+  if (isPathPrefix(valuePaths.coredns, mainPath)) return 'CoreDNS'
+  if (isPathPrefix(valuePaths.controlPlaneStatefulSet, mainPath)) return t`Control plane`
   return null
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { rules } from '../rules/index.ts'
-import { runningClusterRuleIds } from '../rules/release/running-cluster.ts'
+import { changeEffectRuleIds } from '../rules/release/running-cluster.ts'
 import { createUpgradeSimulator, type SimulateUpgrade, type UpgradeOutcome } from './simulate-upgrade.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
@@ -64,7 +64,7 @@ function needsSimulation(fix: Fix, context: RuleContext): boolean {
 function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean {
   if (!fix || ruleIdsWithoutSimulation.has(rule)) return false
   // These rules are about the upgrade itself, so their fixes are already meant for a running virtual cluster.
-  if (runningClusterRuleIds.has(rule)) return false
+  if (changeEffectRuleIds.has(rule)) return false
   // Helm rejects unknown keys, so such a file was never installed. Moving the key only makes the value take
   // effect.
   const isFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'

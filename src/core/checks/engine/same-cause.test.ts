@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { applyPatch } from '../../apply.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json } from '../../text/json.ts'
 
 async function listWarnings(settings: Record<string, Json>, isPage: boolean, chart = '0.38') {
-  const config = apply(defaultConfig, {
+  const config = applyPatch(defaultConfig, {
     chart,
     overrides: nestedValues(settings),
     cluster: { intent: 'production' },
   })
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`No chart ${chart}`)
   const { findings } = derive(config, version, { isInWebPage: isPage, today: '2026-12-29' })
   return findings.filter(({ severity }) => severity === 'warning')

@@ -3,7 +3,7 @@ import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { formatPath, unsetAtPath } from '../../text/values/tree.ts'
 import { pickEditedBranches } from './edited-values.ts'
 import { editValue } from './fixes.ts'
@@ -27,7 +27,7 @@ export function tryFitEditsToSchema(
   const alreadyRejectedPaths = new Set(schemaRejections.map(({ path = [] }) => formatPath(path)))
   const findNewlyRejectedPaths = (candidateEdits: readonly Edit[]): readonly Path[] => {
     const newOverrides = candidateEdits.reduce(applyEditToValues, editedBranches)
-    const newRejections = validateValues(catalog, coalesceValues(catalog.defaults, newOverrides))
+    const newRejections = validateValues(catalog, computeEffectiveValues(catalog.defaults, newOverrides))
     return newRejections
       .map(({ path = [] }) => path)
       .filter((path) => !alreadyRejectedPaths.has(formatPath(path)))

@@ -1,7 +1,7 @@
 import { applyEditToValues } from '../../apply.ts'
 import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
 import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.ts'
-import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { listChangeEffects } from '../../cluster/changes/effects.ts'
 import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
@@ -29,7 +29,7 @@ interface UpgradeRisks {
 }
 
 /** These effects are only warnings if the user makes the change, but no fix may have them without asking. */
-const irreversibleEffects: ReadonlySet<EffectName> = new Set([
+const irreversibleEffects: ReadonlySet<EffectId> = new Set([
   'address-lost',
   'charts-uninstalled',
   'classes-deleted',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { renderConfig } from '../../chart/render-config.ts'
 import { defaultConfig } from '../../config.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
@@ -8,7 +8,7 @@ import { editValue } from './fixes.ts'
 import { findDisabledSection, findDisabledMoveTarget } from './switched-parts.ts'
 
 async function chartOf(chart: string) {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   const render = (overrides: JsonObject) => renderConfig({ ...defaultConfig, chart, overrides }, version)
   const contextOf = (overrides: JsonObject) => ({
@@ -93,6 +93,6 @@ describe('a move into a part that is switched off', () => {
       editValue.unset(splitDottedPath(from)),
       editValue.set(splitDottedPath(to), { labels: 'a' }),
     ]
-    expect(findDisabledMoveTarget(contextOf(overrides), edits)?.part).toBe(part)
+    expect(findDisabledMoveTarget(contextOf(overrides), edits)?.dottedPath).toBe(part)
   })
 })

@@ -6,7 +6,7 @@ import { deriveTopology } from '../../cluster/topology/topology.ts'
 import type { Edit } from '../../config.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
-import { isSyncedFromHost, isFeatureEnabled } from '../rules/workloads/host-sync.ts'
+import { isSyncedFromHost, isSectionSwitchedOn } from '../rules/workloads/host-sync.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { RuleContext } from './rule.ts'
 
@@ -17,20 +17,20 @@ type ValuesContext = Pick<RuleContext, 'values' | 'catalog' | 'chartMinor'>
 
 /** A section of the values that is read only while its key `enabled` is true. */
 export interface SwitchedSection {
-  readonly part: string
+  readonly dottedPath: string
   /** The settings in the section that apply even while it is disabled. */
-  readonly except?: readonly string[]
+  readonly alwaysActiveKeys?: readonly string[]
   /**
    * Other switches that enable the section too. Rules also read them to see whether the user has decided
    * about the section.
    */
-  readonly otherSwitches?: readonly string[]
+  readonly otherSwitchPaths?: readonly string[]
   /** Replaces the test of all switches, for a section where they alone do not tell whether it is in use. */
-  readonly isOn?: (context: ValuesContext) => boolean
+  readonly isInUse?: (context: ValuesContext) => boolean
   /** Enabling the section changes the kind of virtual cluster or has prerequisites, so no fix offers that. */
-  readonly isDecision?: true
+  readonly hasNoEnablingFix?: true
   /** The rule that reports its unused settings. The default is `options-without-switch`. */
-  readonly rule?: RuleId
+  readonly reportingRuleId?: RuleId
 }
 
 const storePath = 'controlPlane.backingStore'
@@ -45,56 +45,59 @@ const quotaAndLimitSwitchPaths = ['policies.resourceQuota.enabled', 'policies.li
  */
 export const switchedSections: readonly SwitchedSection[] = [
   ...['k8s', 'k3s', 'k0s'].map((distro): SwitchedSection => ({
-    part: `controlPlane.distro.${distro}`,
-    isOn: ({ values, chartMinor }) => resolveDistro(values, chartMinor) === distro,
-    rule: 'distro-settings-unused',
+    dottedPath: `controlPlane.distro.${distro}`,
+    isInUse: ({ values, chartMinor }) => resolveDistro(values, chartMinor) === distro,
+    reportingRuleId: 'distro-settings-unused',
   })),
   {
-    part: 'controlPlane.distro.k8s.scheduler',
-    otherSwitches: [`${advancedPath}.virtualScheduler.enabled`, 'privateNodes.enabled'],
-    rule: 'scheduler-unused',
+    dottedPath: 'controlPlane.distro.k8s.scheduler',
+    otherSwitchPaths: [`${advancedPath}.virtualScheduler.enabled`, 'privateNodes.enabled'],
+    reportingRuleId: 'scheduler-unused',
   },
   ...listSections('controlPlane.distro.k8s', ['apiServer', 'controllerManager']),
   {
-    part: `${storePath}.database.embedded`,
-    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).declaredStore === 'sqlite',
-    isDecision: true,
+    dottedPath: `${storePath}.database.embedded`,
+    isInUse: ({ values, catalog }) => deriveTopology(values, catalog.minor).declaredStore === 'sqlite',
+    hasNoEnablingFix: true,
   },
   ...listSectionsWithoutEnablingFix(storePath, ['database.external', 'etcd.external', 'etcd.embedded']),
   {
-    part: `${storePath}.etcd.deploy`,
-    otherSwitches: [`${storePath}.etcd.embedded.migrateFromDeployedEtcd`],
-    isDecision: true,
+    dottedPath: `${storePath}.etcd.deploy`,
+    otherSwitchPaths: [`${storePath}.etcd.embedded.migrateFromDeployedEtcd`],
+    hasNoEnablingFix: true,
   },
   ...listSections(`${storePath}.etcd.deploy`, ['statefulSet', 'service', 'headlessService']),
-  { part: `${storePath}.etcd.deploy.statefulSet.persistence.volumeClaim`, except: ['retentionPolicy'] },
   {
-    part: 'controlPlane.statefulSet.persistence.volumeClaim',
-    except: ['retentionPolicy'],
-    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).dataVolumeKind === 'claim',
-    isDecision: true,
+    dottedPath: `${storePath}.etcd.deploy.statefulSet.persistence.volumeClaim`,
+    alwaysActiveKeys: ['retentionPolicy'],
+  },
+  {
+    dottedPath: 'controlPlane.statefulSet.persistence.volumeClaim',
+    alwaysActiveKeys: ['retentionPolicy'],
+    isInUse: ({ values, catalog }) => deriveTopology(values, catalog.minor).dataVolumeKind === 'claim',
+    hasNoEnablingFix: true,
   },
   ...listSections('controlPlane.statefulSet.probes', ['livenessProbe', 'readinessProbe', 'startupProbe']),
   // Even without an Ingress, `host` is added to the names in the certificate.
-  { part: 'controlPlane.ingress', except: ['host'], isDecision: true },
-  { part: 'controlPlane.tlsRoute', isDecision: true },
+  { dottedPath: 'controlPlane.ingress', alwaysActiveKeys: ['host'], hasNoEnablingFix: true },
+  { dottedPath: 'controlPlane.tlsRoute', hasNoEnablingFix: true },
   ...listSections('controlPlane', ['coredns', 'service', 'serviceMonitor']),
-  { part: `${advancedPath}.serviceAccount`, except: ['name', 'imagePullSecrets'] },
-  { part: `${advancedPath}.workloadServiceAccount`, except: ['name'] },
+  { dottedPath: `${advancedPath}.serviceAccount`, alwaysActiveKeys: ['name', 'imagePullSecrets'] },
+  { dottedPath: `${advancedPath}.workloadServiceAccount`, alwaysActiveKeys: ['name'] },
   ...listSectionsWithoutEnablingFix(advancedPath, ['podDisruptionBudget', 'kubeVip', 'registry']),
   ...listSections(`${advancedPath}.konnectivity`, ['server', 'agent']),
   {
-    part: 'policies.resourceQuota',
-    otherSwitches: quotaAndLimitSwitchPaths,
-    isOn: (context) => isPolicyRendered(context, policyEnabledPaths.resourceQuota),
+    dottedPath: 'policies.resourceQuota',
+    otherSwitchPaths: quotaAndLimitSwitchPaths,
+    isInUse: (context) => isPolicyRendered(context, policyEnabledPaths.resourceQuota),
   },
   {
-    part: 'policies.limitRange',
-    otherSwitches: quotaAndLimitSwitchPaths,
-    isOn: (context) => isPolicyRendered(context, policyEnabledPaths.limitRange),
+    dottedPath: 'policies.limitRange',
+    otherSwitchPaths: quotaAndLimitSwitchPaths,
+    isInUse: (context) => isPolicyRendered(context, policyEnabledPaths.limitRange),
   },
-  { part: 'policies.networkPolicy', except: ['fallbackDns'] },
-  { part: 'policies.networkPolicy.workload.publicEgress' },
+  { dottedPath: 'policies.networkPolicy', alwaysActiveKeys: ['fallbackDns'] },
+  { dottedPath: 'policies.networkPolicy.workload.publicEgress' },
   ...listSections('sync.toHost', [
     'services',
     'endpoints',
@@ -112,14 +115,14 @@ export const switchedSections: readonly SwitchedSection[] = [
     'volumeSnapshots',
     'volumeSnapshotContents',
   ]),
-  { part: 'sync.toHost.priorityClasses', otherSwitches: ['sync.fromHost.priorityClasses.enabled'] },
+  { dottedPath: 'sync.toHost.priorityClasses', otherSwitchPaths: ['sync.fromHost.priorityClasses.enabled'] },
   ...listSectionsWithoutEnablingFix('sync.toHost.pods', ['hybridScheduling', 'rewriteHosts']),
   // Even if nodes are not synced, `selector.labels` becomes the node selector of every pod.
-  { part: 'sync.fromHost.nodes', except: ['selector.labels'] },
+  { dottedPath: 'sync.fromHost.nodes', alwaysActiveKeys: ['selector.labels'] },
   ...listSections('sync.fromHost', ['events', 'secrets', 'configMaps', 'gateways']),
   ...['storage', 'ingress', 'priority', 'runtime', 'gateway', 'device'].map((kind): SwitchedSection => ({
-    part: `sync.fromHost.${kind}Classes`,
-    isOn: ({ values }) => isSyncedFromHost(values, `${kind}Classes`),
+    dottedPath: `sync.fromHost.${kind}Classes`,
+    isInUse: ({ values }) => isSyncedFromHost(values, `${kind}Classes`),
   })),
   ...listSectionsWithoutEnablingFix('integrations', [
     'metricsServer',
@@ -129,28 +132,33 @@ export const switchedSections: readonly SwitchedSection[] = [
     'istio',
   ]),
   ...listSectionsWithoutEnablingFix('deploy', ['kubeProxy', 'metallb', 'ingressNginx']),
-  { part: 'privateNodes', otherSwitches: ['controlPlane.standalone.enabled'], isDecision: true },
-  { part: 'rbac.role' },
   {
-    part: 'rbac.clusterRole',
-    isOn: ({ values }) =>
+    dottedPath: 'privateNodes',
+    otherSwitchPaths: ['controlPlane.standalone.enabled'],
+    hasNoEnablingFix: true,
+  },
+  { dottedPath: 'rbac.role' },
+  {
+    dottedPath: 'rbac.clusterRole',
+    isInUse: ({ values }) =>
       read.switchAsString(values, splitDottedPath('rbac.clusterRole.enabled')) !== 'false',
   },
-  { part: 'sleepMode', isDecision: true },
+  { dottedPath: 'sleepMode', hasNoEnablingFix: true },
 ]
 
 function listSections(parentPath: string, keys: readonly string[]): readonly SwitchedSection[] {
-  return keys.map((key): SwitchedSection => ({ part: `${parentPath}.${key}` }))
+  return keys.map((key): SwitchedSection => ({ dottedPath: `${parentPath}.${key}` }))
 }
 
 function listSectionsWithoutEnablingFix(
   parentPath: string,
   keys: readonly string[],
 ): readonly SwitchedSection[] {
-  return keys.map((key): SwitchedSection => ({ part: `${parentPath}.${key}`, isDecision: true }))
+  return keys.map((key): SwitchedSection => ({ dottedPath: `${parentPath}.${key}`, hasNoEnablingFix: true }))
 }
 
-export const getSwitchPath = (section: SwitchedSection): Path => splitDottedPath(`${section.part}.enabled`)
+export const getSwitchPath = (section: SwitchedSection): Path =>
+  splitDottedPath(`${section.dottedPath}.enabled`)
 
 /** Finds the outermost section that is disabled and so leaves a setting without effect. */
 export function findDisabledSection(context: ValuesContext, path: Path): SwitchedSection | undefined {
@@ -160,19 +168,19 @@ export function findDisabledSection(context: ValuesContext, path: Path): Switche
 /** Checks whether the switch of a section decides if a setting has an effect. */
 function controlsSetting(section: SwitchedSection, path: Path): boolean {
   if (!containsPath(section, path)) return false
-  const alwaysActiveKeys = ['enabled', ...(section.except ?? [])]
-  return !alwaysActiveKeys.some((key) => isPathPrefix(splitDottedPath(`${section.part}.${key}`), path))
+  const alwaysActiveKeys = ['enabled', ...(section.alwaysActiveKeys ?? [])]
+  return !alwaysActiveKeys.some((key) => isPathPrefix(splitDottedPath(`${section.dottedPath}.${key}`), path))
 }
 
 function containsPath(section: SwitchedSection, path: Path): boolean {
-  return isPathPrefix(splitDottedPath(section.part), path)
+  return isPathPrefix(splitDottedPath(section.dottedPath), path)
 }
 
 function isDisabled(context: ValuesContext, section: SwitchedSection): boolean {
   if (!supportsSetting(context.catalog, getSwitchPath(section))) return false
-  if (section.isOn) return !section.isOn(context)
-  if (isFeatureEnabled(context.values, section.part)) return false
-  const otherSwitchPaths = section.otherSwitches ?? []
+  if (section.isInUse) return !section.isInUse(context)
+  if (isSectionSwitchedOn(context.values, section.dottedPath)) return false
+  const otherSwitchPaths = section.otherSwitchPaths ?? []
   return !otherSwitchPaths.some((switchPath) => read.isTrue(context.values, splitDottedPath(switchPath)))
 }
 

@@ -12,7 +12,7 @@ export const joinNamesWithAnd = (names: readonly string[]): string =>
   names.reduce((list, name) => t`${list} and ${name}`)
 
 /** Converts any value to a text that is short enough for a message. A string gets no quotes. */
-export function formatValueForMessage(value: Json | undefined): string {
+export function toShortText(value: Json | undefined): string {
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
   return text.slice(0, maxValueLength)
 }
@@ -20,12 +20,12 @@ export function formatValueForMessage(value: Json | undefined): string {
 /** Formats a selector for messages: `app=vcluster, release=demo`. */
 export function formatSelectorForMessage(labels: JsonObject): string {
   return Object.entries(labels)
-    .map(([key, value]) => `${key}=${formatValueForMessage(value)}`)
+    .map(([key, value]) => `${key}=${toShortText(value)}`)
     .join(', ')
 }
 
 /** Adds to a message the first versions of vCluster in which the defect is fixed. */
-export const appendFixedReleases = (message: string, ...versions: readonly string[]): string =>
+export const appendVersionsWithFix = (message: string, ...versions: readonly string[]): string =>
   `${message} ${t`Fixed in vCluster ${joinNamesWithAnd(versions)}.`}`
 
 /** Names the owner of a volume claim, request or limit for a message: `the control plane`, `etcd`. */

@@ -1,17 +1,17 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { type ExactAmounts, billionthsPerUnit, convertBillionthsToNumber } from './amounts.ts'
+import { type BillionthsByResource, billionthsPerUnit, convertBillionthsToNumber } from './amounts.ts'
 import type { DecodedPod } from './containers.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
-import { missingCompanionReason, notFoundReason, type Reason } from './reasons.ts'
+import { explainAlsoRequired, explainNotFound, type Reason } from './reasons.ts'
 import {
   type AdmittedContainer,
   applyLimitRangeDefaults,
   countObjectsForQuota,
   sumResourceUsages,
   sumWorkloadUsage,
-  type ValidObject,
+  type DecodedManifest,
 } from './resource-usage.ts'
 
 // Simulates the admission controllers of Kubernetes for a release in an empty namespace. It finds pods and
@@ -24,7 +24,7 @@ type LimitRangeItem = ApiServerDecoded<Core.LimitRangeItem>
 interface NamespacePolicies {
   readonly serviceAccountNames: ReadonlySet<string | undefined>
   readonly containerLimitRanges: readonly LimitRangeItem[]
-  readonly quotas: readonly ValidObject[]
+  readonly quotas: readonly DecodedManifest[]
 }
 
 /** Matches the quota entries for CPU and memory, such as `cpu` and `limits.memory`. */
@@ -38,11 +38,11 @@ const helmObjectQuotaPattern = /^(services|secrets|configmaps)/
 
 /** Reports what admission would reject. The objects must have passed validation. */
 export function simulateAdmission(
-  objects: readonly ValidObject[],
-  createReporter: (object: ValidObject) => FaultReporter,
+  objects: readonly DecodedManifest[],
+  createReporter: (object: DecodedManifest) => FaultReporter,
 ): void {
   const policies = collectPolicies(objects)
-  const workloadUsages: ExactAmounts[] = []
+  const workloadUsages: BillionthsByResource[] = []
   for (const workload of objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment')) {
     const podReporter = createReporter(workload).forField('spec', 'template', 'spec').atPodCreation()
     workloadUsages.push(admitWorkloadPods(workload, policies, podReporter))
@@ -54,8 +54,8 @@ export function simulateAdmission(
   }
 }
 
-function collectPolicies(objects: readonly ValidObject[]): NamespacePolicies {
-  const listObjects = (kind: string): readonly ValidObject[] =>
+function collectPolicies(objects: readonly DecodedManifest[]): NamespacePolicies {
+  const listObjects = (kind: string): readonly DecodedManifest[] =>
     objects.filter((object) => object.kind === kind)
   const serviceAccountNames = listObjects('ServiceAccount').map(({ metadata }) => metadata?.name)
   const limitRangeItems = listObjects('LimitRange').flatMap(({ spec }) => spec?.limits ?? [])
@@ -71,15 +71,15 @@ function collectPolicies(objects: readonly ValidObject[]): NamespacePolicies {
  * Reports why the pods of a workload would not be created, and returns what they count against the quotas.
  */
 function admitWorkloadPods(
-  workload: ValidObject,
+  workload: DecodedManifest,
   policies: NamespacePolicies,
   reporter: FaultReporter,
-): ExactAmounts {
+): BillionthsByResource {
   const { serviceAccountNames, containerLimitRanges, quotas } = policies
   const pod: DecodedPod = workload.spec?.template?.spec ?? {}
   const accountName = pod.serviceAccountName || pod.serviceAccount || 'default'
   if (!serviceAccountNames.has(accountName)) {
-    reporter.reject(notFoundReason(t`service account called "${accountName}"`), 'serviceAccountName')
+    reporter.reject(explainNotFound(t`service account called "${accountName}"`), 'serviceAccountName')
   }
   if (containerLimitRanges.length === 0 && quotas.length === 0) return {}
 
@@ -118,7 +118,10 @@ function findLimitRangeViolation(
 }
 
 /** A minimum requires a request, and also applies to the limit if there is one. */
-function findMinimumViolation({ limits, requests }: AdmittedContainer, minimums: ExactAmounts): Reason {
+function findMinimumViolation(
+  { limits, requests }: AdmittedContainer,
+  minimums: BillionthsByResource,
+): Reason {
   for (const [resourceName, minimum] of Object.entries(minimums)) {
     const request = requests[resourceName]
     const limit = limits[resourceName]
@@ -130,7 +133,10 @@ function findMinimumViolation({ limits, requests }: AdmittedContainer, minimums:
 }
 
 /** A maximum requires a limit, and also applies to the request. */
-function findMaximumViolation({ limits, requests }: AdmittedContainer, maximums: ExactAmounts): Reason {
+function findMaximumViolation(
+  { limits, requests }: AdmittedContainer,
+  maximums: BillionthsByResource,
+): Reason {
   for (const [resourceName, maximum] of Object.entries(maximums)) {
     const request = requests[resourceName] ?? 0n
     const limit = limits[resourceName]
@@ -141,14 +147,17 @@ function findMaximumViolation({ limits, requests }: AdmittedContainer, maximums:
 }
 
 /** A maximum ratio requires both a limit and a request that are not zero. */
-function findRatioViolation({ limits, requests }: AdmittedContainer, maxRatios: ExactAmounts): Reason {
+function findRatioViolation(
+  { limits, requests }: AdmittedContainer,
+  maxRatios: BillionthsByResource,
+): Reason {
   for (const [resourceName, maxRatioBillionths] of Object.entries(maxRatios)) {
     const request = requests[resourceName]
     const limit = limits[resourceName]
     const isWithinRatio = limit && request && limit * billionthsPerUnit <= maxRatioBillionths * request
     if (isWithinRatio) continue
     const maxRatio = convertBillionthsToNumber(maxRatioBillionths)
-    return missingCompanionReason(`limits.${resourceName} / requests.${resourceName} ≤ ${maxRatio}`)
+    return explainAlsoRequired(`limits.${resourceName} / requests.${resourceName} ≤ ${maxRatio}`)
   }
   return ''
 }
@@ -156,7 +165,7 @@ function findRatioViolation({ limits, requests }: AdmittedContainer, maxRatios: 
 /** A quota for CPU or memory requires every container to state that resource. */
 function rejectContainersWithoutResources(
   containers: readonly AdmittedContainer[],
-  quotas: readonly ValidObject[],
+  quotas: readonly DecodedManifest[],
   reporter: FaultReporter,
 ): void {
   const limitedResourceNames = new Set(quotas.flatMap(({ spec }) => Object.keys(spec?.hard ?? {})))
@@ -171,7 +180,11 @@ function rejectContainersWithoutResources(
   }
 }
 
-function rejectExceededQuota(quota: ValidObject, totalUsage: ExactAmounts, reporter: FaultReporter): void {
+function rejectExceededQuota(
+  quota: DecodedManifest,
+  totalUsage: BillionthsByResource,
+  reporter: FaultReporter,
+): void {
   for (const [resourceName, allowedAmount] of Object.entries(quota.spec?.hard ?? {})) {
     const usedAmount = totalUsage[resourceName] ?? 0n
     if (usedAmount <= allowedAmount) continue

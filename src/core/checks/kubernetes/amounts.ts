@@ -5,7 +5,7 @@ import { binarySuffixes, decimalSuffixExponents } from '../../text/formats/quant
 // compare 100m with 0.1 without rounding.
 
 /** Parsed quantities by the name of their resource: `{ cpu: '500m' }` becomes `{ cpu: 500_000_000n }`. */
-export type ExactAmounts = Readonly<Record<string, bigint>>
+export type BillionthsByResource = Readonly<Record<string, bigint>>
 
 /** The factor for which a suffix stands, as a power of 1024 and a power of 10. */
 interface SuffixFactor {
@@ -33,7 +33,7 @@ const exponentSuffixPattern = /^[eE][-+]?\d+$/
  * Reads a quantity as apimachinery pkg/api/resource does: `1.5k` gives 1500 billion. It ignores surrounding
  * spaces, and returns null for an invalid quantity.
  */
-export function parseAmount(quantity: string | number): bigint | null {
+export function parseQuantityToBillionths(quantity: string | number): bigint | null {
   const text = String(quantity).trim()
   if (signedZeroPattern.test(text)) return 0n
   const parts = quantityPattern.exec(text)?.groups
@@ -76,14 +76,14 @@ function divideRoundingUp(dividend: bigint, divisor: bigint): bigint {
 }
 
 /** Converts billionths to thousandths, the unit of `500m`, and rounds up. */
-export const roundUpToMillis = (billionths: bigint): bigint =>
+export const convertToThousandths = (billionths: bigint): bigint =>
   divideRoundingUp(billionths, billionthsPerThousandth)
 
 /** Converts billionths to an ordinary number: 500 million gives 0.5. */
 export const convertBillionthsToNumber = (billionths: bigint): number =>
   Number(billionths) / Number(billionthsPerUnit)
 
-export const invalidQuantityReason = (): string => t`use a quantity such as 500m, 2 or 4Gi`
+export const explainQuantityFormat = (): string => t`use a quantity such as 500m, 2 or 4Gi`
 
 /**
  * Checks the `divisor` with which a resource, such as `limits.cpu`, is exposed in an environment variable or
@@ -93,5 +93,5 @@ export function isValidResourceDivisor(divisorBillionths: bigint, resourceName: 
   const suffixes = resourceName.endsWith('.cpu')
     ? ['m', '']
     : ['', 'k', 'M', 'G', 'T', 'P', 'E', ...binarySuffixes]
-  return suffixes.some((suffix) => parseAmount(`1${suffix}`) === divisorBillionths)
+  return suffixes.some((suffix) => parseQuantityToBillionths(`1${suffix}`) === divisorBillionths)
 }

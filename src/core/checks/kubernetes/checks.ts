@@ -13,18 +13,18 @@ import type { Reason } from './reasons.ts'
  * The checks that involve several fields, by the name of the Kubernetes type that they check, such as
  * `PodSpec`. The value is declared as `never` so that each check can declare its own type for it.
  */
-export type ChecksByType = Readonly<
+export type ChecksByKubernetesType = Readonly<
   Record<string, (value: never, reporter: FaultReporter, context: ValidationContext) => void>
 >
 
 /** Labels, annotations, or the data of a ConfigMap. */
-export type ObjectLabels = Readonly<Record<string, string>>
+export type StringMap = Readonly<Record<string, string>>
 
 /** A decoded struct whose Kubernetes type is not known to the compiler. */
 export type UntypedStruct = Readonly<Record<string, unknown>>
 
 /** Rejects the first label whose key or value is invalid. */
-export function validateLabels(labels: ObjectLabels = {}, reporter: FaultReporter): void {
+export function validateLabels(labels: StringMap = {}, reporter: FaultReporter): void {
   for (const [key, value] of Object.entries(labels)) {
     const reason = checkLabelKeyFormat(key) || checkLabelValueFormat(value)
     if (reason) {
@@ -34,7 +34,7 @@ export function validateLabels(labels: ObjectLabels = {}, reporter: FaultReporte
   }
 }
 
-export function validateAnnotationKeys(annotations: ObjectLabels = {}, reporter: FaultReporter): void {
+export function validateAnnotationKeys(annotations: StringMap = {}, reporter: FaultReporter): void {
   for (const key of Object.keys(annotations)) {
     reporter.rejectIfInvalid(checkAnnotationKeyFormat(key), key)
   }

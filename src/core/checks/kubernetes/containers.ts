@@ -1,17 +1,22 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { isValidResourceDivisor } from './amounts.ts'
-import { type ChecksByType, hasDuplicateKeys, isExactlyOneSet, type UntypedStruct } from './checks.ts'
+import {
+  type ChecksByKubernetesType,
+  hasDuplicateKeys,
+  isExactlyOneSet,
+  type UntypedStruct,
+} from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, createRangeCheck } from './formats.ts'
 import {
-  duplicateValueReason,
-  exactlyOneReason,
-  notFoundReason,
-  conflictsReason,
-  requiresConditionReason,
-  allowedValuesReason,
+  explainDuplicateValue,
+  explainExactlyOneRequired,
+  explainNotFound,
+  explainNotAllowedWith,
+  explainOnlyAllowedWith,
+  explainAllowedValues,
 } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of containers: names, probes, ports, mounts and environment
@@ -54,7 +59,7 @@ const envFieldPathPattern =
 /** Matches the resources that a variable or file can expose, such as `limits.cpu`. */
 const exposableResourcePattern = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.*)$/
 
-export const containerChecksByType: ChecksByType = {
+export const containerChecksByType: ChecksByKubernetesType = {
   Probe: validateHandler,
   LifecycleHandler: validateHandler,
   SecurityContext: validatePrivilegeEscalation,
@@ -120,7 +125,7 @@ function validateRestartPolicy(
   if (!isInitContainer) return
   // An init container that is no sidecar runs only once, so it can have neither hooks nor probes.
   for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
-    if (container[field]) reporter.reject(requiresConditionReason('restartPolicy: Always'), field)
+    if (container[field]) reporter.reject(explainOnlyAllowedWith('restartPolicy: Always'), field)
   }
 }
 
@@ -128,16 +133,20 @@ function validateProbes(container: Container, reporter: FaultReporter): void {
   for (const probeField of ['livenessProbe', 'startupProbe'] as const) {
     // Kubernetes replaces 0 with the default, which is 1.
     const successThreshold = container[probeField]?.successThreshold || 1
-    if (successThreshold !== 1) reporter.reject(allowedValuesReason(['1']), probeField, 'successThreshold')
+    if (successThreshold !== 1) reporter.reject(explainAllowedValues(['1']), probeField, 'successThreshold')
   }
   if (container.readinessProbe?.terminationGracePeriodSeconds !== undefined) {
-    reporter.reject(conflictsReason('readinessProbe'), 'readinessProbe', 'terminationGracePeriodSeconds')
+    reporter.reject(
+      explainNotAllowedWith('readinessProbe'),
+      'readinessProbe',
+      'terminationGracePeriodSeconds',
+    )
   }
 }
 
 function validateResizePolicy({ resizePolicy = [] }: Container, reporter: FaultReporter): void {
   if (hasDuplicateKeys(resizePolicy, ({ resourceName }) => resourceName)) {
-    reporter.reject(duplicateValueReason(), 'resizePolicy')
+    reporter.reject(explainDuplicateValue(), 'resizePolicy')
   }
 }
 
@@ -162,7 +171,7 @@ function validatePorts(
 ): void {
   const ports = container.ports ?? []
   if (hasDuplicateKeys(ports, ({ name }) => name || undefined))
-    reporter.reject(duplicateValueReason(), 'ports')
+    reporter.reject(explainDuplicateValue(), 'ports')
   const mustPortsBeEqual = pod.hostNetwork && !isInitContainer
   for (const { hostPort, hostIP = '', protocol = 'TCP', containerPort } of ports) {
     if (!hostPort) continue
@@ -170,7 +179,7 @@ function validatePorts(
       reporter.reject(t`with hostNetwork, hostPort and containerPort must be equal`, 'ports')
     }
     const hostPortKey = `${protocol}/${hostIP}/${hostPort}`
-    if (usedHostPorts.has(hostPortKey)) reporter.reject(duplicateValueReason(), 'ports')
+    if (usedHostPorts.has(hostPortKey)) reporter.reject(explainDuplicateValue(), 'ports')
     usedHostPorts.add(hostPortKey)
   }
 }
@@ -185,7 +194,7 @@ function validateVolumeMounts(
     const { name = '', mountPath = '' } = mount
     const reporter = containerReporter.forField('volumeMounts', index)
     const hasVolume = volumes.some((volume) => volume.name === name)
-    if (!hasVolume) reporter.reject(notFoundReason(t`volume called "${name}"`), 'name')
+    if (!hasVolume) reporter.reject(explainNotFound(t`volume called "${name}"`), 'name')
     if (usedMountPaths.has(mountPath))
       reporter.reject(t`another volume is already mounted there`, 'mountPath')
     usedMountPaths.add(mountPath)
@@ -199,13 +208,13 @@ function validateMountOptions(
   reporter: FaultReporter,
 ): void {
   const { mountPropagation = 'None', recursiveReadOnly = 'Disabled' } = mount
-  if (mount.subPath && mount.subPathExpr) reporter.reject(conflictsReason('subPath'), 'subPathExpr')
+  if (mount.subPath && mount.subPathExpr) reporter.reject(explainNotAllowedWith('subPath'), 'subPathExpr')
   if (mountPropagation === 'Bidirectional' && !container.securityContext?.privileged) {
-    reporter.reject(requiresConditionReason('privileged: true'), 'mountPropagation')
+    reporter.reject(explainOnlyAllowedWith('privileged: true'), 'mountPropagation')
   }
   const canBeRecursivelyReadOnly = mount.readOnly && mountPropagation === 'None'
   if (recursiveReadOnly !== 'Disabled' && !canBeRecursivelyReadOnly) {
-    reporter.reject(requiresConditionReason('readOnly: true, mountPropagation: None'), 'recursiveReadOnly')
+    reporter.reject(explainOnlyAllowedWith('readOnly: true, mountPropagation: None'), 'recursiveReadOnly')
   }
 }
 
@@ -215,9 +224,9 @@ function validateVolumeDevices(container: Container, volumes: Volumes, reporter:
     const isBackedByClaim = Boolean(volume?.persistentVolumeClaim || volume?.ephemeral)
     const isAlsoMounted = container.volumeMounts?.some(({ name }) => name === device.name)
     if (!isBackedByClaim) {
-      reporter.reject(requiresConditionReason('persistentVolumeClaim'), 'volumeDevices')
+      reporter.reject(explainOnlyAllowedWith('persistentVolumeClaim'), 'volumeDevices')
     } else if (isAlsoMounted) {
-      reporter.reject(conflictsReason('volumeMounts'), 'volumeDevices')
+      reporter.reject(explainNotAllowedWith('volumeMounts'), 'volumeDevices')
     }
   }
 }
@@ -228,7 +237,7 @@ function validateVolumeDevices(container: Container, volumes: Volumes, reporter:
 function validateHandler(handler: UntypedStruct, reporter: FaultReporter): void {
   const commonActions = ['exec', 'httpGet', 'tcpSocket', 'grpc']
   const usedActions = [...commonActions, 'sleep'].filter((action) => handler[action])
-  if (usedActions.length !== 1) reporter.reject(exactlyOneReason(commonActions))
+  if (usedActions.length !== 1) reporter.reject(explainExactlyOneRequired(commonActions))
 }
 
 function validatePrivilegeEscalation(
@@ -237,10 +246,10 @@ function validatePrivilegeEscalation(
 ): void {
   if (securityContext.allowPrivilegeEscalation !== false) return
   if (securityContext.privileged) {
-    reporter.reject(conflictsReason('allowPrivilegeEscalation: false'), 'privileged')
+    reporter.reject(explainNotAllowedWith('allowPrivilegeEscalation: false'), 'privileged')
   }
   if (securityContext.capabilities?.add?.includes('CAP_SYS_ADMIN')) {
-    reporter.reject(conflictsReason('allowPrivilegeEscalation: false'), 'capabilities')
+    reporter.reject(explainNotAllowedWith('allowPrivilegeEscalation: false'), 'capabilities')
   }
 }
 
@@ -252,9 +261,9 @@ function validateEnvValueSource(
   const sourceCount = Object.keys(valueFrom).length
   if (sourceCount !== 1) {
     const sourceFields = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef']
-    reporter.reject(exactlyOneReason(sourceFields), 'valueFrom')
+    reporter.reject(explainExactlyOneRequired(sourceFields), 'valueFrom')
   } else if (value) {
-    reporter.reject(conflictsReason('value'), 'valueFrom')
+    reporter.reject(explainNotAllowedWith('value'), 'valueFrom')
   }
   const fieldPath = valueFrom.fieldRef?.fieldPath
   if (fieldPath && !envFieldPathPattern.test(fieldPath)) {
@@ -267,7 +276,7 @@ function validateEnvFromSource(
   reporter: FaultReporter,
 ): void {
   if (!isExactlyOneSet(configMapRef, secretRef))
-    reporter.reject(exactlyOneReason(['configMapRef', 'secretRef']))
+    reporter.reject(explainExactlyOneRequired(['configMapRef', 'secretRef']))
 }
 
 function validateExposedResource(
@@ -275,10 +284,10 @@ function validateExposedResource(
   reporter: FaultReporter,
 ): void {
   if (divisor !== 0n && !isValidResourceDivisor(divisor, resource)) {
-    reporter.reject(allowedValuesReason(['1', '1Ki', '1Mi', '1Gi']), 'divisor')
+    reporter.reject(explainAllowedValues(['1', '1Ki', '1Mi', '1Gi']), 'divisor')
   }
   if (resource && !exposableResourcePattern.test(resource)) {
     const commonResources = ['limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory']
-    reporter.reject(allowedValuesReason(commonResources), 'resource')
+    reporter.reject(explainAllowedValues(commonResources), 'resource')
   }
 }

@@ -4,8 +4,8 @@ import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kube
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 import { isBase64 } from '../../text/go/encodings.ts'
-import { invalidQuantityReason, parseAmount, type ExactAmounts } from './amounts.ts'
-import { duplicateValueReason, requiredValueReason, wrongTypeReason } from './reasons.ts'
+import { explainQuantityFormat, parseQuantityToBillionths, type BillionthsByResource } from './amounts.ts'
+import { explainDuplicateValue, explainValueIsRequired, explainExpectedType } from './reasons.ts'
 
 // Decodes a manifest into its Kubernetes type as the API server does before it validates it.
 
@@ -35,7 +35,7 @@ type DecodedObject<Type> = string extends keyof Type
 
 /** A field holds quantities if both its key and its type fit. The tuple tests both at once. */
 type DecodedField<Key, Value> = [Key, Value] extends [QuantityMapKey, Record<string, string>]
-  ? ExactAmounts
+  ? BillionthsByResource
   : ApiServerDecoded<Value>
 
 /** The fields of a struct, each with the text of its type. */
@@ -100,20 +100,20 @@ export function decodeKubernetesValue(
   const type = parseKubernetesType(typeText)
   if (value === null) return getZeroValue(type)
   if (type.name === listTypeName) return decodeList(type, value, path, report)
-  const isScalarType = type.name !== mapTypeName && !type.fields
+  const isScalarType = type.name !== mapTypeName && !type.fieldTypeTexts
   if (isScalarType) return decodeScalar(type.name, value, path, report)
   if (!isObject(value)) {
-    report('decode', path, wrongTypeReason(t`a map`))
+    report('decode', path, explainExpectedType(t`a map`))
     return undefined
   }
-  return type.fields
-    ? decodeStruct(type.fields, value, path, report)
-    : decodeMap(type.item, value, path, report)
+  return type.fieldTypeTexts
+    ? decodeStruct(type.fieldTypeTexts, value, path, report)
+    : decodeMap(type.itemTypeText, value, path, report)
 }
 
-function getZeroValue({ name, fields }: KubernetesType): unknown {
+function getZeroValue({ name, fieldTypeTexts }: KubernetesType): unknown {
   if (name === listTypeName || name === mapTypeName) return undefined
-  const isStruct = Boolean(fields)
+  const isStruct = Boolean(fieldTypeTexts)
   return isStruct ? {} : zeroValues[name]
 }
 
@@ -121,14 +121,15 @@ function decodeScalar(typeName: string, value: Json, path: Path, report: ReportR
   if (typeName === 'quantity') return decodeQuantity(value, path, report)
   const scalarType = scalarTypesByName[typeName]
   if (!scalarType || scalarType.accepts(value)) return value
-  report('decode', path, wrongTypeReason(scalarType.describe()))
+  report('decode', path, explainExpectedType(scalarType.describe()))
   return undefined
 }
 
 function decodeQuantity(value: Json, path: Path, report: ReportRejection): unknown {
-  const quantity = typeof value === 'string' || typeof value === 'number' ? parseAmount(value) : null
+  const quantity =
+    typeof value === 'string' || typeof value === 'number' ? parseQuantityToBillionths(value) : null
   if (quantity !== null) return quantity
-  report('decode', path, invalidQuantityReason())
+  report('decode', path, explainQuantityFormat())
   return undefined
 }
 
@@ -164,21 +165,22 @@ function decodeStruct(
 const getImplicitStructs = memoizePerObject((fieldTypes: FieldTypes): ReadonlyMap<string, unknown> => {
   const emptyStructsByKey = new Map<string, unknown>()
   for (const [key, typeText] of Object.entries(fieldTypes)) {
-    const { isPointer, fields } = parseKubernetesType(typeText)
-    if (fields && !isPointer) emptyStructsByKey.set(key, Object.fromEntries(getImplicitStructs(fields)))
+    const { isPointer, fieldTypeTexts } = parseKubernetesType(typeText)
+    if (fieldTypeTexts && !isPointer)
+      emptyStructsByKey.set(key, Object.fromEntries(getImplicitStructs(fieldTypeTexts)))
   }
   return emptyStructsByKey
 })
 
 function decodeList(listType: KubernetesType, value: Json, path: Path, report: ReportRejection): unknown {
   if (!Array.isArray(value)) {
-    report('decode', path, wrongTypeReason(t`a list`))
+    report('decode', path, explainExpectedType(t`a list`))
     return undefined
   }
   const items = value as JsonArray
   reportUnidentifiableItems(listType, items, path, report)
   return items.map((item, index) =>
-    decodeKubernetesValue(listType.item, item, [...path, String(index)], report),
+    decodeKubernetesValue(listType.itemTypeText, item, [...path, String(index)], report),
   )
 }
 
@@ -187,7 +189,7 @@ function decodeList(listType: KubernetesType, value: Json, path: Path, report: R
  * or duplicates. It identifies an item by its merge keys, such as `name`, or in a set by the item itself.
  */
 function reportUnidentifiableItems(
-  { item: itemType, keys: mergeKeys }: KubernetesType,
+  { itemTypeText: itemType, listMergeKeys: mergeKeys }: KubernetesType,
   items: JsonArray,
   path: Path,
   report: ReportRejection,
@@ -197,16 +199,16 @@ function reportUnidentifiableItems(
   for (const [index, item] of items.entries()) {
     const itemPath = [...path, String(index)]
     if (item === null) {
-      report('apply', itemPath, requiredValueReason())
+      report('apply', itemPath, explainValueIsRequired())
       continue
     }
     const itemFields = isObject(item) ? item : {}
     const isUnnamedReference = itemType === 'ObjectReference' && itemFields['name'] === undefined
-    if (isUnnamedReference) report('apply', itemPath, requiredValueReason())
+    if (isUnnamedReference) report('apply', itemPath, explainValueIsRequired())
     const identity =
       mergeKeys === 'set' ? item : mergeKeys.map((key) => itemFields[key] ?? listKeyDefaults[key] ?? '')
     const id = JSON.stringify(identity)
-    if (seenIds.has(id)) report('apply', itemPath, duplicateValueReason())
+    if (seenIds.has(id)) report('apply', itemPath, explainDuplicateValue())
     seenIds.add(id)
   }
 }

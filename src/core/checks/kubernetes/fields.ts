@@ -27,7 +27,7 @@ import {
   checkDnsSubdomain,
   checkSysctlName,
 } from './formats.ts'
-import { tooLongReason, type Reason } from './reasons.ts'
+import { explainMaxLength, type Reason } from './reasons.ts'
 
 // Maps fields of Kubernetes types, written as `Type.field`, to the check of their format. A check returns the
 // reason why a value is invalid, or '' if it is valid. It is not called for a missing value, and for '' or 0
@@ -208,9 +208,9 @@ const implicitlyRequiredFields: Readonly<Record<string, readonly string[]>> = {
 /** Lists the fields of a type that must be present and not empty. */
 export const listRequiredFields = memoizePerObject((structType: KubernetesType): readonly string[] => {
   const requiredFields: string[] = []
-  for (const [field, typeText] of Object.entries(structType.fields ?? {})) {
+  for (const [field, typeText] of Object.entries(structType.fieldTypeTexts ?? {})) {
     const canBeEmpty = requiredFieldsThatMayBeEmpty.has(`${structType.name}.${field}`)
-    if (parseKubernetesType(typeText).isRequired && !canBeEmpty) requiredFields.push(field)
+    if (parseKubernetesType(typeText).isRequiredField && !canBeEmpty) requiredFields.push(field)
   }
   return [...requiredFields, ...(implicitlyRequiredFields[structType.name] ?? [])]
 })
@@ -229,7 +229,7 @@ export function findFieldFormatCheck(
   if (fieldType.enumValues) return createEnumCheck(...fieldType.enumValues)
   const isList = fieldType.name === '[]'
   if (!isList) return undefined
-  const itemEnumValues = parseKubernetesType(fieldType.item).enumValues
+  const itemEnumValues = parseKubernetesType(fieldType.itemTypeText).enumValues
   return itemEnumValues ? createListCheck(createEnumCheck(...itemEnumValues)) : undefined
 }
 
@@ -239,7 +239,7 @@ function allowEmpty(check: TextCheck): TextCheck {
 }
 
 function limitLength(maxLength: number, check: TextCheck): TextCheck {
-  return (text) => (text.length > maxLength ? tooLongReason(maxLength) : check(text))
+  return (text) => (text.length > maxLength ? explainMaxLength(maxLength) : check(text))
 }
 
 function checkContainerRestartPolicy(policy: string, { kubeMinor }: ValidationContext): Reason {

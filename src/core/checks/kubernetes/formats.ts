@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { outOfRangeReason, tooLongReason, allowedValuesReason, type Reason } from './reasons.ts'
+import { explainAllowedRange, explainMaxLength, explainAllowedValues, type Reason } from './reasons.ts'
 
 // Checks the format of single values as Kubernetes 1.36.2 does (apimachinery pkg/util/validation and
 // pkg/apis/core/validation). Each check returns the reason why a value is invalid, or '' if it is valid.
@@ -38,7 +38,7 @@ function createPatternCheck(
 ): (text: string) => Reason {
   const regex = new RegExp(`^(?:${pattern})$`)
   return (text) => {
-    if (text.length > maxLength) return tooLongReason(maxLength)
+    if (text.length > maxLength) return explainMaxLength(maxLength)
     return regex.test(text) ? '' : reason()
   }
 }
@@ -119,11 +119,11 @@ export const createGenerateNameCheck =
 export const createEnumCheck =
   (...words: readonly string[]) =>
   (text: string): Reason =>
-    words.includes(text) ? '' : allowedValuesReason(words)
+    words.includes(text) ? '' : explainAllowedValues(words)
 export const createRangeCheck =
   (min: number, max = Infinity) =>
   (value: number): Reason =>
-    value >= min && value <= max ? '' : outOfRangeReason(min, max)
+    value >= min && value <= max ? '' : explainAllowedRange(min, max)
 export const createListCheck =
   <Value>(checkItem: FormatCheck<Value>): FormatCheck<readonly Value[]> =>
   (values, context) =>

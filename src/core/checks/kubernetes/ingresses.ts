@@ -1,7 +1,7 @@
 import type * as Networking from 'kubernetes-types/networking/v1'
 import { t } from '../../../i18n/index.ts'
 import { parseIpAddress } from '../../text/formats/ip.ts'
-import { type ChecksByType, isExactlyOneSet } from './checks.ts'
+import { type ChecksByKubernetesType, isExactlyOneSet } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import {
@@ -11,7 +11,7 @@ import {
   checkPortNumber,
   checkServiceNameFormat,
 } from './formats.ts'
-import { exactlyOneReason, requiredValueReason } from './reasons.ts'
+import { explainExactlyOneRequired, explainValueIsRequired } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of Ingresses.
 
@@ -22,7 +22,7 @@ const classAnnotationKey = 'kubernetes.io/ingress.class'
  */
 const ambiguousUrlPathPattern = /\/\/|\/\.\.?(\/|$)|%2f/i
 
-export const ingressChecksByType: ChecksByType = {
+export const ingressChecksByType: ChecksByKubernetesType = {
   Ingress: validateClassAnnotation,
   IngressSpec: validateIngressSpec,
   IngressRule: validateRuleHost,
@@ -48,7 +48,7 @@ function validateIngressSpec(
   if (defaultBackend) {
     validateBackend(defaultBackend, reporter.forField('defaultBackend'), context)
   } else if (rules.length === 0) {
-    reporter.reject(requiredValueReason(), 'rules')
+    reporter.reject(explainValueIsRequired(), 'rules')
   }
 }
 
@@ -85,7 +85,7 @@ function validateBackend(
   reporter: FaultReporter,
   context: ValidationContext,
 ): void {
-  if (!isExactlyOneSet(service, resource)) reporter.reject(exactlyOneReason(['service', 'resource']))
+  if (!isExactlyOneSet(service, resource)) reporter.reject(explainExactlyOneRequired(['service', 'resource']))
   if (!service) return
   if (service.name) reporter.rejectIfInvalid(checkServiceNameFormat(service.name, context), 'service', 'name')
   validateBackendPort(service.port ?? {}, reporter.forField('service', 'port'))
@@ -96,7 +96,7 @@ function validateBackendPort(
   reporter: FaultReporter,
 ): void {
   if (!isExactlyOneSet(port.name, port.number)) {
-    reporter.reject(exactlyOneReason(['name', 'number']))
+    reporter.reject(explainExactlyOneRequired(['name', 'number']))
   } else if (port.name) {
     reporter.rejectIfInvalid(checkPortName(port.name))
   } else {

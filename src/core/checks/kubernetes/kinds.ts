@@ -26,7 +26,7 @@ const listedGroups = new Set([...Object.keys(kindsByApiVersion).map(parseApiGrou
  * Returns false only if the API server certainly does not know a kind. For a group that the table does not
  * list, such as `storage.k8s.io` or that of a CustomResourceDefinition, we assume that the kind exists.
  */
-export function isKindServed(apiVersion: string, kind: string, kubeMinor: number): boolean {
+export function isKindPossiblyServed(apiVersion: string, kind: string, kubeMinor: number): boolean {
   const isCoveredByTable = kubeMinor >= oldestListedKubeMinor && listedGroups.has(parseApiGroup(apiVersion))
   if (!isCoveredByTable) return true
   if (!Object.hasOwn(kindsByApiVersion, apiVersion)) return false

@@ -1,16 +1,16 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { type ExactAmounts, billionthsPerUnit, convertBillionthsToNumber } from './amounts.ts'
-import { type ChecksByType, hasDuplicateKeys } from './checks.ts'
+import { type BillionthsByResource, billionthsPerUnit, convertBillionthsToNumber } from './amounts.ts'
+import { type ChecksByKubernetesType, hasDuplicateKeys } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { checkLabelKeyFormat } from './formats.ts'
 import {
-  maximumReason,
-  duplicateValueReason,
-  missingCompanionReason,
-  conflictsReason,
-  allowedValuesReason,
+  explainMaximum,
+  explainDuplicateValue,
+  explainAlsoRequired,
+  explainNotAllowedWith,
+  explainAllowedValues,
 } from './reasons.ts'
 import { canOvercommitResource, checkContainerResourceName } from './resources.ts'
 
@@ -20,8 +20,8 @@ import { canOvercommitResource, checkContainerResourceName } from './resources.t
 type LimitRangeItem = ApiServerDecoded<Core.LimitRangeItem>
 
 interface LimitRangeDefaults {
-  readonly defaultLimits: ExactAmounts
-  readonly defaultRequests: ExactAmounts
+  readonly defaultLimits: BillionthsByResource
+  readonly defaultRequests: BillionthsByResource
 }
 
 const builtInItemTypes = ['Pod', 'Container', 'PersistentVolumeClaim']
@@ -39,7 +39,7 @@ const orderedFieldPairs = [
   { lowerField: 'default', upperField: 'max' },
 ] as const
 
-export const limitRangeChecksByType: ChecksByType = { LimitRangeSpec: validateLimitRangeSpec }
+export const limitRangeChecksByType: ChecksByKubernetesType = { LimitRangeSpec: validateLimitRangeSpec }
 
 /**
  * Returns the default limits and requests of an item. For containers, the API server derives missing ones
@@ -57,7 +57,7 @@ function validateLimitRangeSpec(
   { limits: items = [] }: ApiServerDecoded<Core.LimitRangeSpec>,
   reporter: FaultReporter,
 ): void {
-  if (hasDuplicateKeys(items, ({ type }) => type)) reporter.reject(duplicateValueReason(), 'limits')
+  if (hasDuplicateKeys(items, ({ type }) => type)) reporter.reject(explainDuplicateValue(), 'limits')
   for (const [index, item] of items.entries()) {
     const itemReporter = reporter.forField('limits', index)
     validateItemType(item, itemReporter)
@@ -71,7 +71,7 @@ function validateItemType({ type = '' }: LimitRangeItem, reporter: FaultReporter
   if (hasDomain) {
     reporter.rejectIfInvalid(checkLabelKeyFormat(type), 'type')
   } else if (!builtInItemTypes.includes(type)) {
-    reporter.reject(allowedValuesReason(builtInItemTypes), 'type')
+    reporter.reject(explainAllowedValues(builtInItemTypes), 'type')
   }
 }
 
@@ -80,12 +80,12 @@ function validateFieldsForType(item: LimitRangeItem, reporter: FaultReporter): v
   if (item.type === 'Pod') {
     for (const field of ['default', 'defaultRequest'] as const) {
       const hasDefaults = Object.keys(item[field] ?? {}).length > 0
-      if (hasDefaults) reporter.reject(conflictsReason('type: Pod'), field)
+      if (hasDefaults) reporter.reject(explainNotAllowedWith('type: Pod'), field)
     }
   }
   if (item.type === 'PersistentVolumeClaim') {
     const limitsStorage = 'storage' in { ...item.min, ...item.max }
-    if (!limitsStorage) reporter.reject(missingCompanionReason('min.storage'))
+    if (!limitsStorage) reporter.reject(explainAlsoRequired('min.storage'))
   }
 }
 
@@ -149,6 +149,6 @@ function validateRatio(item: LimitRangeItem, resourceName: string, reporter: Fau
   if (!minAmount || !maxAmount) return
   const largestPossibleRatio = Number(maxAmount) / Number(minAmount)
   if (convertBillionthsToNumber(ratioBillionths) > largestPossibleRatio) {
-    reporter.reject(maximumReason('max / min'), 'maxLimitRequestRatio', resourceName)
+    reporter.reject(explainMaximum('max / min'), 'maxLimitRequestRatio', resourceName)
   }
 }

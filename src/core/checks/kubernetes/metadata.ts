@@ -2,7 +2,12 @@ import type { PodTemplateSpec } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
 import { encodeUtf8 } from '../../text/go/encodings.ts'
-import { type ChecksByType, type ObjectLabels, validateAnnotationKeys, validateLabels } from './checks.ts'
+import {
+  type ChecksByKubernetesType,
+  type StringMap,
+  validateAnnotationKeys,
+  validateLabels,
+} from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import {
@@ -15,7 +20,12 @@ import {
   checkServiceNameFormat,
   createGenerateNameCheck,
 } from './formats.ts'
-import { duplicateValueReason, requiredValueReason, conflictsReason, type Reason } from './reasons.ts'
+import {
+  explainDuplicateValue,
+  explainValueIsRequired,
+  explainNotAllowedWith,
+  type Reason,
+} from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of metadata: names, labels, annotations, owners and
 // finalizers.
@@ -28,7 +38,7 @@ const builtInFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion']
 /** The names of these kinds may be any text that fits in one segment of a URL. */
 const kindsWithFreeNames = ['PodDisruptionBudget', 'Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding']
 
-export const metadataChecksByType: ChecksByType = {
+export const metadataChecksByType: ChecksByKubernetesType = {
   ObjectMeta(metadata: DecodedMetadata, reporter) {
     validateAnnotations(metadata.annotations ?? {}, reporter.forField('annotations'))
     validateOwners(metadata, reporter)
@@ -53,7 +63,7 @@ export function validateTopLevelMetadata(
   if (name) {
     reporter.rejectIfInvalid(checkName(name), 'name')
   } else if (needsName) {
-    reporter.reject(requiredValueReason(), 'name')
+    reporter.reject(explainValueIsRequired(), 'name')
   }
   if (generateName) {
     const checkGenerateName = createGenerateNameCheck(checkName)
@@ -70,7 +80,7 @@ function chooseNameCheck(kind: string): FormatCheck {
   return kindsWithFreeNames.includes(kind) ? checkPathSegmentName : checkDnsSubdomain
 }
 
-function validateAnnotations(annotations: ObjectLabels, reporter: FaultReporter): void {
+function validateAnnotations(annotations: StringMap, reporter: FaultReporter): void {
   validateAnnotationKeys(annotations, reporter)
   let totalBytes = 0
   for (const [key, value] of Object.entries(annotations)) {
@@ -86,7 +96,7 @@ function validateOwners({ ownerReferences = [] }: DecodedMetadata, reporter: Fau
   const [, secondController] = ownerReferences.filter(({ controller }) => controller)
   if (!secondController) return
   reporter.reject(
-    duplicateValueReason(),
+    explainDuplicateValue(),
     'ownerReferences',
     ownerReferences.indexOf(secondController),
     'controller',
@@ -97,7 +107,7 @@ function validateFinalizers(finalizers: readonly string[] = [], reporter: FaultR
   if (!finalizers.every(isValidFinalizer))
     reporter.reject(t`use names such as example.com/cleanup`, 'finalizers')
   if (finalizers.includes('foregroundDeletion') && finalizers.includes('orphan')) {
-    reporter.reject(conflictsReason('orphan'), 'finalizers', finalizers.indexOf('foregroundDeletion'))
+    reporter.reject(explainNotAllowedWith('orphan'), 'finalizers', finalizers.indexOf('foregroundDeletion'))
   }
 }
 

@@ -2,17 +2,17 @@ import type * as Networking from 'kubernetes-types/networking/v1'
 import { t } from '../../../i18n/index.ts'
 import { isProperSubrange, parseIpRange } from '../../text/formats/ip.ts'
 import { checkCidrFormat } from './addresses.ts'
-import type { ChecksByType } from './checks.ts'
+import type { ChecksByKubernetesType } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, checkPortNumber } from './formats.ts'
-import { requiredValueReason, allowedValuesReason } from './reasons.ts'
+import { explainValueIsRequired, explainAllowedValues } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of NetworkPolicies.
 
 const allPolicyTypes = ['Ingress', 'Egress']
 
-export const networkPolicyChecksByType: ChecksByType = {
+export const networkPolicyChecksByType: ChecksByKubernetesType = {
   NetworkPolicySpec: validatePolicyTypeCount,
   NetworkPolicyPeer: validatePeer,
   IPBlock: validateIpBlock,
@@ -25,13 +25,13 @@ function validatePolicyTypeCount(
   reporter: FaultReporter,
 ): void {
   if (policyTypes.length > allPolicyTypes.length) {
-    reporter.reject(allowedValuesReason(allPolicyTypes), 'policyTypes')
+    reporter.reject(explainAllowedValues(allPolicyTypes), 'policyTypes')
   }
 }
 
 function validatePeer(peer: ApiServerDecoded<Networking.NetworkPolicyPeer>, reporter: FaultReporter): void {
   const hasSelector = Boolean(peer.podSelector || peer.namespaceSelector)
-  if (!peer.ipBlock && !hasSelector) reporter.reject(requiredValueReason())
+  if (!peer.ipBlock && !hasSelector) reporter.reject(explainValueIsRequired())
   if (peer.ipBlock && hasSelector) reporter.reject(t`ipBlock cannot be combined with selectors`)
 }
 

@@ -2,7 +2,7 @@ import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { checkIpAddressFormat } from './addresses.ts'
 import {
-  type ChecksByType,
+  type ChecksByKubernetesType,
   findFirstFormatFault,
   hasDuplicateKeys,
   isExactlyOneSet,
@@ -13,13 +13,13 @@ import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, checkSearchDomain, checkDnsSubdomain } from './formats.ts'
 import {
-  duplicateValueReason,
-  exactlyOneReason,
-  requiredValueReason,
-  missingCompanionReason,
-  conflictsReason,
-  requiresConditionReason,
-  allowedValuesReason,
+  explainDuplicateValue,
+  explainExactlyOneRequired,
+  explainValueIsRequired,
+  explainAlsoRequired,
+  explainNotAllowedWith,
+  explainOnlyAllowedWith,
+  explainAllowedValues,
 } from './reasons.ts'
 import { isHugePagesResource, validatePodOverhead } from './resources.ts'
 
@@ -38,7 +38,7 @@ const networkSysctlPattern = /^net[./]/
 /** Matches a sysctl of the IPC namespace, such as `kernel.shmmax` or `fs.mqueue.msg_max`. */
 const ipcSysctlPattern = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
 
-export const podChecksByType: ChecksByType = {
+export const podChecksByType: ChecksByKubernetesType = {
   PodSpec: validatePodSpec,
   SeccompProfile: validateLocalhostProfile,
   AppArmorProfile: validateAppArmorProfile,
@@ -62,7 +62,7 @@ function validatePodSpec(pod: DecodedPod, reporter: FaultReporter, context: Vali
 function validateNameServers(pod: DecodedPod, reporter: FaultReporter, context: ValidationContext): void {
   const addresses = pod.dnsConfig?.nameservers ?? []
   if (pod.dnsPolicy === 'None' && addresses.length === 0) {
-    reporter.reject(missingCompanionReason('dnsConfig.nameservers'), 'dnsPolicy')
+    reporter.reject(explainAlsoRequired('dnsConfig.nameservers'), 'dnsPolicy')
   }
   if (addresses.length > maxNameServers) {
     reporter.reject(t`a pod can have at most ${maxNameServers} name servers`, 'dnsConfig', 'nameservers')
@@ -85,11 +85,11 @@ function validateSearchDomains(pod: DecodedPod, reporter: FaultReporter, context
 function validateHostNamespaces(pod: DecodedPod, reporter: FaultReporter): void {
   if (pod.hostUsers === false) {
     for (const field of ['hostNetwork', 'hostPID', 'hostIPC'] as const) {
-      if (pod[field]) reporter.reject(conflictsReason('hostUsers: false'), field)
+      if (pod[field]) reporter.reject(explainNotAllowedWith('hostUsers: false'), field)
     }
   }
   if (pod.hostPID && pod.shareProcessNamespace) {
-    reporter.reject(conflictsReason('hostPID: true'), 'shareProcessNamespace')
+    reporter.reject(explainNotAllowedWith('hostPID: true'), 'shareProcessNamespace')
   }
 }
 
@@ -97,11 +97,11 @@ function validateHostNamespaces(pod: DecodedPod, reporter: FaultReporter): void 
 function validateSysctls(pod: DecodedPod, podReporter: FaultReporter): void {
   const sysctls = pod.securityContext?.sysctls ?? []
   const reporter = podReporter.forField('securityContext', 'sysctls')
-  if (hasDuplicateKeys(sysctls, ({ name }) => name)) reporter.reject(duplicateValueReason())
+  if (hasDuplicateKeys(sysctls, ({ name }) => name)) reporter.reject(explainDuplicateValue())
   for (const { name = '' } of sysctls) {
     if (pod.hostNetwork && networkSysctlPattern.test(name))
-      reporter.reject(conflictsReason('hostNetwork: true'))
-    if (pod.hostIPC && ipcSysctlPattern.test(name)) reporter.reject(conflictsReason('hostIPC: true'))
+      reporter.reject(explainNotAllowedWith('hostNetwork: true'))
+    if (pod.hostIPC && ipcSysctlPattern.test(name)) reporter.reject(explainNotAllowedWith('hostIPC: true'))
   }
 }
 
@@ -128,7 +128,7 @@ function validatePodLevelResources(
     for (const [resourceName, podAmount] of Object.entries(resources[field] ?? {})) {
       const amountReporter = reporter.forField('resources', field, resourceName)
       const isSupported = ['cpu', 'memory'].includes(resourceName) || isHugePagesResource(resourceName)
-      if (!isSupported) amountReporter.reject(allowedValuesReason(['cpu', 'memory']))
+      if (!isSupported) amountReporter.reject(explainAllowedValues(['cpu', 'memory']))
       const containerAmounts = containers.map(
         (container) => container.resources?.[field]?.[resourceName] ?? 0n,
       )
@@ -150,15 +150,15 @@ function validateOldServiceAccountField(pod: DecodedPod, reporter: FaultReporter
 
 function rejectDuplicateListItems(pod: DecodedPod, reporter: FaultReporter): void {
   const { volumes = [], schedulingGates = [], topologySpreadConstraints = [] } = pod
-  if (hasDuplicateKeys(volumes, (volume) => volume?.name)) reporter.reject(duplicateValueReason(), 'volumes')
+  if (hasDuplicateKeys(volumes, (volume) => volume?.name)) reporter.reject(explainDuplicateValue(), 'volumes')
   if (hasDuplicateKeys(schedulingGates, ({ name }) => name)) {
-    reporter.reject(duplicateValueReason(), 'schedulingGates')
+    reporter.reject(explainDuplicateValue(), 'schedulingGates')
   }
   const hasDuplicateConstraint = hasDuplicateKeys(
     topologySpreadConstraints,
     (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
   )
-  if (hasDuplicateConstraint) reporter.reject(duplicateValueReason(), 'topologySpreadConstraints')
+  if (hasDuplicateConstraint) reporter.reject(explainDuplicateValue(), 'topologySpreadConstraints')
 }
 
 /** In a seccomp or AppArmor profile, `type: Localhost` and `localhostProfile` need each other. */
@@ -167,10 +167,10 @@ function validateLocalhostProfile(
   reporter: FaultReporter,
 ): void {
   if (type === 'Localhost' && localhostProfile === undefined) {
-    reporter.reject(missingCompanionReason('localhostProfile'), 'type')
+    reporter.reject(explainAlsoRequired('localhostProfile'), 'type')
   }
   if (type !== 'Localhost' && localhostProfile !== undefined) {
-    reporter.reject(requiresConditionReason('type: Localhost'), 'localhostProfile')
+    reporter.reject(explainOnlyAllowedWith('type: Localhost'), 'localhostProfile')
   }
 }
 
@@ -180,7 +180,7 @@ function validateAppArmorProfile(
 ): void {
   validateLocalhostProfile(profile, reporter)
   if (profile.type === 'Localhost' && profile.localhostProfile === '') {
-    reporter.reject(requiredValueReason(), 'localhostProfile')
+    reporter.reject(explainValueIsRequired(), 'localhostProfile')
   }
 }
 
@@ -191,6 +191,6 @@ function validateResourceClaim(
 ): void {
   if (kubeMinor < firstKubeMinorWithResourceClaims) return
   if (!isExactlyOneSet(resourceClaimName, resourceClaimTemplateName)) {
-    reporter.reject(exactlyOneReason(['resourceClaimName', 'resourceClaimTemplateName']))
+    reporter.reject(explainExactlyOneRequired(['resourceClaimName', 'resourceClaimTemplateName']))
   }
 }

@@ -1,21 +1,21 @@
 import type { ClusterRole, PolicyRule, RoleRef, Subject } from 'kubernetes-types/rbac/v1'
 import { t } from '../../../i18n/index.ts'
-import type { ChecksByType } from './checks.ts'
+import type { ChecksByKubernetesType } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, checkPathSegmentName, checkDnsSubdomain } from './formats.ts'
 import {
-  requiredValueReason,
-  conflictsReason,
-  requiresConditionReason,
-  allowedValuesReason,
+  explainValueIsRequired,
+  explainNotAllowedWith,
+  explainOnlyAllowedWith,
+  explainAllowedValues,
 } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of Roles, ClusterRoles and their bindings.
 
 const rbacApiGroup = 'rbac.authorization.k8s.io'
 
-export const rbacChecksByType: ChecksByType = {
+export const rbacChecksByType: ChecksByKubernetesType = {
   PolicyRule: validatePolicyRule,
   ClusterRole: validateAggregationRule,
   RoleRef: validateRoleRef,
@@ -30,13 +30,13 @@ function validatePolicyRule(
 ): void {
   const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (nonResourceURLs.length > 0) {
-    if (context.isNamespaced) reporter.reject(requiresConditionReason('kind: ClusterRole'), 'nonResourceURLs')
+    if (context.isNamespaced) reporter.reject(explainOnlyAllowedWith('kind: ClusterRole'), 'nonResourceURLs')
     const isAlsoAboutResources = apiGroups.length > 0 || resources.length > 0 || resourceNames.length > 0
-    if (isAlsoAboutResources) reporter.reject(conflictsReason('resources'), 'nonResourceURLs')
+    if (isAlsoAboutResources) reporter.reject(explainNotAllowedWith('resources'), 'nonResourceURLs')
   } else if (apiGroups.length === 0) {
     reporter.reject(t`a value is required, "" for the core API`, 'apiGroups')
   } else if (resources.length === 0) {
-    reporter.reject(requiredValueReason(), 'resources')
+    reporter.reject(explainValueIsRequired(), 'resources')
   }
 }
 
@@ -46,7 +46,7 @@ function validateAggregationRule(
 ): void {
   if (!aggregationRule) return
   const selectors = aggregationRule.clusterRoleSelectors ?? []
-  if (selectors.length === 0) reporter.reject(requiredValueReason(), 'aggregationRule')
+  if (selectors.length === 0) reporter.reject(explainValueIsRequired(), 'aggregationRule')
 }
 
 function validateRoleRef({ apiGroup, name = '' }: ApiServerDecoded<RoleRef>, reporter: FaultReporter): void {
@@ -74,14 +74,14 @@ function validateServiceAccountSubject(
   const nameFault = checkDnsSubdomain(name)
   const isInClusterRoleBinding = !context.isNamespaced
   if (apiGroup) {
-    reporter.reject(conflictsReason('kind: ServiceAccount'), 'apiGroup')
+    reporter.reject(explainNotAllowedWith('kind: ServiceAccount'), 'apiGroup')
   } else if (nameFault) {
     reporter.reject(nameFault, 'name')
   } else if (isInClusterRoleBinding && !namespace) {
-    reporter.reject(requiredValueReason(), 'namespace')
+    reporter.reject(explainValueIsRequired(), 'namespace')
   }
 }
 
 function validateRbacApiGroup(apiGroup: string | undefined, reporter: FaultReporter): void {
-  if (apiGroup && apiGroup !== rbacApiGroup) reporter.reject(allowedValuesReason([rbacApiGroup]), 'apiGroup')
+  if (apiGroup && apiGroup !== rbacApiGroup) reporter.reject(explainAllowedValues([rbacApiGroup]), 'apiGroup')
 }

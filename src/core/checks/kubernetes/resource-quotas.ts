@@ -1,10 +1,10 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import type { ChecksByType } from './checks.ts'
+import type { ChecksByKubernetesType } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { checkLabelKeyFormat } from './formats.ts'
-import { conflictsReason, requiresConditionReason, type Reason } from './reasons.ts'
+import { explainNotAllowedWith, explainOnlyAllowedWith, type Reason } from './reasons.ts'
 import { checkResourceAmount, computeResourceNames, objectCountResourceNames } from './resources.ts'
 
 // Repeats the Kubernetes API server's validation of ResourceQuotas. The functions named `check…` return the
@@ -45,7 +45,7 @@ const allowedResourcesByScope: ReadonlyMap<string, readonly string[]> = new Map(
 const scopesWithValues = ['PriorityClass', 'VolumeAttributesClass']
 const maxResourcesInMessage = 3
 
-export const quotaChecksByType: ChecksByType = { ResourceQuotaSpec: validateQuotaSpec }
+export const quotaChecksByType: ChecksByKubernetesType = { ResourceQuotaSpec: validateQuotaSpec }
 
 function validateQuotaSpec(
   { hard = {}, scopes = [], scopeSelector }: ApiServerDecoded<Core.ResourceQuotaSpec>,
@@ -83,7 +83,7 @@ function validateScopes(
   for (const scopeName of ['BestEffort', 'Terminating']) {
     const oppositeName = `Not${scopeName}`
     if (scopeNames.has(scopeName) && scopeNames.has(oppositeName))
-      reporter.reject(conflictsReason(oppositeName))
+      reporter.reject(explainNotAllowedWith(oppositeName))
   }
 }
 
@@ -101,7 +101,7 @@ function checkScope(
     return t`a quota with the scope ${scopeName} cannot limit ${resourceList}`
   }
   if (!scopesWithValues.includes(scopeName) && operator !== 'Exists') {
-    return requiresConditionReason('operator: Exists')
+    return explainOnlyAllowedWith('operator: Exists')
   }
   const isInOrNotIn = operator.endsWith('In')
   const hasValues = values.length > 0

@@ -1,6 +1,6 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
 import type * as Core from 'kubernetes-types/core/v1'
-import { type ExactAmounts, billionthsPerUnit } from './amounts.ts'
+import { type BillionthsByResource, billionthsPerUnit } from './amounts.ts'
 import type { DecodedPod } from './containers.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import { resolveLimitRangeDefaults } from './limit-ranges.ts'
@@ -12,7 +12,7 @@ import { resolveLimitRangeDefaults } from './limit-ranges.ts'
  * A Kubernetes object as the API server has read it. `spec` offers the fields of all kinds that admission
  * looks at, and `kind` tells which of them apply.
  */
-export interface ValidObject {
+export interface DecodedManifest {
   readonly kind?: string
   readonly metadata?: { readonly name?: string }
   readonly spec?: ApiServerDecoded<StatefulSetSpec> &
@@ -25,10 +25,10 @@ export interface ValidObject {
 export interface AdmittedContainer {
   readonly name: string
   readonly restartPolicy: string | undefined
-  readonly limits: ExactAmounts
-  readonly requests: ExactAmounts
+  readonly limits: BillionthsByResource
+  readonly requests: BillionthsByResource
   /** The same amounts under the names that quotas use, such as `cpu`, `requests.cpu` and `limits.cpu`. */
-  readonly quotaUsage: ExactAmounts
+  readonly quotaUsage: BillionthsByResource
 }
 
 export interface AdmittedPod {
@@ -69,7 +69,7 @@ function applyContainerDefaults(
   return { name, restartPolicy, limits, requests, quotaUsage: toQuotaUsage(requests, limits) }
 }
 
-function toQuotaUsage(requests: ExactAmounts, limits: ExactAmounts): ExactAmounts {
+function toQuotaUsage(requests: BillionthsByResource, limits: BillionthsByResource): BillionthsByResource {
   const usage: Record<string, bigint> = {}
   for (const [resourceName, amount] of Object.entries(requests)) {
     usage[resourceName] = amount
@@ -82,7 +82,7 @@ function toQuotaUsage(requests: ExactAmounts, limits: ExactAmounts): ExactAmount
 }
 
 /** Sums what all replicas of a StatefulSet or Deployment use, including their volume claims. */
-export function sumWorkloadUsage(workload: ValidObject, pod: AdmittedPod): ExactAmounts {
+export function sumWorkloadUsage(workload: DecodedManifest, pod: AdmittedPod): BillionthsByResource {
   const { replicas = 1, volumeClaimTemplates = [] } = workload.spec ?? {}
   const podCount = { pods: countToBillionths(1), 'count/pods': countToBillionths(1) }
   const claimUsages = volumeClaimTemplates.map((claim) => ({
@@ -102,9 +102,9 @@ export function sumWorkloadUsage(workload: ValidObject, pod: AdmittedPod): Exact
  * A pod uses what its containers and sidecars use together, or the peak during initialisation if that is
  * more.
  */
-function computePodUsage(pod: AdmittedPod): ExactAmounts {
-  let sidecarUsage: ExactAmounts = {}
-  let initPeakUsage: ExactAmounts = {}
+function computePodUsage(pod: AdmittedPod): BillionthsByResource {
+  let sidecarUsage: BillionthsByResource = {}
+  let initPeakUsage: BillionthsByResource = {}
   for (const initContainer of pod.initContainers) {
     const usageWithSidecars = sumResourceUsages([sidecarUsage, initContainer.quotaUsage])
     initPeakUsage = takeLargerAmounts(initPeakUsage, usageWithSidecars)
@@ -117,7 +117,7 @@ function computePodUsage(pod: AdmittedPod): ExactAmounts {
 }
 
 /** Counts the Services, node ports, Secrets, ConfigMaps and volume claims among the objects. */
-export function countObjectsForQuota(objects: readonly ValidObject[]): ExactAmounts {
+export function countObjectsForQuota(objects: readonly DecodedManifest[]): BillionthsByResource {
   const usages = objects.filter(({ kind }) => kind === 'Service').map(computeServiceUsage)
   for (const [kind, quotaName] of Object.entries(quotaNamesByKind)) {
     const objectCount = objects.filter((object) => object.kind === kind).length
@@ -126,7 +126,7 @@ export function countObjectsForQuota(objects: readonly ValidObject[]): ExactAmou
   return sumResourceUsages(usages)
 }
 
-function computeServiceUsage({ spec = {} }: ValidObject): ExactAmounts {
+function computeServiceUsage({ spec = {} }: DecodedManifest): BillionthsByResource {
   return {
     services: countToBillionths(1),
     'services.loadbalancers': countToBillionths(spec.type === 'LoadBalancer' ? 1 : 0),
@@ -145,7 +145,7 @@ function countNodePorts({
   return ports.length
 }
 
-export function sumResourceUsages(usages: readonly ExactAmounts[]): ExactAmounts {
+export function sumResourceUsages(usages: readonly BillionthsByResource[]): BillionthsByResource {
   const totals: Record<string, bigint> = {}
   for (const usage of usages) {
     for (const [resourceName, amount] of Object.entries(usage)) {
@@ -155,7 +155,7 @@ export function sumResourceUsages(usages: readonly ExactAmounts[]): ExactAmounts
   return totals
 }
 
-function takeLargerAmounts(first: ExactAmounts, second: ExactAmounts): ExactAmounts {
+function takeLargerAmounts(first: BillionthsByResource, second: BillionthsByResource): BillionthsByResource {
   const largerAmounts = { ...first }
   for (const [resourceName, amount] of Object.entries(second)) {
     if (amount >= (first[resourceName] ?? 0n)) largerAmounts[resourceName] = amount

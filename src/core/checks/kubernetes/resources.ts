@@ -1,11 +1,11 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { type ExactAmounts, parseAmount, roundUpToMillis } from './amounts.ts'
-import type { ChecksByType } from './checks.ts'
+import { type BillionthsByResource, parseQuantityToBillionths, convertToThousandths } from './amounts.ts'
+import type { ChecksByKubernetesType } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { type ValidationContext, checkLabelKeyFormat } from './formats.ts'
-import { missingCompanionReason, notFoundReason, type Reason } from './reasons.ts'
+import { explainAlsoRequired, explainNotFound, type Reason } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of resource names, requests and limits. Amounts are whole
 // numbers of billionths.
@@ -27,7 +27,9 @@ export const computeResourceNames = ['cpu', 'memory', 'ephemeral-storage']
 /** The page size follows this prefix, as in `hugepages-2Mi`. */
 const hugePagesPrefix = 'hugepages-'
 
-export const resourceChecksByType: ChecksByType = { ResourceRequirements: validateResourceRequirements }
+export const resourceChecksByType: ChecksByKubernetesType = {
+  ResourceRequirements: validateResourceRequirements,
+}
 
 function validateResourceRequirements(
   { limits = {}, requests = {}, claims = [] }: ApiServerDecoded<Core.ResourceRequirements>,
@@ -40,17 +42,17 @@ function validateResourceRequirements(
   rejectHugePagesAlone(Object.keys({ ...limits, ...requests }), reporter)
   for (const { name = '' } of claims) {
     const isDeclaredByPod = context.resourceClaimNames?.includes(name)
-    if (!isDeclaredByPod) reporter.reject(notFoundReason(`resourceClaims "${name}"`), 'claims')
+    if (!isDeclaredByPod) reporter.reject(explainNotFound(`resourceClaims "${name}"`), 'claims')
   }
 }
 
 /** The overhead of a pod follows the same rules as the limits of a container. */
-export function validatePodOverhead(overhead: ExactAmounts, reporter: FaultReporter): void {
+export function validatePodOverhead(overhead: BillionthsByResource, reporter: FaultReporter): void {
   validateAmounts(overhead, reporter)
   rejectHugePagesAlone(Object.keys(overhead), reporter)
 }
 
-function validateAmounts(amounts: ExactAmounts, reporter: FaultReporter): void {
+function validateAmounts(amounts: BillionthsByResource, reporter: FaultReporter): void {
   for (const [resourceName, amount] of Object.entries(amounts)) {
     const reason = checkContainerResourceName(resourceName) || checkResourceAmount(resourceName, amount)
     reporter.rejectIfInvalid(reason, resourceName)
@@ -61,23 +63,23 @@ function validateAmounts(amounts: ExactAmounts, reporter: FaultReporter): void {
 }
 
 function isMultipleOfPageSize(resourceName: string, amount: bigint): boolean {
-  const pageSize = parseAmount(resourceName.slice(hugePagesPrefix.length))
+  const pageSize = parseQuantityToBillionths(resourceName.slice(hugePagesPrefix.length))
   if (pageSize === null || pageSize === 0n) return false
   return amount % pageSize === 0n
 }
 
 function validateRequestsAgainstLimits(
-  requests: ExactAmounts,
-  limits: ExactAmounts,
+  requests: BillionthsByResource,
+  limits: BillionthsByResource,
   reporter: FaultReporter,
 ): void {
   for (const [resourceName, request] of Object.entries(requests)) {
     const limit = limits[resourceName]
     if (canOvercommitResource(resourceName)) {
-      const exceedsLimit = limit !== undefined && roundUpToMillis(request) > roundUpToMillis(limit)
+      const exceedsLimit = limit !== undefined && convertToThousandths(request) > convertToThousandths(limit)
       if (exceedsLimit) reporter.reject(t`the request is larger than the limit`, resourceName)
     } else if (limit === undefined) {
-      reporter.reject(missingCompanionReason(`limits.${resourceName}`), resourceName)
+      reporter.reject(explainAlsoRequired(`limits.${resourceName}`), resourceName)
     } else if (request !== limit) {
       reporter.reject(t`request and limit must be equal`, resourceName)
     }
@@ -88,7 +90,7 @@ function validateRequestsAgainstLimits(
 function rejectHugePagesAlone(resourceNames: readonly string[], reporter: FaultReporter): void {
   const hasCpuOrMemory = resourceNames.includes('cpu') || resourceNames.includes('memory')
   if (resourceNames.some(isHugePagesResource) && !hasCpuOrMemory) {
-    reporter.reject(missingCompanionReason('cpu, memory'))
+    reporter.reject(explainAlsoRequired('cpu, memory'))
   }
 }
 
@@ -109,7 +111,7 @@ export function checkContainerResourceName(resourceName: string): Reason {
 export function checkResourceAmount(resourceName: string, billionths: bigint): Reason {
   if (billionths < 0n) return t`it must not be negative`
   const isCount = objectCountResourceNames.includes(resourceName) || isExtendedResource(resourceName)
-  const thousandths = roundUpToMillis(billionths)
+  const thousandths = convertToThousandths(billionths)
   const isWholeNumber = thousandths % 1000n === 0n
   return isCount && !isWholeNumber ? t`it must be a whole number` : ''
 }

@@ -1,7 +1,7 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import type { LabelSelector } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
-import { type ChecksByType, findFirstFormatFault, validateLabels } from './checks.ts'
+import { type ChecksByKubernetesType, findFirstFormatFault, validateLabels } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import {
@@ -10,7 +10,7 @@ import {
   checkLabelValueFormat,
   checkDnsSubdomain,
 } from './formats.ts'
-import { conflictsReason, requiresConditionReason } from './reasons.ts'
+import { explainNotAllowedWith, explainOnlyAllowedWith } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of selectors, affinity terms, spread constraints and
 // tolerations.
@@ -29,7 +29,7 @@ type PodSelection = Pick<
  */
 const firstKubeMinorWithSharedSpreadKeys = 34
 
-export const schedulingChecksByType: ChecksByType = {
+export const schedulingChecksByType: ChecksByKubernetesType = {
   LabelSelector({ matchLabels }: ApiServerDecoded<LabelSelector>, reporter) {
     validateLabels(matchLabels, reporter.forField('matchLabels'))
   },
@@ -59,7 +59,8 @@ function validateValueCount(
   const forbidsValues = operator.includes('Exist')
   const needsOneValue = operator === 'Gt' || operator === 'Lt'
   if (needsValues && values.length === 0) reporter.reject(t`the operator ${operator} needs values`, 'values')
-  if (forbidsValues && values.length > 0) reporter.reject(conflictsReason(`operator: ${operator}`), 'values')
+  if (forbidsValues && values.length > 0)
+    reporter.reject(explainNotAllowedWith(`operator: ${operator}`), 'values')
   if (needsOneValue && values.length !== 1)
     reporter.reject(t`the operator ${operator} needs one value`, 'values')
 }
@@ -96,7 +97,7 @@ function validateSpreadConstraint(
   const { maxSkew = 0, minDomains, whenUnsatisfiable } = constraint
   if (maxSkew < 0) reporter.reject(t`it must not be negative`, 'maxSkew')
   if (minDomains !== undefined && whenUnsatisfiable !== 'DoNotSchedule') {
-    reporter.reject(requiresConditionReason('whenUnsatisfiable: DoNotSchedule'), 'minDomains')
+    reporter.reject(explainOnlyAllowedWith('whenUnsatisfiable: DoNotSchedule'), 'minDomains')
   }
 }
 
@@ -107,11 +108,11 @@ function validateLabelKeyLists(selection: PodSelection, reporter: FaultReporter)
     if (labelSelector) {
       reporter.rejectIfInvalid(findFirstFormatFault(labelKeys, checkLabelKeyFormat), field)
     } else {
-      reporter.reject(requiresConditionReason('labelSelector'), field)
+      reporter.reject(explainOnlyAllowedWith('labelSelector'), field)
     }
   }
   if (matchLabelKeys.some((key) => mismatchLabelKeys.includes(key))) {
-    reporter.reject(conflictsReason('mismatchLabelKeys'), 'matchLabelKeys')
+    reporter.reject(explainNotAllowedWith('mismatchLabelKeys'), 'matchLabelKeys')
   }
 }
 
@@ -140,13 +141,13 @@ function validateKeysSharedWithSelector(
 function validateToleration(toleration: ApiServerDecoded<Core.Toleration>, reporter: FaultReporter): void {
   const { key, operator, value = '', effect, tolerationSeconds } = toleration
   if (operator === 'Exists' && value) {
-    reporter.reject(conflictsReason('operator: Exists'), 'value')
+    reporter.reject(explainNotAllowedWith('operator: Exists'), 'value')
   } else {
     reporter.rejectIfInvalid(checkLabelValueFormat(value), 'value')
   }
   if (!key && operator !== 'Exists')
     reporter.reject(t`without a key, the operator must be Exists`, 'operator')
   if (tolerationSeconds !== undefined && effect !== 'NoExecute') {
-    reporter.reject(requiresConditionReason('effect: NoExecute'), 'tolerationSeconds')
+    reporter.reject(explainOnlyAllowedWith('effect: NoExecute'), 'tolerationSeconds')
   }
 }

@@ -2,11 +2,11 @@ import type { ConfigMap, Secret } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
 import { parseJson } from '../../text/json.ts'
-import type { ChecksByType, ObjectLabels } from './checks.ts'
+import type { ChecksByKubernetesType, StringMap } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { checkDataKeyFormat } from './formats.ts'
-import { requiredValueReason } from './reasons.ts'
+import { explainValueIsRequired } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of Secrets and ConfigMaps. A Secret's `data` and a
 // ConfigMap's `binaryData` are still in base64 here.
@@ -17,7 +17,7 @@ const serviceAccountAnnotationKey = 'kubernetes.io/service-account.name'
 /** Matches the characters of base64 that hold no data: line breaks and padding. */
 const base64FillerPattern = /[\r\n=]/g
 
-export const secretAndConfigMapChecksByType: ChecksByType = {
+export const secretAndConfigMapChecksByType: ChecksByKubernetesType = {
   Secret(secret: ApiServerDecoded<Secret>, reporter) {
     validateSecretData(secret, reporter.forField('data'))
     validateSecretType(secret, reporter)
@@ -44,7 +44,7 @@ function validateSecretData(
 function validateSecretType(secret: ApiServerDecoded<Secret>, reporter: FaultReporter): void {
   const allData = { ...secret.data, ...secret.stringData }
   const hasKey = (key: string): boolean => Object.hasOwn(allData, key)
-  const rejectMissingKey = (key: string): void => reporter.reject(requiredValueReason(), 'data', key)
+  const rejectMissingKey = (key: string): void => reporter.reject(explainValueIsRequired(), 'data', key)
   switch (secret.type) {
     case 'kubernetes.io/tls':
       if (!hasKey('tls.crt')) rejectMissingKey('tls.crt')
@@ -64,7 +64,7 @@ function validateSecretType(secret: ApiServerDecoded<Secret>, reporter: FaultRep
       break
     case 'kubernetes.io/service-account-token':
       if (!secret.metadata?.annotations?.[serviceAccountAnnotationKey]) {
-        reporter.reject(requiredValueReason(), 'metadata', 'annotations', serviceAccountAnnotationKey)
+        reporter.reject(explainValueIsRequired(), 'metadata', 'annotations', serviceAccountAnnotationKey)
       }
       break
     default:
@@ -75,7 +75,7 @@ function validateSecretType(secret: ApiServerDecoded<Secret>, reporter: FaultRep
 function validateDockerConfig(secret: ApiServerDecoded<Secret>, key: string, reporter: FaultReporter): void {
   const configText = readSecretText(secret, key)
   if (configText === undefined) {
-    reporter.reject(requiredValueReason(), 'data', key)
+    reporter.reject(explainValueIsRequired(), 'data', key)
   } else if (!isJsonObjectOrNull(configText)) {
     reporter.reject(t`it must contain a JSON object`, 'data', key)
   }
@@ -120,12 +120,12 @@ function validateDataSize(totalBytes: number, reporter: FaultReporter): void {
     reporter.reject(t`it can have at most ${maxDataMebibytes} MiB`)
 }
 
-function countTextBytes(textsByKey: ObjectLabels): number {
+function countTextBytes(textsByKey: StringMap): number {
   return Object.values(textsByKey).reduce((totalBytes, text) => totalBytes + encodeUtf8(text).length, 0)
 }
 
 /** Counts the bytes after decoding. Four characters of base64 hold three bytes. */
-function countBase64Bytes(base64TextsByKey: ObjectLabels): number {
+function countBase64Bytes(base64TextsByKey: StringMap): number {
   let totalBytes = 0
   for (const base64Text of Object.values(base64TextsByKey)) {
     const characterCount = base64Text.replaceAll(base64FillerPattern, '').length

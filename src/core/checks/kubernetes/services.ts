@@ -1,8 +1,13 @@
 import type { Service, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { isLocalAddress, parseIpAddress } from '../../text/formats/ip.ts'
+import { isUnspecifiedLoopbackOrLinkLocal, parseIpAddress } from '../../text/formats/ip.ts'
 import { checkIpAddressFormat, checkCidrFormat } from './addresses.ts'
-import { type ChecksByType, findFirstFormatFault, hasDuplicateKeys, validateLabels } from './checks.ts'
+import {
+  type ChecksByKubernetesType,
+  findFirstFormatFault,
+  hasDuplicateKeys,
+  validateLabels,
+} from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import {
@@ -12,10 +17,10 @@ import {
   checkDnsSubdomain,
 } from './formats.ts'
 import {
-  duplicateValueReason,
-  requiredValueReason,
-  conflictsReason,
-  requiresConditionReason,
+  explainDuplicateValue,
+  explainValueIsRequired,
+  explainNotAllowedWith,
+  explainOnlyAllowedWith,
 } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of Services: their addresses, ports and load balancer
@@ -29,7 +34,7 @@ const oneDaySeconds = 86_400
 const checkAffinityTimeout = createRangeCheck(1, oneDaySeconds)
 const checkNodePort = createRangeCheck(30_000, 32_767)
 
-export const serviceChecksByType: ChecksByType = {
+export const serviceChecksByType: ChecksByKubernetesType = {
   ServiceSpec: validateServiceSpec,
   Service: validateSourceRangesAnnotation,
 }
@@ -68,19 +73,19 @@ function validateTypeRequirements(spec: Spec, reporter: FaultReporter): void {
   const { ports = [] } = spec
   const type = getServiceType(spec)
   const arePortsOptional = type === 'ExternalName' || (type === 'ClusterIP' && isHeadless(spec))
-  if (ports.length === 0 && !arePortsOptional) reporter.reject(requiredValueReason(), 'ports')
+  if (ports.length === 0 && !arePortsOptional) reporter.reject(explainValueIsRequired(), 'ports')
   const needsClusterIp = type === 'LoadBalancer' || type === 'NodePort'
-  if (needsClusterIp && isHeadless(spec)) reporter.reject(conflictsReason(`type: ${type}`), 'clusterIP')
+  if (needsClusterIp && isHeadless(spec)) reporter.reject(explainNotAllowedWith(`type: ${type}`), 'clusterIP')
 }
 
 function validateExternalName(spec: Spec, reporter: FaultReporter): void {
   const { externalName, ipFamilies = [], ipFamilyPolicy } = spec
-  const conflictReason = conflictsReason('type: ExternalName')
+  const conflictReason = explainNotAllowedWith('type: ExternalName')
   if (listClusterIps(spec).length > 0) reporter.reject(conflictReason, 'clusterIP')
   if (ipFamilies.length > 0) reporter.reject(conflictReason, 'ipFamilies')
   if (ipFamilyPolicy !== undefined) reporter.reject(conflictReason, 'ipFamilyPolicy')
   if (!externalName) {
-    reporter.reject(requiredValueReason(), 'externalName')
+    reporter.reject(explainValueIsRequired(), 'externalName')
     return
   }
   const nameWithoutFinalDot = externalName.replace(/\.$/, '')
@@ -117,9 +122,9 @@ function matchesIpFamilies(addresses: readonly string[], ipFamilies: readonly st
 
 function validateIpFamilies(spec: Spec, reporter: FaultReporter): void {
   const { ipFamilies = [] } = spec
-  if (hasDuplicateKeys(ipFamilies, (family) => family)) reporter.reject(duplicateValueReason(), 'ipFamilies')
+  if (hasDuplicateKeys(ipFamilies, (family) => family)) reporter.reject(explainDuplicateValue(), 'ipFamilies')
   if (!isSingleStack(spec)) return
-  const dualStackReason = requiresConditionReason('ipFamilyPolicy: PreferDualStack')
+  const dualStackReason = explainOnlyAllowedWith('ipFamilyPolicy: PreferDualStack')
   if (ipFamilies.length > 1) {
     reporter.reject(dualStackReason, 'ipFamilies')
   } else if (listClusterIps(spec).length > 1) {
@@ -142,13 +147,13 @@ function validatePorts(spec: Spec, reporter: FaultReporter): void {
       reporter.reject(t`each of several ports needs a name`, 'ports', index, 'name')
     if (!nodePort || type === 'ExternalName') continue
     if (type === 'ClusterIP') {
-      reporter.reject(requiresConditionReason('type: NodePort'), 'ports', index, 'nodePort')
+      reporter.reject(explainOnlyAllowedWith('type: NodePort'), 'ports', index, 'nodePort')
     } else {
       reporter.rejectIfInvalid(checkNodePort(nodePort), 'ports', index, 'nodePort')
     }
   }
   if (hasDuplicatePorts(ports) || hasNodePortForTwoPorts(ports))
-    reporter.reject(duplicateValueReason(), 'ports')
+    reporter.reject(explainDuplicateValue(), 'ports')
 }
 
 /** Names must be unique. Port numbers and node ports must be unique for each protocol. */
@@ -179,12 +184,12 @@ function validateExternalTraffic(spec: Spec, reporter: FaultReporter): void {
   const isExternallyReachable =
     type === 'LoadBalancer' || type === 'NodePort' || (type === 'ClusterIP' && externalIPs.length > 0)
   if (externalTrafficPolicy && !isExternallyReachable) {
-    reporter.reject(requiresConditionReason('type: LoadBalancer'), 'externalTrafficPolicy')
+    reporter.reject(explainOnlyAllowedWith('type: LoadBalancer'), 'externalTrafficPolicy')
   }
   const hasHealthCheck = type === 'LoadBalancer' && externalTrafficPolicy === 'Local'
   if (spec.healthCheckNodePort && !hasHealthCheck) {
     reporter.reject(
-      requiresConditionReason('type: LoadBalancer, externalTrafficPolicy: Local'),
+      explainOnlyAllowedWith('type: LoadBalancer, externalTrafficPolicy: Local'),
       'healthCheckNodePort',
     )
   }
@@ -197,7 +202,7 @@ function validateLoadBalancerFields(spec: Spec, reporter: FaultReporter, context
       reporter.rejectIfInvalid(checkLabelKeyFormat(loadBalancerClass), 'loadBalancerClass')
     }
   } else {
-    const reason = requiresConditionReason('type: LoadBalancer')
+    const reason = explainOnlyAllowedWith('type: LoadBalancer')
     if (loadBalancerSourceRanges.length > 0) reporter.reject(reason, 'loadBalancerSourceRanges')
     if (loadBalancerClass !== undefined) reporter.reject(reason, 'loadBalancerClass')
     if (spec.allocateLoadBalancerNodePorts !== undefined)
@@ -227,7 +232,7 @@ function validateExternalIps(
   for (const [index, addressText] of externalIPs.entries()) {
     const formatFault = checkIpAddressFormat(addressText, context)
     const address = parseIpAddress(addressText)
-    const isLoopbackOrLinkLocal = address !== null && isLocalAddress(address)
+    const isLoopbackOrLinkLocal = address !== null && isUnspecifiedLoopbackOrLinkLocal(address)
     if (formatFault) {
       reporter.reject(formatFault, 'externalIPs', index)
     } else if (isLoopbackOrLinkLocal) {
@@ -250,7 +255,7 @@ function validateSourceRangesAnnotation(
   if (annotation === undefined || hasRangesField) return
   const reporter = serviceReporter.forField('metadata', 'annotations', sourceRangesAnnotationKey)
   if (spec?.type !== 'LoadBalancer') {
-    reporter.reject(requiresConditionReason('type: LoadBalancer'))
+    reporter.reject(explainOnlyAllowedWith('type: LoadBalancer'))
     return
   }
   if (annotation.trim() === '') return

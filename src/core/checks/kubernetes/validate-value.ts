@@ -1,6 +1,6 @@
 import type { PodTemplateSpec } from 'kubernetes-types/core/v1'
 import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
-import { type ChecksByType, isUnsetField, type UntypedStruct } from './checks.ts'
+import { type ChecksByKubernetesType, isUnsetField, type UntypedStruct } from './checks.ts'
 import { containerChecksByType, type DecodedPod } from './containers.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
@@ -12,7 +12,7 @@ import { metadataChecksByType } from './metadata.ts'
 import { networkPolicyChecksByType } from './network-policies.ts'
 import { podChecksByType } from './pods.ts'
 import { rbacChecksByType } from './rbac.ts'
-import { requiredValueReason } from './reasons.ts'
+import { explainValueIsRequired } from './reasons.ts'
 import { quotaChecksByType } from './resource-quotas.ts'
 import { resourceChecksByType } from './resources.ts'
 import { schedulingChecksByType } from './scheduling.ts'
@@ -29,7 +29,7 @@ interface StructField {
   readonly value: unknown
 }
 
-const checksByType: ChecksByType = {
+const checksByType: ChecksByKubernetesType = {
   ...containerChecksByType,
   ...ingressChecksByType,
   ...limitRangeChecksByType,
@@ -68,8 +68,8 @@ export function validateDecodedValue(
   if (value === undefined || value === null) return
   const type = parseKubernetesType(typeText)
   if (isListOrMap(type)) {
-    validateItems(type.item, value, reporter, context)
-  } else if (type.fields) {
+    validateItems(type.itemTypeText, value, reporter, context)
+  } else if (type.fieldTypeTexts) {
     const struct = value as UntypedStruct
     validateStruct(type, struct, reporter, extendContext(type.name, struct, context))
   }
@@ -86,7 +86,7 @@ function validateItems(
   context: ValidationContext,
 ): void {
   const itemType = parseKubernetesType(itemTypeText)
-  const areItemsScalars = !isListOrMap(itemType) && !itemType.fields
+  const areItemsScalars = !isListOrMap(itemType) && !itemType.fieldTypeTexts
   if (areItemsScalars) return
   for (const [indexOrKey, item] of Object.entries(listOrMap)) {
     validateDecodedValue(itemTypeText, item, reporter.forField(indexOrKey), context)
@@ -104,7 +104,7 @@ function validateStruct(
   context: ValidationContext,
 ): void {
   for (const fieldName of listRequiredFields(type)) {
-    if (isUnsetField(struct[fieldName])) reporter.reject(requiredValueReason(), fieldName)
+    if (isUnsetField(struct[fieldName])) reporter.reject(explainValueIsRequired(), fieldName)
   }
   const fields = listFieldsToValidate(type, struct)
   for (const field of fields) {
@@ -123,7 +123,7 @@ function listFieldsToValidate(type: KubernetesType, struct: UntypedStruct): read
   const fields: StructField[] = []
   for (const [name, value] of Object.entries(struct)) {
     if (value === undefined || skippedFields.includes(name)) continue
-    fields.push({ name, value, typeText: type.fields?.[name] ?? 'any' })
+    fields.push({ name, value, typeText: type.fieldTypeTexts?.[name] ?? 'any' })
   }
   return fields
 }

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { setAtPath } from '../../text/values/tree.ts'
 import { validateObjects } from './validate.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
-const version = await loadVersion(defaultConfig.chart)
+const version = await loadChartOfMinor(defaultConfig.chart)
 const overrides = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
 const objects = version
   ? derive({ ...defaultConfig, overrides }, version).manifests.flatMap(({ object }) =>

@@ -12,9 +12,9 @@ import {
 } from './decode.ts'
 import { FaultReporter } from './fault-reporter.ts'
 import type { ValidationContext } from './formats.ts'
-import { isKindServed } from './kinds.ts'
+import { isKindPossiblyServed } from './kinds.ts'
 import { type DecodedMetadata, validateTopLevelMetadata } from './metadata.ts'
-import type { ValidObject } from './resource-usage.ts'
+import type { DecodedManifest } from './resource-usage.ts'
 import { validateDecodedValue } from './validate-value.ts'
 import { dropUnsupportedDataSource } from './volumes.ts'
 
@@ -35,7 +35,7 @@ export interface ApiServerRejection {
 interface ObjectResult {
   readonly rejections: readonly ApiServerRejection[]
   /** This is null if the object cannot be decoded, or if we do not know the fields of its kind. */
-  readonly decodedObject: ValidObject | null
+  readonly decodedObject: DecodedManifest | null
 }
 
 /**
@@ -62,8 +62,8 @@ export function validateObjects(
   kubeMinor: number,
 ): readonly ApiServerRejection[] {
   const rejections: ApiServerRejection[] = []
-  const decodedObjects: ValidObject[] = []
-  const originalsByDecodedObject = new Map<ValidObject, JsonObject>()
+  const decodedObjects: DecodedManifest[] = []
+  const originalsByDecodedObject = new Map<DecodedManifest, JsonObject>()
   for (const object of objects) {
     const result = validateWithCache(object, kubeMinor)
     for (const rejection of result.rejections) rejections.push(rejection)
@@ -79,11 +79,11 @@ export function validateObjects(
 }
 
 function listAdmissionRejections(
-  decodedObjects: readonly ValidObject[],
-  originalsByDecodedObject: ReadonlyMap<ValidObject, JsonObject>,
+  decodedObjects: readonly DecodedManifest[],
+  originalsByDecodedObject: ReadonlyMap<DecodedManifest, JsonObject>,
 ): readonly ApiServerRejection[] {
   const rejections: ApiServerRejection[] = []
-  const createReporter = (decodedObject: ValidObject): FaultReporter =>
+  const createReporter = (decodedObject: DecodedManifest): FaultReporter =>
     new FaultReporter((stage, path, reason) => {
       const object = originalsByDecodedObject.get(decodedObject)
       if (object) rejections.push({ stage, object, path, reason })
@@ -107,7 +107,7 @@ function validateObject(object: JsonObject, kubeMinor: number): ObjectResult {
   if (!isNonEmptyString(apiVersion) || !isNonEmptyString(kind)) {
     return rejectAsUndecodable(object, [], t`apiVersion and kind are required`)
   }
-  if (!isKindServed(apiVersion, kind, kubeMinor)) {
+  if (!isKindPossiblyServed(apiVersion, kind, kubeMinor)) {
     return rejectAsUndecodable(object, ['kind'], t`Kubernetes has no ${kind} in ${apiVersion}`)
   }
   // Kinds such as ClusterRole are taken to be the only ones without a namespace.
@@ -180,7 +180,7 @@ function selectMostSerious(
 }
 
 function validateFields(
-  decodedObject: ValidObject,
+  decodedObject: DecodedManifest,
   kind: string,
   reporter: FaultReporter,
   context: ValidationContext,

@@ -1,10 +1,10 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import {
-  type ChecksByType,
+  type ChecksByKubernetesType,
   isExactlyOneSet,
   isUnsetField,
-  type ObjectLabels,
+  type StringMap,
   type UntypedStruct,
   validateAnnotationKeys,
   validateLabels,
@@ -12,7 +12,12 @@ import {
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { checkDnsSubdomain, type ValidationContext } from './formats.ts'
-import { duplicateValueReason, exactlyOneReason, requiredValueReason, conflictsReason } from './reasons.ts'
+import {
+  explainDuplicateValue,
+  explainExactlyOneRequired,
+  explainValueIsRequired,
+  explainNotAllowedWith,
+} from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of volumes and volume claims.
 
@@ -25,7 +30,7 @@ const firstKubeMinorWithImageVolumes = 35
 /** Matches the fields of a pod that a file can show, such as `metadata.name` or `metadata.labels['app']`. */
 const volumeFieldPathPattern = /^metadata\.(name|namespace|uid|(labels|annotations)(\['.*'\])?)$/
 
-export const volumeChecksByType: ChecksByType = {
+export const volumeChecksByType: ChecksByKubernetesType = {
   Volume(volume: UntypedStruct, reporter) {
     const sourceFields = Object.keys(volume).filter(
       (field) => field !== 'name' && volume[field] !== undefined,
@@ -61,7 +66,7 @@ export function dropUnsupportedDataSource(claim: UntypedStruct): UntypedStruct {
 }
 
 function rejectSeveralSources(sourceFields: readonly string[], reporter: FaultReporter): void {
-  if (sourceFields.length > 1) reporter.reject(exactlyOneReason(sourceFields))
+  if (sourceFields.length > 1) reporter.reject(explainExactlyOneRequired(sourceFields))
 }
 
 function rejectDuplicateFilePaths(
@@ -75,7 +80,7 @@ function rejectDuplicateFilePaths(
   ])
   const files = projections.flatMap((projection) => projection?.items ?? [])
   const distinctFilePaths = new Set(files.map(({ path }) => path))
-  if (distinctFilePaths.size < files.length) reporter.reject(duplicateValueReason(), 'sources')
+  if (distinctFilePaths.size < files.length) reporter.reject(explainDuplicateValue(), 'sources')
 }
 
 function validateDownwardApiFile(
@@ -83,9 +88,9 @@ function validateDownwardApiFile(
   reporter: FaultReporter,
 ): void {
   if (!isExactlyOneSet(fieldRef, resourceFieldRef))
-    reporter.reject(exactlyOneReason(['fieldRef', 'resourceFieldRef']))
+    reporter.reject(explainExactlyOneRequired(['fieldRef', 'resourceFieldRef']))
   if (resourceFieldRef && !resourceFieldRef.containerName) {
-    reporter.reject(requiredValueReason(), 'resourceFieldRef', 'containerName')
+    reporter.reject(explainValueIsRequired(), 'resourceFieldRef', 'containerName')
   }
   if (!fieldRef) return
   const { fieldPath = '' } = fieldRef
@@ -100,7 +105,7 @@ function validateImageVolume(
   { kubeMinor }: ValidationContext,
 ): void {
   if (kubeMinor >= firstKubeMinorWithImageVolumes && !reference) {
-    reporter.atPodCreation().reject(requiredValueReason(), 'reference')
+    reporter.atPodCreation().reject(explainValueIsRequired(), 'reference')
   }
 }
 
@@ -113,7 +118,7 @@ function validateCsiSecret(
   if (secretName) {
     reporter.rejectIfInvalid(checkDnsSubdomain(secretName), 'nodePublishSecretRef', 'name')
   } else {
-    reporter.reject(requiredValueReason(), 'nodePublishSecretRef', 'name')
+    reporter.reject(explainValueIsRequired(), 'nodePublishSecretRef', 'name')
   }
 }
 
@@ -126,13 +131,13 @@ function validateClaimTemplateMetadata(
   if (forbiddenField !== undefined) {
     reporter.reject(t`only labels and annotations are possible here`, 'metadata', forbiddenField)
   }
-  validateLabels(labels as ObjectLabels, reporter.forField('metadata', 'labels'))
-  validateAnnotationKeys(annotations as ObjectLabels, reporter.forField('metadata', 'annotations'))
+  validateLabels(labels as StringMap, reporter.forField('metadata', 'labels'))
+  validateAnnotationKeys(annotations as StringMap, reporter.forField('metadata', 'annotations'))
 }
 
 function validateAccessModes({ accessModes = [] }: ClaimSpec, reporter: FaultReporter): void {
   const distinctModes = new Set(accessModes)
-  if (distinctModes.size === 0) reporter.reject(requiredValueReason(), 'accessModes')
+  if (distinctModes.size === 0) reporter.reject(explainValueIsRequired(), 'accessModes')
   if (distinctModes.has('ReadWriteOncePod') && distinctModes.size > 1) {
     reporter.reject(t`ReadWriteOncePod cannot be combined with other access modes`, 'accessModes')
   }
@@ -146,7 +151,7 @@ function validateClaimSize({ resources }: ClaimSpec, reporter: FaultReporter): v
 
 function validateDataSources({ dataSource, dataSourceRef }: ClaimSpec, reporter: FaultReporter): void {
   for (const [field, source] of Object.entries({ dataSource, dataSourceRef })) {
-    if (source && !hasValidApiGroup(source)) reporter.reject(conflictsReason('apiGroup'), field)
+    if (source && !hasValidApiGroup(source)) reporter.reject(explainNotAllowedWith('apiGroup'), field)
   }
   // The API server removes a reference to another namespace unless a feature gate is on.
   if (!dataSource || !dataSourceRef || dataSourceRef.namespace) return
@@ -154,7 +159,7 @@ function validateDataSources({ dataSource, dataSourceRef }: ClaimSpec, reporter:
     dataSource.apiGroup === dataSourceRef.apiGroup &&
     dataSource.kind === dataSourceRef.kind &&
     dataSource.name === dataSourceRef.name
-  if (!isSameSource) reporter.reject(conflictsReason('dataSourceRef'), 'dataSource')
+  if (!isSameSource) reporter.reject(explainNotAllowedWith('dataSourceRef'), 'dataSource')
 }
 
 /** Only a source that is a claim can do without an API group. */

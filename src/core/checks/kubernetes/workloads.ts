@@ -5,20 +5,20 @@ import type { LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
 import type { PodDisruptionBudgetSpec } from 'kubernetes-types/policy/v1'
 import { t } from '../../../i18n/index.ts'
 import {
-  type ChecksByType,
+  type ChecksByKubernetesType,
   isUnsetField,
-  type ObjectLabels,
+  type StringMap,
   validateAnnotationKeys,
   validateLabels,
 } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import {
-  outOfRangeReason,
-  requiredValueReason,
-  conflictsReason,
-  requiresConditionReason,
-  allowedValuesReason,
+  explainAllowedRange,
+  explainValueIsRequired,
+  explainNotAllowedWith,
+  explainOnlyAllowedWith,
+  explainAllowedValues,
 } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of StatefulSets, Deployments, Jobs, disruption budgets and
@@ -33,7 +33,7 @@ type WorkloadSpec = Pick<ApiServerDecoded<DeploymentSpec>, 'selector' | 'templat
  */
 const maxStatefulSetNameLength = 52
 
-export const workloadChecksByType: ChecksByType = {
+export const workloadChecksByType: ChecksByKubernetesType = {
   StatefulSet: validateStatefulSetPodCreation,
   StatefulSetSpec: validateStatefulSetSpec,
   DeploymentSpec: validateDeploymentSpec,
@@ -67,7 +67,7 @@ function validateStatefulSetSpec(spec: ApiServerDecoded<StatefulSetSpec>, report
   validateSelector(spec, reporter)
   validatePodTemplate(spec, reporter)
   if (spec.updateStrategy?.type === 'OnDelete' && spec.updateStrategy.rollingUpdate) {
-    reporter.reject(conflictsReason('type: OnDelete'), 'updateStrategy', 'rollingUpdate')
+    reporter.reject(explainNotAllowedWith('type: OnDelete'), 'updateStrategy', 'rollingUpdate')
   }
 }
 
@@ -76,10 +76,10 @@ function validateDeploymentSpec(spec: ApiServerDecoded<DeploymentSpec>, reporter
   validatePodTemplate(spec, reporter)
   const { strategy = {}, progressDeadlineSeconds = 600, minReadySeconds = 0 } = spec
   if (strategy.type === 'Recreate' && strategy.rollingUpdate) {
-    reporter.reject(conflictsReason('type: Recreate'), 'strategy', 'rollingUpdate')
+    reporter.reject(explainNotAllowedWith('type: Recreate'), 'strategy', 'rollingUpdate')
   }
   if (progressDeadlineSeconds <= minReadySeconds) {
-    reporter.reject(outOfRangeReason(minReadySeconds + 1, Infinity), 'progressDeadlineSeconds')
+    reporter.reject(explainAllowedRange(minReadySeconds + 1, Infinity), 'progressDeadlineSeconds')
   }
   const { maxUnavailable = '25%', maxSurge = '25%' } = strategy.rollingUpdate ?? {}
   if (countsAsZero(maxUnavailable) && countsAsZero(maxSurge)) {
@@ -100,7 +100,7 @@ function validateSelector({ selector, template }: WorkloadSpec, reporter: FaultR
   const { matchLabels = {}, matchExpressions = [] } = selector
   const selectorKeys = Object.keys(matchLabels)
   if (selectorKeys.length === 0 && matchExpressions.length === 0)
-    reporter.reject(requiredValueReason(), 'selector')
+    reporter.reject(explainValueIsRequired(), 'selector')
 
   const podLabels = template?.metadata?.labels ?? {}
   const labelsReporter = reporter.forField('template', 'metadata', 'labels')
@@ -115,7 +115,7 @@ function validateSelector({ selector, template }: WorkloadSpec, reporter: FaultR
 
 function matchesRequirement(
   { key = '', operator = '', values = [] }: ApiServerDecoded<LabelSelectorRequirement>,
-  labels: ObjectLabels,
+  labels: StringMap,
 ): boolean {
   const value = Object.hasOwn(labels, key) ? labels[key] : undefined
   if (operator === 'In') return value !== undefined && values.includes(value)
@@ -133,16 +133,16 @@ function validatePodTemplate({ template }: WorkloadSpec, workloadReporter: Fault
   const pod = template?.spec ?? {}
   const reporter = workloadReporter.forField('template', 'spec')
   const restartPolicy = pod.restartPolicy || 'Always'
-  if (restartPolicy !== 'Always') reporter.reject(allowedValuesReason(['Always']), 'restartPolicy')
+  if (restartPolicy !== 'Always') reporter.reject(explainAllowedValues(['Always']), 'restartPolicy')
   for (const field of ['activeDeadlineSeconds', 'ephemeralContainers'] as const) {
-    if (!isUnsetField(pod[field])) reporter.reject(requiresConditionReason('kind: Pod'), field)
+    if (!isUnsetField(pod[field])) reporter.reject(explainOnlyAllowedWith('kind: Pod'), field)
   }
 }
 
 function validateJobRestartPolicy({ template }: ApiServerDecoded<JobSpec>, reporter: FaultReporter): void {
   const restartPolicy = template?.spec?.restartPolicy || 'Always'
   if (restartPolicy === 'Always') {
-    reporter.reject(allowedValuesReason(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
+    reporter.reject(explainAllowedValues(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
   }
 }
 
@@ -151,7 +151,7 @@ function validateDisruptionBudget(
   reporter: FaultReporter,
 ): void {
   if (minAvailable !== undefined && maxUnavailable !== undefined) {
-    reporter.reject(conflictsReason('minAvailable'), 'maxUnavailable')
+    reporter.reject(explainNotAllowedWith('minAvailable'), 'maxUnavailable')
   }
 }
 
@@ -160,8 +160,8 @@ function validateReplicaRange(
   reporter: FaultReporter,
 ): void {
   if (minReplicas < 1) {
-    reporter.reject(outOfRangeReason(1, Infinity), 'minReplicas')
+    reporter.reject(explainAllowedRange(1, Infinity), 'minReplicas')
   } else if (maxReplicas < minReplicas) {
-    reporter.reject(outOfRangeReason(minReplicas, Infinity), 'maxReplicas')
+    reporter.reject(explainAllowedRange(minReplicas, Infinity), 'maxReplicas')
   }
 }

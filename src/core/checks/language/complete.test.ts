@@ -1,16 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { type Completion, listCompletions } from './complete.ts'
 import { languageOf } from './language.fixture.ts'
-import type { LanguageData } from './spot.ts'
+import type { EditorChartData } from './spot.ts'
 import { marked } from './marked.fixture.ts'
-import type { Hover } from './hover.ts'
-import { findHover } from './hover.ts'
+import { type Hover, findHover } from './hover.ts'
 
-let language: LanguageData
+let language: EditorChartData
 
-let older: LanguageData
+let older: EditorChartData
 
-function at(source: string, by: LanguageData = language): readonly Completion[] {
+function at(source: string, by: EditorChartData = language): readonly Completion[] {
   const { text, offset } = marked(source)
   return listCompletions(text, offset, by)
 }
@@ -21,7 +20,7 @@ const find = (source: string, label: string): Completion | undefined =>
 const choices = (path: readonly string[]): readonly string[] | undefined =>
   path.at(-1) === 'encoding' ? ['console', 'json'] : undefined
 
-const labels = (source: string, by?: LanguageData): readonly string[] =>
+const labels = (source: string, by?: EditorChartData): readonly string[] =>
   at(source, by).map(({ label }) => label)
 
 /** The text after a completion was accepted. */
@@ -156,7 +155,8 @@ describe('completionsAt', () => {
         documentation: 'How many pods run.',
       })
       expect(
-        find('controlPlane:\n  backingStore:\n    etcd:\n      embedded:\n        |', 'enabled')?.pro,
+        find('controlPlane:\n  backingStore:\n    etcd:\n      embedded:\n        |', 'enabled')
+          ?.needsPlatform,
       ).toBe(true)
       expect(find('controlPlane:\n  advanced:\n    |', 'virtualScheduler')?.deprecated).toBe(true)
       expect(find(`${scheduling}      |`, 'tolerations')?.detail).toBe('list of Toleration · default []')
@@ -164,7 +164,10 @@ describe('completionsAt', () => {
     })
 
     it('includes the given choices', () => {
-      expect(labels('logging:\n  encoding: |', { ...language, choices })).toEqual(['console', 'json'])
+      expect(labels('logging:\n  encoding: |', { ...language, listExtraValues: choices })).toEqual([
+        'console',
+        'json',
+      ])
     })
   })
 

@@ -3,20 +3,20 @@ import type { Json } from '../../text/json.ts'
 import { indexTextPositions, type TextSpan } from '../../text/values/positions.ts'
 import { dumpYamlFragment } from '../../text/values/write-yaml.ts'
 import { type CursorContext, findCursorContext } from './cursor-context.ts'
-import { formatSpotDetail } from './format-setting.ts'
+import { formatTypeAndDefault } from './format-setting.ts'
 import {
-  type LanguageData,
-  isSpotRejected,
-  listSpotKeys,
-  findChildSpot,
-  type Spot,
-  getSpotType,
-  type SpotType,
-  listCommonSpotKeys,
-  getSpotDefault,
-  listCommonSpotValues,
-  listSpotEnumValues,
-  findSpot,
+  type EditorChartData,
+  isSettingRejectedByChart,
+  listDefinedMapKeys,
+  findTypedChildSetting,
+  type TypedSetting,
+  getSettingValueType,
+  type SettingValueType,
+  listCommonMapKeys,
+  getSettingDefault,
+  listCommonFieldValues,
+  listKubernetesEnumValues,
+  findTypedSetting,
 } from './spot.ts'
 
 // Suggests the keys, values and list items that can stand at the cursor in a values file.
@@ -34,14 +34,14 @@ export interface Completion {
   readonly documentation: string
   readonly deprecated?: true
   /** The setting needs a licence of vCluster Platform. */
-  readonly pro?: true
+  readonly needsPlatform?: true
   /** The editor should show suggestions again at the end of the inserted text. */
-  readonly isOpen: boolean
+  readonly shouldSuggestAgain: boolean
 }
 
 interface CompletionRequest {
   readonly text: string
-  readonly chartData: LanguageData
+  readonly chartData: EditorChartData
   readonly cursor: CursorContext
   readonly range: TextSpan
   /** Each completion starts a new list item, so it begins with a dash. */
@@ -50,7 +50,7 @@ interface CompletionRequest {
 
 interface SuggestedKey {
   readonly key: string
-  readonly setting: Spot
+  readonly setting: TypedSetting
 }
 
 const indentWidth = 2
@@ -62,13 +62,13 @@ const indentWidth = 2
 export function listCompletions(
   text: string,
   offset: number,
-  chartData: LanguageData,
+  chartData: EditorChartData,
 ): readonly Completion[] {
   const cursor = findCursorContext(text, offset)
   if (!cursor) return []
-  const setting = findSpot(chartData, cursor.path)
+  const setting = findTypedSetting(chartData, cursor.path)
   if (!setting) return []
-  const range = indexTextPositions(text).span(cursor.start, cursor.end)
+  const range = indexTextPositions(text).toSpan(cursor.start, cursor.end)
   const request = { text, chartData, cursor, range, startsListItem: false }
   if (cursor.kind === 'key') return completeKeys(request, setting)
   if (cursor.kind === 'value') return completeValues(request, setting)
@@ -76,17 +76,17 @@ export function listCompletions(
 }
 
 /** Completes the first line of a value, which may still become a key, a scalar or a list item. */
-function completeUndecidedLine(request: CompletionRequest, setting: Spot): readonly Completion[] {
-  if (getSpotType(setting) !== 'array')
+function completeUndecidedLine(request: CompletionRequest, setting: TypedSetting): readonly Completion[] {
+  if (getSettingValueType(setting) !== 'array')
     return [...completeKeys(request, setting), ...completeValues(request, setting)]
-  const firstItem = findChildSpot(request.chartData, setting, '0')
+  const firstItem = findTypedChildSetting(request.chartData, setting, '0')
   if (!firstItem) return []
   const itemRequest = { ...request, startsListItem: true }
   return [...completeKeys(itemRequest, firstItem), ...completeValues(itemRequest, firstItem)]
 }
 
 /** Suggests the keys that a map does not have yet, the required ones first. */
-function completeKeys(request: CompletionRequest, mapSetting: Spot): readonly Completion[] {
+function completeKeys(request: CompletionRequest, mapSetting: TypedSetting): readonly Completion[] {
   const suggestedKeys = listMissingKeys(request, mapSetting)
   const requiredKeys = suggestedKeys.filter(({ setting }) => setting.isRequired)
   const optionalKeys = suggestedKeys.filter(({ setting }) => !setting.isRequired)
@@ -95,16 +95,16 @@ function completeKeys(request: CompletionRequest, mapSetting: Spot): readonly Co
 
 function listMissingKeys(
   { chartData, cursor, startsListItem }: CompletionRequest,
-  mapSetting: Spot,
+  mapSetting: TypedSetting,
 ): readonly SuggestedKey[] {
-  const schemaKeys = listSpotKeys(mapSetting)
-  const possibleKeys = schemaKeys.length > 0 ? schemaKeys : listCommonSpotKeys(chartData, mapSetting)
-  const existingKeys = startsListItem ? [] : cursor.present
+  const schemaKeys = listDefinedMapKeys(mapSetting)
+  const possibleKeys = schemaKeys.length > 0 ? schemaKeys : listCommonMapKeys(chartData, mapSetting)
+  const existingKeys = startsListItem ? [] : cursor.siblingKeys
   const missingKeys: SuggestedKey[] = []
   for (const key of possibleKeys) {
     if (existingKeys.includes(key)) continue
-    const setting = findChildSpot(chartData, mapSetting, key)
-    if (setting && !isSpotRejected(chartData, setting)) missingKeys.push({ key, setting })
+    const setting = findTypedChildSetting(chartData, mapSetting, key)
+    if (setting && !isSettingRejectedByChart(chartData, setting)) missingKeys.push({ key, setting })
   }
   return missingKeys
 }
@@ -115,14 +115,14 @@ function buildKeyCompletion(request: CompletionRequest, { key, setting }: Sugges
   let completion: Completion = {
     kind: request.startsListItem ? 'item' : 'key',
     label: `${itemPrefix}${key}`,
-    insert: `${itemPrefix}${dumpYamlFragment(key)}${formatKeySuffix(request, getSpotType(setting))}`,
+    insert: `${itemPrefix}${dumpYamlFragment(key)}${formatKeySuffix(request, getSettingValueType(setting))}`,
     range,
-    detail: formatSpotDetail(chartData, setting),
-    documentation: chartData.help(setting.path) ?? '',
-    isOpen: cursor.follows === 'nothing',
+    detail: formatTypeAndDefault(chartData, setting),
+    documentation: chartData.findHelpText(setting.path) ?? '',
+    shouldSuggestAgain: cursor.followedBy === 'nothing',
   }
-  if (setting.chart.isDeprecated) completion = { ...completion, deprecated: true }
-  if (setting.chart.needsLicence) completion = { ...completion, pro: true }
+  if (setting.chartSchemaNode.isDeprecated) completion = { ...completion, deprecated: true }
+  if (setting.chartSchemaNode.needsLicence) completion = { ...completion, needsPlatform: true }
   return completion
 }
 
@@ -130,10 +130,10 @@ function buildKeyCompletion(request: CompletionRequest, { key, setting }: Sugges
  * Returns the text to insert after a key: the colon and the start of a map or list, unless the text already
  * has them.
  */
-function formatKeySuffix(request: CompletionRequest, type: SpotType): string {
+function formatKeySuffix(request: CompletionRequest, type: SettingValueType): string {
   const { cursor } = request
-  if (cursor.follows === 'colon') return ''
-  if (cursor.follows === 'indented-lines') return ':'
+  if (cursor.followedBy === 'colon') return ''
+  if (cursor.followedBy === 'indented-lines') return ':'
   if (type !== 'object' && type !== 'array') return ': '
   if (cursor.isFlow) return type === 'object' ? ': {}' : ': []'
   const keyColumn = cursor.column + getItemPrefix(request).length
@@ -145,8 +145,8 @@ function getItemPrefix({ startsListItem }: CompletionRequest): string {
   return startsListItem ? '- ' : ''
 }
 
-function completeValues(request: CompletionRequest, setting: Spot): readonly Completion[] {
-  const defaultValue = getSpotDefault(request.chartData, setting)
+function completeValues(request: CompletionRequest, setting: TypedSetting): readonly Completion[] {
+  const defaultValue = getSettingDefault(request.chartData, setting)
   const itemPrefix = getItemPrefix(request)
   const leadingSpace = needsLeadingSpace(request) ? ' ' : ''
   return listSuggestedValues(request.chartData, setting).map((value): Completion => ({
@@ -156,7 +156,7 @@ function completeValues(request: CompletionRequest, setting: Spot): readonly Com
     range: request.range,
     detail: value === defaultValue ? t`default` : '',
     documentation: '',
-    isOpen: false,
+    shouldSuggestAgain: false,
   }))
 }
 
@@ -170,30 +170,30 @@ function needsLeadingSpace({ text, cursor }: CompletionRequest): boolean {
 }
 
 /** Lists good scalar values for a setting, the most likely first. */
-function listSuggestedValues(chartData: LanguageData, setting: Spot): readonly Json[] {
-  const type = getSpotType(setting)
+function listSuggestedValues(chartData: EditorChartData, setting: TypedSetting): readonly Json[] {
+  const type = getSettingValueType(setting)
   if (type === 'array' || type === 'object') return []
-  const extraTexts = chartData.choices?.(setting.path) ?? []
+  const extraTexts = chartData.listExtraValues?.(setting.path) ?? []
   const values = new Set<Json>([
     ...listSwitchValues(type),
-    ...listSpotEnumValues(setting),
-    ...listCommonSpotValues(setting),
+    ...listKubernetesEnumValues(setting),
+    ...listCommonFieldValues(setting),
     ...extraTexts.map((text) => convertSwitchText(text, type)),
   ])
-  const defaultValue = getSpotDefault(chartData, setting)
+  const defaultValue = getSettingDefault(chartData, setting)
   const hasScalarDefault = defaultValue !== undefined && typeof defaultValue !== 'object'
   if (hasScalarDefault) values.add(defaultValue)
   values.delete('')
   return [...values]
 }
 
-function listSwitchValues(type: SpotType): readonly Json[] {
+function listSwitchValues(type: SettingValueType): readonly Json[] {
   if (type === 'boolean') return [true, false]
   return type === 'string|boolean' ? ['auto', true, false] : []
 }
 
 /** Converts the texts `true` and `false` to booleans if the setting is a switch. */
-function convertSwitchText(text: string, type: SpotType): Json {
+function convertSwitchText(text: string, type: SettingValueType): Json {
   const isSwitch = type === 'boolean' || type === 'string|boolean'
   if (isSwitch && text === 'true') return true
   if (isSwitch && text === 'false') return false

@@ -107,7 +107,7 @@ describe('no context', () => {
 
 function present(source: string): readonly string[] | undefined {
   const { text, offset } = marked(source)
-  return findCursorContext(text, offset)?.present
+  return findCursorContext(text, offset)?.siblingKeys
 }
 
 it('counts keys after the cursor as present, also in flow maps', () => {

@@ -23,12 +23,12 @@ export interface CursorContext {
    */
   readonly column: number
   /** The other keys of the map. */
-  readonly present: readonly string[]
+  readonly siblingKeys: readonly string[]
   /**
    * What comes after the word. `indented-lines` means that it has no colon yet, but the next lines are
    * indented deeper.
    */
-  readonly follows: 'nothing' | 'colon' | 'indented-lines'
+  readonly followedBy: 'nothing' | 'colon' | 'indented-lines'
   /** The cursor is in YAML's flow style, such as `{a: [1, 2]}`, where everything stays on the line. */
   readonly isFlow: boolean
 }
@@ -110,9 +110,9 @@ function findNewEntryContext(
   return {
     kind: isInMap ? 'key' : 'undecided',
     path: getTolerantNodePath(parent),
-    present: siblingKeys,
+    siblingKeys,
     ...word,
-    follows: hasIndentedLines ? 'indented-lines' : 'nothing',
+    followedBy: hasIndentedLines ? 'indented-lines' : 'nothing',
     isFlow: false,
   }
 }
@@ -159,8 +159,8 @@ function buildKeyContext(node: TolerantNode): CursorContext | null {
     start,
     end,
     column,
-    present: listKeys(siblings),
-    follows: 'colon',
+    siblingKeys: listKeys(siblings),
+    followedBy: 'colon',
     isFlow: false,
   }
 }
@@ -196,8 +196,8 @@ function buildValueContext(node: TolerantNode, word: Pick<CursorContext, 'start'
     path: getTolerantNodePath(node),
     ...word,
     column: node.column + indentWidth,
-    present: [],
-    follows: 'nothing',
+    siblingKeys: [],
+    followedBy: 'nothing',
     isFlow: false,
   }
 }
@@ -212,8 +212,8 @@ function findFlowContext({ tree, offset }: Cursor, node: TolerantNode): CursorCo
     path: [...getTolerantNodePath(node), ...relativePath],
     start,
     end,
-    present: siblingKeys,
-    follows: hasColon ? 'colon' : 'nothing',
+    siblingKeys,
+    followedBy: hasColon ? 'colon' : 'nothing',
     column: 0,
     isFlow: true,
   }

@@ -1,5 +1,5 @@
 import type { Path } from '../../text/json.ts'
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 import { findClosingQuote } from '../../text/values/scan-line.ts'
 
 // Finds out where the cursor is inside a YAML value in flow style, such as `{a: [1, 2]}`. The value may be
@@ -49,7 +49,11 @@ const outerQuotesPattern = /^["']|["']$/g
  * Locates the cursor in the flow value that fills `valueRange`. Returns null if it is outside the brackets,
  * in a comment or in quotes.
  */
-export function findFlowCursor(text: string, valueRange: Extent, cursorOffset: number): FlowCursor | null {
+export function findFlowCursor(
+  text: string,
+  valueRange: OffsetRange,
+  cursorOffset: number,
+): FlowCursor | null {
   const snapshot = scanFlowValue(text, valueRange, cursorOffset)
   if (!snapshot) return null
   const start = Math.min(skipWhitespace(text, snapshot.wordStart), cursorOffset)
@@ -66,7 +70,7 @@ export function findFlowCursor(text: string, valueRange: Extent, cursorOffset: n
 /**
  * Scans up to the cursor, and then on to the end of the map or list around it, to collect the remaining keys.
  */
-function scanFlowValue(text: string, valueRange: Extent, cursorOffset: number): CursorSnapshot | null {
+function scanFlowValue(text: string, valueRange: OffsetRange, cursorOffset: number): CursorSnapshot | null {
   const openBrackets: OpenBracket[] = []
   let offset = valueRange.start
   while (offset < cursorOffset && offset < valueRange.end) {

@@ -4,7 +4,7 @@ import { readItemType } from '../../chart/catalog/schema.ts'
 import { parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { getNextMinor } from '../../text/formats/minor.ts'
 import { type Json, isObject } from '../../text/json.ts'
-import { getSpotDefault, getSpotType, type LanguageData, type Spot } from './spot.ts'
+import { getSettingDefault, getSettingValueType, type EditorChartData, type TypedSetting } from './spot.ts'
 
 // Words the type, the default and the availability of a setting for an editor's completions and hover texts.
 
@@ -26,34 +26,34 @@ const displayNamesByType: Readonly<Record<string, () => string>> = {
 }
 
 /** Returns a line such as `boolean · default false`. */
-export function formatSpotDetail(chartData: LanguageData, setting: Spot): string {
-  const parts = [formatSpotType(chartData, setting)]
-  const defaultText = formatSpotDefault(chartData, setting)
+export function formatTypeAndDefault(chartData: EditorChartData, setting: TypedSetting): string {
+  const parts = [formatSettingTypeName(chartData, setting)]
+  const defaultText = formatShortDefault(chartData, setting)
   if (defaultText !== null) parts.push(t`default ${defaultText}`)
   return parts.join(' · ')
 }
 
 /** Returns a name such as `string`, `Affinity` or `list of Toleration`. */
-export function formatSpotType(chartData: LanguageData, setting: Spot): string {
-  const type = getSpotType(setting)
+export function formatSettingTypeName(chartData: EditorChartData, setting: TypedSetting): string {
+  const type = getSettingValueType(setting)
   if (type === 'array') {
     const itemType = findItemType(chartData, setting)
     const isItemTypeInformative = itemType !== undefined && itemType !== 'any' && itemType !== 'object'
     if (isItemTypeInformative) return t`list of ${translateTypeName(itemType)}`
   }
-  const isKubernetesStruct = type === 'object' && Boolean(setting.kubernetes?.fields)
-  if (isKubernetesStruct && setting.owner) return setting.owner
+  const isKubernetesStruct = type === 'object' && Boolean(setting.kubernetesType?.fieldTypeTexts)
+  if (isKubernetesStruct && setting.nearestStructName) return setting.nearestStructName
   return translateTypeName(type)
 }
 
 /** Prefers the name of a Kubernetes struct, which is more precise than the type in the chart's schema. */
-function findItemType({ catalog }: LanguageData, listSetting: Spot): string | undefined {
-  if (listSetting.kubernetes) {
-    const kubernetesItemType = parseKubernetesType(listSetting.kubernetes.item)
-    const isStruct = kubernetesItemType.fields !== null
+function findItemType({ catalog }: EditorChartData, listSetting: TypedSetting): string | undefined {
+  if (listSetting.kubernetesType) {
+    const kubernetesItemType = parseKubernetesType(listSetting.kubernetesType.itemTypeText)
+    const isStruct = kubernetesItemType.fieldTypeTexts !== null
     if (isStruct) return kubernetesItemType.name
   }
-  const { schema } = listSetting.chart
+  const { schema } = listSetting.chartSchemaNode
   return schema['type'] === 'array' ? readItemType(catalog.schema, schema) : undefined
 }
 
@@ -66,9 +66,9 @@ function translateTypeName(type: string): string {
  * Formats the default as one line. Returns null if there is none, if it is too long, or if the setting is a
  * section with settings of its own.
  */
-export function formatSpotDefault(chartData: LanguageData, setting: Spot): string | null {
-  const defaultValue = getSpotDefault(chartData, setting)
-  const isSection = isObject(defaultValue) && setting.chart.schema['properties'] !== undefined
+export function formatShortDefault(chartData: EditorChartData, setting: TypedSetting): string | null {
+  const defaultValue = getSettingDefault(chartData, setting)
+  const isSection = isObject(defaultValue) && setting.chartSchemaNode.schema['properties'] !== undefined
   if (defaultValue === undefined || isSection) return null
   const defaultText = formatValue(defaultValue)
   return defaultText.length > maxDefaultLength ? null : defaultText

@@ -7,8 +7,14 @@ import type { TolerantLine, TolerantNode, TolerantTree } from '../../text/values
 import { formatPath } from '../../text/values/tree.ts'
 import { type CursorContext, findCursorContext, getTolerantNodePath } from './cursor-context.ts'
 import { unquoteFlowKey } from './flow-cursor.ts'
-import { formatSettingLifetime, formatSpotDefault, formatSpotType } from './format-setting.ts'
-import { findSpot, isSpotRejected, type LanguageData, listSpotEnumValues, type Spot } from './spot.ts'
+import { formatSettingLifetime, formatShortDefault, formatSettingTypeName } from './format-setting.ts'
+import {
+  findTypedSetting,
+  isSettingRejectedByChart,
+  type EditorChartData,
+  listKubernetesEnumValues,
+  type TypedSetting,
+} from './spot.ts'
 
 // Builds the text that an editor shows when the pointer rests on a setting in a values file.
 
@@ -24,14 +30,14 @@ export interface Hover {
 type HoveredWord = Pick<CursorContext, 'path' | 'start' | 'end'>
 
 /** Describes the setting whose key or one-line value is at an offset. Returns null if there is none. */
-export function findHover(text: string, offset: number, chartData: LanguageData): Hover | null {
+export function findHover(text: string, offset: number, chartData: EditorChartData): Hover | null {
   const word = findHoveredWord(text, offset)
   if (!word) return null
   const { path } = word
-  const setting = findSpot(chartData, path)
+  const setting = findTypedSetting(chartData, path)
   const lines = setting ? describeSetting(chartData, setting) : describeUnknownSetting(chartData, path)
   if (lines.length === 0) return null
-  const range = indexTextPositions(text).span(word.start, word.end)
+  const range = indexTextPositions(text).toSpan(word.start, word.end)
   return { path, range, lines: [formatPath(path), ...lines] }
 }
 
@@ -71,43 +77,44 @@ function isOnKeyOrValue(node: TolerantNode, line: TolerantLine, offset: number):
   return isOnKey || isOnValue
 }
 
-function describeSetting(chartData: LanguageData, setting: Spot): readonly string[] {
-  const helpText = chartData.help(setting.path)
+function describeSetting(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
+  const helpText = chartData.findHelpText(setting.path)
   const lines = [...describeAllowedValues(chartData, setting), ...describeAvailability(chartData, setting)]
   return helpText === undefined ? lines : [helpText, ...lines]
 }
 
-function describeAllowedValues(chartData: LanguageData, setting: Spot): readonly string[] {
-  const type = formatSpotType(chartData, setting)
+function describeAllowedValues(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
+  const type = formatSettingTypeName(chartData, setting)
   const lines = [setting.isRequired ? t`Type: ${type}, required` : t`Type: ${type}`]
-  const extraValues = chartData.choices?.(setting.path) ?? []
-  const values = new Set([...listSpotEnumValues(setting), ...extraValues])
+  const extraValues = chartData.listExtraValues?.(setting.path) ?? []
+  const values = new Set([...listKubernetesEnumValues(setting), ...extraValues])
   values.delete('')
   if (values.size > 0) lines.push(t`Values: ${[...values].join(', ')}`)
-  const defaultText = formatSpotDefault(chartData, setting)
+  const defaultText = formatShortDefault(chartData, setting)
   if (defaultText !== null) lines.push(t`Default: ${defaultText}`)
   return lines
 }
 
 /** Says which versions have the setting, and what may keep the user from using it. */
-function describeAvailability(chartData: LanguageData, setting: Spot): readonly string[] {
+function describeAvailability(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const lines: string[] = []
   // The fields inside a Kubernetes type do not come and go with chart versions.
-  const isInsideKubernetesType = setting.kubernetes !== null && setting.fields === undefined
-  const lifetime = isInsideKubernetesType ? null : chartData.lifetimes(setting.path)
+  const isInsideKubernetesType = setting.kubernetesType !== null && setting.typeTreeNode === undefined
+  const lifetime = isInsideKubernetesType ? null : chartData.findLifetime(setting.path)
   if (lifetime) lines.push(formatSettingLifetime(lifetime))
-  if (setting.owner) lines.push(`Kubernetes ${kubernetesSchemaVersion}: ${setting.owner}`)
-  if (setting.chart.needsLicence) lines.push(t`Needs a licence (Pro).`)
-  if (setting.chart.isDeprecated) lines.push(t`Deprecated.`)
-  if (isSpotRejected(chartData, setting)) {
+  if (setting.nearestStructName)
+    lines.push(`Kubernetes ${kubernetesSchemaVersion}: ${setting.nearestStructName}`)
+  if (setting.chartSchemaNode.needsLicence) lines.push(t`Needs a licence (Pro).`)
+  if (setting.chartSchemaNode.isDeprecated) lines.push(t`Deprecated.`)
+  if (isSettingRejectedByChart(chartData, setting)) {
     lines.push(t`The schema still contains it, but chart ${chartData.catalog.minor} rejects it.`)
   }
   return lines
 }
 
 /** A setting that this chart version lacks is described only if another version has it. */
-function describeUnknownSetting(chartData: LanguageData, path: Path): readonly string[] {
-  const lifetime = chartData.lifetimes(path)
+function describeUnknownSetting(chartData: EditorChartData, path: Path): readonly string[] {
+  const lifetime = chartData.findLifetime(path)
   if (!lifetime) return []
   return [t`Chart ${chartData.catalog.minor} does not have this setting.`, formatSettingLifetime(lifetime)]
 }

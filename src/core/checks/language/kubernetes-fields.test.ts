@@ -12,7 +12,7 @@ import { parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject } from '../../text/json.ts'
 import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import { resolveKubernetesTypeName, getKubernetesForm } from './kubernetes-type-lookup.ts'
+import { resolveReferenceToTypeText, getKubernetesValueKind } from './kubernetes-type-lookup.ts'
 
 /**
  * Places without a schema that Kubernetes does not define: free-form values, or the configuration of another
@@ -67,10 +67,10 @@ it('uses only existing types and paths', async () => {
   const catalogs = await Promise.all(chartMinorsNewestFirst.map((minor) => loadCatalog(minor)))
   const fields = Object.entries(kubernetesTypesBySetting)
   const isKnown = (type: string): boolean => {
-    const { name, item } = parseKubernetesType(type)
-    return item ? isKnown(item) : getKubernetesForm(parseKubernetesType(name)) !== 'any'
+    const { name, itemTypeText } = parseKubernetesType(type)
+    return itemTypeText ? isKnown(itemTypeText) : getKubernetesValueKind(parseKubernetesType(name)) !== 'any'
   }
-  expect(fields.filter(([, type]) => !isKnown(resolveKubernetesTypeName(type) ?? 'any'))).toEqual([])
+  expect(fields.filter(([, type]) => !isKnown(resolveReferenceToTypeText(type) ?? 'any'))).toEqual([])
   const isTaken = (field: string): boolean => {
     const path = field.replaceAll('[]', '.0').split('.')
     return catalogs.some((catalog) => catalog && findChartSetting(catalog, path))

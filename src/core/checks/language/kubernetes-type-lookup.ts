@@ -7,7 +7,7 @@ import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
 // names a field, as `PodSpec.dnsPolicy` does.
 
 /** The kind of JSON value that a Kubernetes type takes. */
-export type KubernetesForm =
+export type KubernetesValueKind =
   | 'string'
   | 'integer'
   | 'number'
@@ -18,7 +18,7 @@ export type KubernetesForm =
   | 'int-or-string'
   | 'any'
 
-const valueKindsByTypeName: Readonly<Record<string, KubernetesForm>> = {
+const valueKindsByTypeName: Readonly<Record<string, KubernetesValueKind>> = {
   '[]': 'array',
   '{}': 'object',
   bool: 'boolean',
@@ -39,12 +39,12 @@ const collectionMarkPattern = /^\[\]|^\{\}/
 const itemSegmentPattern = /^\d+$|^\[\]$/
 
 /** The type references of the settings that the chart passes on to Kubernetes, as a tree of path segments. */
-export const kubernetesTypeTree: PathTreeNode<string> = buildPathTree(
+export const kubernetesTypesBySettingTree: PathTreeNode<string> = buildPathTree(
   Object.entries(kubernetesTypesBySetting),
 )
 
-export function getKubernetesForm(type: KubernetesType): KubernetesForm {
-  const isStruct = type.fields !== null
+export function getKubernetesValueKind(type: KubernetesType): KubernetesValueKind {
+  const isStruct = type.fieldTypeTexts !== null
   return valueKindsByTypeName[type.name] ?? (isStruct ? 'object' : 'any')
 }
 
@@ -52,7 +52,7 @@ export function getKubernetesForm(type: KubernetesType): KubernetesForm {
  * `PodSpec.dnsPolicy` gives the type text of that field, or undefined if there is no such field.
  * `[]Toleration` already is a type text, and stays as it is.
  */
-export function resolveKubernetesTypeName(typeReference: string): string | undefined {
+export function resolveReferenceToTypeText(typeReference: string): string | undefined {
   const [structName = '', fieldName] = typeReference.split('.')
   if (fieldName === undefined) return typeReference
   return getFieldTypeText(parseKubernetesType(structName), fieldName)
@@ -66,16 +66,16 @@ export function removeListOrMapMark(typeReference: string): string {
 /**
  * Returns the type text of a list item, a field or a map entry, or undefined if the type has no such child.
  */
-export function getChildKubernetesType(type: KubernetesType, segment: string): string | undefined {
+export function getChildTypeText(type: KubernetesType, segment: string): string | undefined {
   const isList = type.name === '[]'
-  if (isList) return itemSegmentPattern.test(segment) ? type.item : undefined
-  if (type.fields) return getFieldTypeText(type, segment)
+  if (isList) return itemSegmentPattern.test(segment) ? type.itemTypeText : undefined
+  if (type.fieldTypeTexts) return getFieldTypeText(type, segment)
   const isMap = type.name === '{}'
-  if (isMap) return type.item
+  if (isMap) return type.itemTypeText
   return type.name === 'any' ? 'any' : undefined
 }
 
 export function getFieldTypeText(structType: KubernetesType, fieldName: string): string | undefined {
-  if (!structType.fields || !Object.hasOwn(structType.fields, fieldName)) return undefined
-  return structType.fields[fieldName]
+  if (!structType.fieldTypeTexts || !Object.hasOwn(structType.fieldTypeTexts, fieldName)) return undefined
+  return structType.fieldTypeTexts[fieldName]
 }

@@ -8,10 +8,10 @@ import {
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import {
   getFieldTypeText,
-  getKubernetesForm,
-  type KubernetesForm,
+  getKubernetesValueKind,
+  type KubernetesValueKind,
   removeListOrMapMark,
-  resolveKubernetesTypeName,
+  resolveReferenceToTypeText,
 } from './kubernetes-type-lookup.ts'
 
 // Checks a setting that the chart passes on to Kubernetes, such as `tolerations`, against its Kubernetes
@@ -26,7 +26,7 @@ export interface KubernetesProblem {
   /** The field or value that was probably meant. */
   readonly suggestion: string | null
   /** Only a problem of the kind `wrong-type` has this. */
-  readonly expectedForm?: KubernetesForm
+  readonly expectedValueKind?: KubernetesValueKind
 }
 
 /** The state of the walk at one value. */
@@ -57,7 +57,7 @@ const quantityPattern = /^[+-]?\d*(?:\.\d*)?(?:[KMGTPE]i|[numkMGTPE]|[eE][+-]?\d
 /** Matches `Pi` and `Ei`, the two suffixes that Kubernetes rejects without digits. */
 const bareLargeSuffixPattern = /^[+-]?\.?[PE]i$/
 
-const rulesByValueKind: Readonly<Record<KubernetesForm, ValueKindRule>> = {
+const rulesByValueKind: Readonly<Record<KubernetesValueKind, ValueKindRule>> = {
   string: { accepts: (value) => typeof value === 'string', describe: () => t`a string` },
   integer: { accepts: Number.isInteger, describe: () => t`a whole number` },
   number: { accepts: (value) => typeof value === 'number', describe: () => t`a number` },
@@ -79,7 +79,7 @@ const rulesByValueKind: Readonly<Record<KubernetesForm, ValueKindRule>> = {
  */
 export function checkAgainstKubernetesType(typeReference: string, value: Json): readonly KubernetesProblem[] {
   const problems: KubernetesProblem[] = []
-  const typeText = resolveKubernetesTypeName(typeReference) ?? 'any'
+  const typeText = resolveReferenceToTypeText(typeReference) ?? 'any'
   checkValue(typeText, value, { path: [], structName: removeListOrMapMark(typeReference), problems })
   return problems
 }
@@ -88,12 +88,12 @@ function checkValue(typeText: string, value: Json, visit: Visit): void {
   const isTemplate = typeof value === 'string' && value.includes('{{')
   if (value === null || isTemplate || visit.problems.length >= maxProblems) return
   const type = parseKubernetesType(typeText)
-  const valueKind = getKubernetesForm(type)
+  const valueKind = getKubernetesValueKind(type)
   if (!rulesByValueKind[valueKind].accepts(value)) {
     addProblem(visit, buildWrongTypeProblem(valueKind, value, visit.path))
   } else if (Array.isArray(value)) {
     checkItems(type, value, visit)
-  } else if (isObject(value) && type.fields) {
+  } else if (isObject(value) && type.fieldTypeTexts) {
     checkStruct(type, value, { ...visit, structName: type.name })
   } else if (isObject(value)) {
     checkItems(type, value, visit)
@@ -107,17 +107,17 @@ function checkValue(typeText: string, value: Json, visit: Visit): void {
  * too.
  */
 function checkItems(type: KubernetesType, listOrMap: readonly Json[] | JsonObject, visit: Visit): void {
-  const itemTypeText = type.item || 'any'
+  const itemTypeText = type.itemTypeText || 'any'
   for (const [indexOrKey, item] of Object.entries(listOrMap)) {
     checkValue(itemTypeText, item, enterChild(visit, indexOrKey))
   }
 }
 
 function checkStruct(type: KubernetesType, struct: JsonObject, visit: Visit): void {
-  const typeTextsByField = type.fields ?? {}
+  const typeTextsByField = type.fieldTypeTexts ?? {}
   for (const [fieldName, fieldTypeText] of Object.entries(typeTextsByField)) {
     const isMissing = !Object.hasOwn(struct, fieldName) || struct[fieldName] === null
-    if (isMissing && parseKubernetesType(fieldTypeText).isRequired) {
+    if (isMissing && parseKubernetesType(fieldTypeText).isRequiredField) {
       const message = t`${visit.structName} needs "${fieldName}".`
       addProblem(visit, { kind: 'missing-field', path: visit.path, message, suggestion: null })
     }
@@ -172,9 +172,9 @@ function buildUnknownFieldProblem(
   return { kind: 'unknown-field', path: [...structVisit.path, fieldName], message, suggestion }
 }
 
-function buildWrongTypeProblem(valueKind: KubernetesForm, value: Json, path: Path): KubernetesProblem {
+function buildWrongTypeProblem(valueKind: KubernetesValueKind, value: Json, path: Path): KubernetesProblem {
   const message = t`Kubernetes expects ${rulesByValueKind[valueKind].describe()} here, but this is ${describeValue(value)}.`
-  return { kind: 'wrong-type', path, message, suggestion: null, expectedForm: valueKind }
+  return { kind: 'wrong-type', path, message, suggestion: null, expectedValueKind: valueKind }
 }
 
 function describeValue(value: Json): string {

@@ -3,23 +3,23 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, expect, it } from 'vitest'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
+import type { RecordedHelmCase } from '../../chart/corpus/compare-case.ts'
 import type { Completion } from './complete.ts'
 import { findCursorContext } from './cursor-context.ts'
 import { listCompletions, findHover, findValuesTextProblems } from './index.ts'
 import { languageOf } from './language.fixture.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
-import type { LanguageData } from './spot.ts'
+import type { EditorChartData } from './spot.ts'
 import { isExhaustive, runsOf } from '../../../testing/test-depth.setup.ts'
 
-function casesOf(minor: string): readonly CorpusCase[] {
+function casesOf(minor: string): readonly RecordedHelmCase[] {
   const file = new URL(`../../chart/corpus/cases/${minor}.jsonl.gz`, import.meta.url)
   const lines = gunzipSync(readFileSync(file)).toString().trim().split('\n')
-  return lines.map((line) => JSON.parse(line) as CorpusCase)
+  return lines.map((line) => JSON.parse(line) as RecordedHelmCase)
 }
 
-interface Sample extends CorpusCase {
-  readonly language: LanguageData
+interface Sample extends RecordedHelmCase {
+  readonly language: EditorChartData
 }
 
 const tested = chartMinorsNewestFirst.filter((_, index) => index % 4 === 0)
@@ -32,7 +32,7 @@ beforeAll(async () => {
 })
 
 /** One of the recorded values texts that the chart accepts. */
-function sampleAt(index: number): { readonly language: LanguageData; readonly text: string } {
+function sampleAt(index: number): { readonly language: EditorChartData; readonly text: string } {
   const taken = recorded.filter(({ expect: { docs }, values }) => docs && values.length > 30)
   const sample = taken[index % taken.length]
   if (!sample) throw new Error('no recorded cases')
@@ -50,7 +50,7 @@ function take(
   return { text: text.slice(0, start) + insert + text.slice(end), offset: start + insert.length }
 }
 
-const unknown = (text: string, language: LanguageData): readonly string[] =>
+const unknown = (text: string, language: EditorChartData): readonly string[] =>
   findValuesTextProblems(text, language)
     .filter(({ code }) => code === 'unknown-key' || code === 'unreadable')
     .map(({ message }) => message)
@@ -95,7 +95,7 @@ it('suggests no key that the map already has', () => {
       const context = findCursorContext(text, offset)
       if (context?.kind !== 'key') return
       const proposed = listCompletions(text, offset, language).map(({ label }) => label)
-      expect(proposed.filter((label) => context.present.includes(label))).toEqual([])
+      expect(proposed.filter((label) => context.siblingKeys.includes(label))).toEqual([])
     }),
     { numRuns: runsOf(500) },
   )

@@ -3,10 +3,10 @@ import { readValues } from '../../text/values/yaml.ts'
 import { languageOf } from './language.fixture.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
 import { type TextProblem, findValuesTextProblems } from './problems.ts'
-import type { LanguageData } from './spot.ts'
+import type { EditorChartData } from './spot.ts'
 
-let language: LanguageData
-let older: LanguageData
+let language: EditorChartData
+let older: EditorChartData
 beforeAll(async () => {
   language = await languageOf('0.36')
   older = await languageOf('0.25')
@@ -23,11 +23,11 @@ function marked(text: string, { range }: TextProblem): string {
 }
 
 /** Code and marked part of each problem. */
-const seen = (text: string, by: LanguageData = language): readonly string[] =>
+const seen = (text: string, by: EditorChartData = language): readonly string[] =>
   findValuesTextProblems(text, by).map((problem) => `${problem.code} ${marked(text, problem)}`)
 
 /** The text after fixing its only problem. */
-function fixed(text: string, by: LanguageData = language): string {
+function fixed(text: string, by: EditorChartData = language): string {
   const [problem] = findValuesTextProblems(text, by)
   return (problem?.fix?.edits ?? []).toReversed().reduce((before, { range, text: insert }) => {
     const start = offsetOf(before, range.startLine, range.startColumn)

@@ -1,10 +1,14 @@
 import { t } from '../../../i18n/index.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import { findSuccessors } from '../../chart/catalog/moves.ts'
-import { describeVersions, findOtherVersions, getReleasedMinor } from '../../chart/catalog/other-versions.ts'
+import {
+  explainSettingOfOtherVersions,
+  findSettingInOtherVersions,
+  getBuiltInChartMinor,
+} from '../../chart/catalog/other-versions.ts'
 import { type HelmRejection, validateValues } from '../../chart/catalog/validate.ts'
 import type { Path } from '../../text/json.ts'
-import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coalesce.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import { extractFirstDocument } from '../../text/values/documents.ts'
@@ -13,15 +17,15 @@ import type { TextFix } from '../../text/values/mistakes.ts'
 import { findRepeatedKeys } from '../../text/values/nodes.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
-import { type Unreadable, readValues } from '../../text/values/yaml.ts'
+import { type YamlReadError, readValues } from '../../text/values/yaml.ts'
 import {
   buildKeySpellingQuickFix,
   buildKubernetesQuickFix,
   buildQuotingQuickFix,
   type CheckedValuesFile,
 } from './quick-fixes.ts'
-import { findValuesKubernetesRejects } from './rejected-values.ts'
-import type { LanguageData } from './spot.ts'
+import { findKubernetesTypeProblems } from './rejected-values.ts'
+import type { EditorChartData } from './spot.ts'
 import { getUnderlineRange, locateSettingInText, getYamlNodeRange } from './text-place.ts'
 
 // Finds the problems that an editor underlines in a values file, each with its range and, if possible, a
@@ -52,13 +56,13 @@ export interface TextProblem {
  * Finds everything in a values text that Helm, the chart's schema or Kubernetes would reject, and duplicate
  * keys. Damage from copying and pasting comes first, and the rest is sorted by position.
  */
-export function findValuesTextProblems(text: string, chartData: LanguageData): readonly TextProblem[] {
-  const cleanedPaste = cleanPaste(text, chartData.settings)
-  const unrepairableDamage = cleanedPaste.question
+export function findValuesTextProblems(text: string, chartData: EditorChartData): readonly TextProblem[] {
+  const cleanedPaste = cleanPaste(text, chartData.knownSettings)
+  const unrepairableDamage = cleanedPaste.unrepairableDamage
   if (unrepairableDamage) return [buildPasteProblem(text, unrepairableDamage)]
   // This version of the cleaned text keeps the line numbers of the original.
   const problems = findProblemsInCleanText(cleanedPaste.text, chartData)
-  if (cleanedPaste.damage.length === 0) return problems
+  if (cleanedPaste.repairedDamage.length === 0) return problems
   // The fixes were made for the cleaned text, and would miss their place in the damaged one.
   const problemsWithoutFixes = problems.map(({ fix: _fix, ...problem }) => problem)
   return [...listPasteProblems(text, cleanedPaste), ...problemsWithoutFixes]
@@ -71,9 +75,9 @@ export function findValuesTextProblems(text: string, chartData: LanguageData): r
 function listPasteProblems(text: string, cleanedPaste: CleanedPaste): readonly TextProblem[] {
   const lastLine = text.split('\n').length
   const range = { startLine: 1, startColumn: 1, endLine: lastLine, endColumn: getEndColumn(text, lastLine) }
-  const repairedText = cleanedPaste.file
+  const repairedText = cleanedPaste.textWithoutRemovedLines
   const fix = { title: t`Clean up the copied text`, edits: [{ range, text: repairedText }] }
-  return cleanedPaste.damage.map((damage) => attachFix(buildPasteProblem(text, damage), fix))
+  return cleanedPaste.repairedDamage.map((damage) => attachFix(buildPasteProblem(text, damage), fix))
 }
 
 function buildPasteProblem(text: string, { message, line }: PasteProblem): TextProblem {
@@ -82,7 +86,7 @@ function buildPasteProblem(text: string, { message, line }: PasteProblem): TextP
 }
 
 /** A text with invalid YAML has only that one problem. */
-function findProblemsInCleanText(text: string, chartData: LanguageData): readonly TextProblem[] {
+function findProblemsInCleanText(text: string, chartData: EditorChartData): readonly TextProblem[] {
   const readResult = readValues(text)
   if (!readResult.ok) return [buildInvalidYamlProblem(text, readResult)]
   const [root] = parseYamlRoots(extractFirstDocument(text))
@@ -93,7 +97,7 @@ function findProblemsInCleanText(text: string, chartData: LanguageData): readonl
     root,
     values: readResult.values,
     chartData,
-    toLinesAndColumns: ({ start, end }) => positions.span(start, end),
+    toLinesAndColumns: ({ start, end }) => positions.toSpan(start, end),
   }
   const problems = [
     ...findDuplicateKeys(file),
@@ -103,7 +107,7 @@ function findProblemsInCleanText(text: string, chartData: LanguageData): readonl
   return problems.toSorted(compareByPosition)
 }
 
-function buildInvalidYamlProblem(text: string, yamlError: Unreadable): TextProblem {
+function buildInvalidYamlProblem(text: string, yamlError: YamlReadError): TextProblem {
   const { message, line } = yamlError
   const lineEndColumn = getEndColumn(text, line)
   const startColumn = Math.min(yamlError.column, lineEndColumn)
@@ -127,7 +131,7 @@ function findDuplicateKeys(file: CheckedValuesFile): readonly TextProblem[] {
 function findChartSchemaProblems(file: CheckedValuesFile): readonly TextProblem[] {
   const { catalog } = file.chartData
   const overrides = minimiseOverrides(catalog.defaults, file.values)
-  const effectiveValues = coalesceValues(catalog.defaults, overrides)
+  const effectiveValues = computeEffectiveValues(catalog.defaults, overrides)
   return validateValues(catalog, effectiveValues).map((rejection) => buildSchemaProblem(file, rejection))
 }
 
@@ -136,8 +140,10 @@ function buildSchemaProblem(file: CheckedValuesFile, { path = [], message }: Hel
   const isUnknownKey = path.length > 0 && chartSetting === null
   if (isUnknownKey) return buildUnknownKeyProblem(file, path, message)
   const place = locateSettingInText(file.root, path)
-  const range = file.toLinesAndColumns(getUnderlineRange(file.text, place, place.isExact ? 'value' : 'key'))
-  const fix = place.isExact ? buildQuotingQuickFix(file, place.value, chartSetting?.type) : null
+  const range = file.toLinesAndColumns(
+    getUnderlineRange(file.text, place, place.isSettingInText ? 'value' : 'key'),
+  )
+  const fix = place.isSettingInText ? buildQuotingQuickFix(file, place.value, chartSetting?.type) : null
   return attachFix({ code: 'schema', severity: 'error', message, path, range }, fix)
 }
 
@@ -148,7 +154,7 @@ function buildUnknownKeyProblem(file: CheckedValuesFile, path: Path, helmMessage
   const problem: TextProblem = { code: 'unknown-key', severity: 'error', message: helmMessage, path, range }
   const versionExplanation = explainKeyOfOtherVersions(file, path)
   if (versionExplanation) return { ...problem, ...versionExplanation }
-  return place.isExact ? attachFix(problem, buildKeySpellingQuickFix(file, path)) : problem
+  return place.isSettingInText ? attachFix(problem, buildKeySpellingQuickFix(file, path)) : problem
 }
 
 /** Returns null if no other chart version has the key. */
@@ -157,9 +163,13 @@ function explainKeyOfOtherVersions(
   path: Path,
 ): Pick<TextProblem, 'code' | 'message'> | null {
   const { catalog } = file.chartData
-  const otherVersions = findOtherVersions(getReleasedMinor(catalog), path, getAtPath(file.values, path))
+  const otherVersions = findSettingInOtherVersions(
+    getBuiltInChartMinor(catalog),
+    path,
+    getAtPath(file.values, path),
+  )
   if (!otherVersions) return null
-  const versionSentence = describeVersions(otherVersions)
+  const versionSentence = explainSettingOfOtherVersions(otherVersions)
   if (otherVersions.isTooNew) return { code: 'later-key', message: versionSentence }
   const successorList = findSuccessors(catalog, path).map(formatPath).join(', ')
   const message = successorList ? `${versionSentence} ${t`Use ${successorList}.`}` : versionSentence
@@ -168,13 +178,13 @@ function explainKeyOfOtherVersions(
 
 /** Finds what Kubernetes would reject in the settings that the chart passes on to it. */
 function findKubernetesProblems(file: CheckedValuesFile): readonly TextProblem[] {
-  return findValuesKubernetesRejects(file.chartData.catalog, file.values).map((problem) => {
+  return findKubernetesTypeProblems(file.chartData.catalog, file.values).map((problem) => {
     const { kind, path, message } = problem
     const place = locateSettingInText(file.root, path)
     const isAboutKey = kind === 'unknown-field' || kind === 'missing-field'
-    const underlinedPart = isAboutKey || !place.isExact ? 'key' : 'value'
+    const underlinedPart = isAboutKey || !place.isSettingInText ? 'key' : 'value'
     const range = file.toLinesAndColumns(getUnderlineRange(file.text, place, underlinedPart))
-    const fix = place.isExact ? buildKubernetesQuickFix(file, place.value, problem) : null
+    const fix = place.isSettingInText ? buildKubernetesQuickFix(file, place.value, problem) : null
     return attachFix({ code: 'kubernetes', severity: 'error', message, path, range }, fix)
   })
 }

@@ -3,11 +3,11 @@ import { findSimilarName } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import type { TextFix } from '../../text/values/mistakes.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
-import type { TextSpan, Extent } from '../../text/values/positions.ts'
+import type { TextSpan, OffsetRange } from '../../text/values/positions.ts'
 import type { KubernetesProblem } from './kubernetes.ts'
-import { type LanguageData, listSpotKeys, findSpot } from './spot.ts'
+import { type EditorChartData, listDefinedMapKeys, findTypedSetting } from './spot.ts'
 import { locateSettingInText, getYamlNodeRange } from './text-place.ts'
-import { resolveScalar } from '../../text/go/resolve-scalar.ts'
+import { resolveScalarLikeGo } from '../../text/go/resolve-scalar.ts'
 
 // Builds the text edits that an editor offers for a problem in a values file. Each function returns null if
 // it has no fix.
@@ -17,8 +17,8 @@ export interface CheckedValuesFile {
   readonly text: string
   readonly root: YamlNode
   readonly values: JsonObject
-  readonly chartData: LanguageData
-  readonly toLinesAndColumns: (offsets: Extent) => TextSpan
+  readonly chartData: EditorChartData
+  readonly toLinesAndColumns: (offsets: OffsetRange) => TextSpan
 }
 
 /** For each expected type, the YAML types of the unquoted scalars that satisfy it. */
@@ -35,7 +35,7 @@ export function buildKubernetesQuickFix(
   problem: KubernetesProblem,
 ): TextFix | null {
   const { kind, path, suggestion } = problem
-  if (kind === 'wrong-type') return buildQuotingQuickFix(file, valueNode, problem.expectedForm)
+  if (kind === 'wrong-type') return buildQuotingQuickFix(file, valueNode, problem.expectedValueKind)
   if (suggestion === null) return null
   if (kind === 'unknown-field') return buildRenameFix(file, path, suggestion)
   if (valueNode.kind !== 'scalar') return null
@@ -55,24 +55,24 @@ export function buildQuotingQuickFix(
   if (isQuoted) {
     const unquotedText = scalarText.slice(1, -1)
     const acceptedYamlTypes = yamlTypesByExpectedType[expectedType] ?? []
-    if (!acceptedYamlTypes.includes(resolveScalar(unquotedText).type)) return null
+    if (!acceptedYamlTypes.includes(resolveScalarLikeGo(unquotedText).type)) return null
     return { title: t`Remove the quotes`, edits: replaceNodeText(file, valueNode, unquotedText) }
   }
-  if (expectedType !== 'string' || resolveScalar(scalarText).type === 'null') return null
+  if (expectedType !== 'string' || resolveScalarLikeGo(scalarText).type === 'null') return null
   return { title: t`Add quotes`, edits: replaceNodeText(file, valueNode, JSON.stringify(scalarText)) }
 }
 
 /** Renames an unknown key to a similar one that the schema has in the same map. */
 export function buildKeySpellingQuickFix(file: CheckedValuesFile, path: Path): TextFix | null {
-  const parentSetting = findSpot(file.chartData, path.slice(0, -1))
+  const parentSetting = findTypedSetting(file.chartData, path.slice(0, -1))
   if (!parentSetting) return null
-  const similarKey = findSimilarName(path.at(-1) ?? '', listSpotKeys(parentSetting))
+  const similarKey = findSimilarName(path.at(-1) ?? '', listDefinedMapKeys(parentSetting))
   return similarKey ? buildRenameFix(file, path, similarKey) : null
 }
 
 function buildRenameFix(file: CheckedValuesFile, path: Path, newKey: string): TextFix | null {
   const place = locateSettingInText(file.root, path)
-  if (!place.isExact || !place.key) return null
+  if (!place.isSettingInText || !place.key) return null
   const isNewKeyTaken = place.siblings.some((sibling) => sibling.key === newKey)
   if (isNewKeyTaken) return null
   return { title: t`Rename to ${newKey}`, edits: replaceNodeText(file, place.key, newKey) }

@@ -2,7 +2,7 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { kubernetesTypeTree } from './kubernetes-type-lookup.ts'
+import { kubernetesTypesBySettingTree } from './kubernetes-type-lookup.ts'
 import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes.ts'
 
 // The chart copies some settings, such as `tolerations`, into Kubernetes objects. This file finds those
@@ -12,7 +12,7 @@ import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes
  * The rules receive `findKubernetesTypeProblems` as part of their input instead of importing it, because this
  * module is loaded on demand.
  */
-export type KubernetesCheck = typeof findValuesKubernetesRejects
+export type KubernetesTypeProblemFinder = typeof findKubernetesTypeProblems
 
 /** A setting that the chart passes on to Kubernetes. */
 interface PassedSetting {
@@ -26,11 +26,11 @@ interface PassedSetting {
  * Finds what Kubernetes would reject in the values, unless the chart's own schema reports it as well. The
  * paths of the problems start at the root of the values.
  */
-export function findValuesKubernetesRejects(
+export function findKubernetesTypeProblems(
   catalog: Catalog,
   values: JsonObject,
 ): readonly KubernetesProblem[] {
-  const passedSettings = listPassedSettings(values, [], kubernetesTypeTree)
+  const passedSettings = listPassedSettings(values, [], kubernetesTypesBySettingTree)
   return passedSettings.flatMap((setting) => checkPassedSetting(catalog, setting))
 }
 

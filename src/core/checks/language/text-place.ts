@@ -1,13 +1,13 @@
 import type { Path } from '../../text/json.ts'
 import { findChildrenAlongPath, type YamlChild, type YamlNode } from '../../text/values/nodes.ts'
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 
 // Locates a setting in the text of a values file, so that an editor can underline it.
 
 /** The YAML nodes of a setting. If the text lacks the setting, they are those of its nearest ancestor. */
 export interface TextPlace {
   /** Whether the text has the setting itself. */
-  readonly isExact: boolean
+  readonly isSettingInText: boolean
   /** Null for items and the root. */
   readonly key: YamlNode | null
   readonly value: YamlNode
@@ -19,7 +19,7 @@ export function locateSettingInText(root: YamlNode, path: Path): TextPlace {
   const entries = findChildrenAlongPath(root, path)
   const entry = entries.at(-1)
   return {
-    isExact: entries.length === path.length,
+    isSettingInText: entries.length === path.length,
     key: entry?.keyNode ?? null,
     value: entry?.value ?? root,
     siblings: (entries.at(-2)?.value ?? root).children,
@@ -30,7 +30,11 @@ export function locateSettingInText(root: YamlNode, path: Path): TextPlace {
  * Returns the range to underline for a setting: its key, the value of a scalar, or the first line of an item
  * without a key.
  */
-export function getUnderlineRange(text: string, { key, value }: TextPlace, part: 'key' | 'value'): Extent {
+export function getUnderlineRange(
+  text: string,
+  { key, value }: TextPlace,
+  part: 'key' | 'value',
+): OffsetRange {
   const isScalar = value.kind === 'scalar' || value.kind === 'alias'
   if (key && (part === 'key' || !isScalar)) return getYamlNodeRange(key)
   const { start, end } = getYamlNodeRange(value)
@@ -40,7 +44,7 @@ export function getUnderlineRange(text: string, { key, value }: TextPlace, part:
 }
 
 /** Returns the range of a key or value, with its quotes but without anchor and tag. */
-export const getYamlNodeRange = ({ startAfterAnchorAndTag, end }: YamlNode): Extent => ({
+export const getYamlNodeRange = ({ startAfterAnchorAndTag, end }: YamlNode): OffsetRange => ({
   start: startAfterAnchorAndTag,
   end,
 })

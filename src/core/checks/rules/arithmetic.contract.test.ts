@@ -3,7 +3,7 @@ import { loadCatalog } from '../../chart/catalog/catalog.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import { type Release, defaultConfig } from '../../config.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { runRules } from '../engine/findings.ts'
 
 const catalog = await loadCatalog('0.36')
@@ -14,7 +14,7 @@ function idsOf(
   kinds: readonly string[] = [],
 ): readonly string[] {
   if (!catalog) throw new Error('no facts for 0.36')
-  const values = coalesceValues(catalog.defaults, overrides)
+  const values = computeEffectiveValues(catalog.defaults, overrides)
   return runRules({
     values,
     overrides,

@@ -1,22 +1,22 @@
 import { type Catalog, getCatalogToInstall, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { type LoadedChart, renderConfig, type RenderedConfig } from '../../chart/render-config.ts'
 import type { Config } from '../../config.ts'
 import { deriveValuesOnly } from '../../derive-values.ts'
 import { derive } from '../../derive.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { isObject, type JsonObject } from '../../text/json.ts'
-import { findValuesKubernetesRejects as kubernetes } from '../language/rejected-values.ts'
+import { findKubernetesTypeProblems as kubernetes } from '../language/rejected-values.ts'
 import { buildRuleInput } from '../rule-input.ts'
 import { runRules } from '../engine/findings.ts'
-import { allUnsureAnswerIds } from '../engine/questions.ts'
+import { notSureAnswersToAllQuestions } from '../engine/questions.ts'
 import { rejectedObjectRules } from './manifests/rejected-objects.ts'
 import type { RuleExample, Finding, Fix, Rule } from '../engine/rule.ts'
 
 const versions = new Map<string, LoadedChart>()
 for (const minor of chartMinorsNewestFirst) {
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   if (version) versions.set(minor, version)
 }
 
@@ -42,7 +42,7 @@ export const fixesOf = (finding: Finding): readonly Fix[] => [
 /** The findings that the user gets. Without answers, some of them would be questions. */
 export const derivedFindings = (config: Config, asked: readonly Rule[]): readonly Finding[] =>
   derive(
-    { ...config, confirmedChecks: [...config.confirmedChecks, ...allUnsureAnswerIds] },
+    { ...config, confirmedChecks: [...config.confirmedChecks, ...notSureAnswersToAllQuestions] },
     versionOf(config),
     {
       findKubernetesRejections: kubernetes,
@@ -78,12 +78,12 @@ const versionOf = ({ chart, cluster }: Config): LoadedChart => ({
 function renderedWhereUsed(config: Config, version: LoadedChart): RenderedConfig {
   if (needsRender(config)) return renderConfig(config, version)
   const catalog = getCatalogToInstall(config, version.catalog)
-  const { minimalOverrides, effective } = deriveValuesOnly(config, catalog)
+  const { minimalOverrides, effectiveValues } = deriveValuesOnly(config, catalog)
   return {
     catalog,
     minimalOverrides,
-    effectiveValues: effective,
-    rejections: validateValues(catalog, touched(effective, config.overrides)),
+    effectiveValues: effectiveValues,
+    rejections: validateValues(catalog, touched(effectiveValues, config.overrides)),
     renderResult: null,
   }
 }

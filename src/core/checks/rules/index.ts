@@ -1,6 +1,6 @@
 import { admissionRules } from './host-cluster/admission.ts'
 import { affinityShapeRule } from './scheduling/affinity-shape.ts'
-import { affinityRules } from './scheduling/affinity.ts'
+import { antiAffinityNodeCountRules } from './scheduling/affinity.ts'
 import { affinitySelectorRule } from './scheduling/affinity-selector.ts'
 import { controlPlaneAntiAffinityRule, etcdAffinityRules } from './scheduling/antiaffinity.ts'
 import { automaticPoolRules } from './scheduling/automatic-pools.ts'
@@ -22,25 +22,25 @@ import { corednsReplicaRules } from './high-availability/coredns-replicas.ts'
 import { corednsRules } from './dns/coredns.ts'
 import { dataVolumeRules } from './persistence/data-volume.ts'
 import { databaseTlsRules } from './backing-store/database-tls.ts'
-import { databaseSecurityRules } from './backing-store/database.ts'
+import { databaseOperationRules } from './backing-store/database.ts'
 import { etcdImageRules } from './backing-store/etcd-image.ts'
-import { etcdDeploymentRules, etcdBudgetMissingRule } from './backing-store/etcd-deployment.ts'
+import { etcdDeploymentRules, etcdDisruptionBudgetMissingRule } from './backing-store/etcd-deployment.ts'
 import { embeddedEtcdReplicaRules, deployedEtcdReplicaRules } from './high-availability/etcd-replicas.ts'
 import { certificatesNotRenewedRule, versionDefectRule } from './distro/defects.ts'
-import { disabledFieldsRule } from './values/disabled-fields.ts'
+import { featureGatedFieldsRule } from './values/disabled-fields.ts'
 import { dnsForwardingRules } from './dns/dns-forwarding.ts'
 import { existingObjectRules } from './manifests/existing-objects.ts'
 import { exportSecretNameRule } from './access/export-names.ts'
 import { exportedKubeconfigRules } from './access/exported-kubeconfig.ts'
-import { exposureRules } from './access/exposure.ts'
-import { zeroReplicaRules } from './high-availability/no-replicas.ts'
+import { ingressAndRouteRules } from './access/exposure.ts'
+import { noReplicasRules } from './high-availability/no-replicas.ts'
 import { customRoutingRules } from './access/custom-routing.ts'
 import { externalDatabaseRules } from './backing-store/external-database.ts'
 import { externalEtcdRules } from './backing-store/external-etcd.ts'
 import { leaderElectionRules } from './high-availability/ha-lease.ts'
 import { haReplicaRules, haRequirementRules } from './high-availability/ha.ts'
 import { sqliteReplicasRule } from './high-availability/sqlite-replicas.ts'
-import { hintRules, ingressPassthroughRule, openshiftUserIdRule } from './values/hints.ts'
+import { dnsPortRules, ingressPassthroughRule, openshiftUserIdRule } from './values/hints.ts'
 import { deprecatedSettingRule, k3sDatastoreRule } from './values/deprecated-settings.ts'
 import { fleetRules } from './release/fleet.ts'
 import { hostManifestsRule } from './manifests/host-manifests.ts'
@@ -48,12 +48,12 @@ import { hostClassRules } from './host-cluster/host-classes.ts'
 import { hostNamespaceRules } from './host-cluster/host-namespace.ts'
 import { noNodeFitsRules } from './host-cluster/host-nodes.ts'
 import { hostStorageRules } from './host-cluster/host-storage.ts'
-import { hostNameRules } from './access/hosts.ts'
+import { hostnameAndRegistryRules } from './access/hosts.ts'
 import { identityLabelRule } from './workloads/identity-label.ts'
 import { imageRules } from './pods/images.ts'
 import { initChartRules } from './manifests/init-charts.ts'
 import { initManifestRules } from './manifests/init-manifests.ts'
-import { initNeedRules } from './manifests/init-needs.ts'
+import { initManifestDependencyRules } from './manifests/init-needs.ts'
 import { initObjectRejectedRule } from './manifests/init-objects.ts'
 import { kubernetesValuesRule } from './manifests/kubernetes-values.ts'
 import { kubernetesTagRules } from './distro/kubernetes-tag.ts'
@@ -72,10 +72,10 @@ import { persistenceRules } from './persistence/persistence.ts'
 import { platformHintRules } from './host-cluster/platform-hints.ts'
 import { kubeOvnSetupRule, privateNodeCidrRule } from './workloads/private-node-networks.ts'
 import { autoNodesRule } from './workloads/private-node-pools.ts'
-import { privateNodeLimitRules, privateNodeRules } from './workloads/private-nodes.ts'
+import { privateNodeIgnoredSettingRules, privateNodeRules } from './workloads/private-nodes.ts'
 import { noProxyIncompleteRule } from './pods/proxy.ts'
 import { fipsRules } from './distro/fips.ts'
-import { variableRules } from './pods/variables.ts'
+import { environmentVariableRules } from './pods/variables.ts'
 import { quotaKeyRules } from './isolation/quota-keys.ts'
 import { quotaTooSmallRule, quotaWithoutRoomRule } from './isolation/quota-use.ts'
 import { tenantQuotaRules } from './isolation/quota.ts'
@@ -89,7 +89,7 @@ import type { Rule } from '../engine/rule.ts'
 import { runningClusterRules } from './release/running-cluster.ts'
 import { patchTooOldRule, versionSupportRules } from './distro/support.ts'
 import { nodePoolRules } from './scheduling/node-pools.ts'
-import { schedulingRules } from './scheduling/scheduling.ts'
+import { labelAndEnvValueRules } from './scheduling/scheduling.ts'
 import { podManagementRules } from './scheduling/pod-management.ts'
 import { workloadPriorityClassRules } from './scheduling/priority-classes.ts'
 import { workloadTolerationRules } from './scheduling/tolerations.ts'
@@ -98,7 +98,7 @@ import { serviceRules } from './access/service.ts'
 import { sharedHostRules } from './isolation/shared-host.ts'
 import { slowStartRule } from './pods/slow-start.ts'
 import { snapshotRules } from './persistence/snapshots.ts'
-import { spreadDuplicateRule, spreadValuesRule } from './scheduling/spread-shape.ts'
+import { spreadDuplicateRule, invalidSpreadFieldsRule } from './scheduling/spread-shape.ts'
 import { spreadZonalVolumesRule } from './scheduling/spread-volumes.ts'
 import { spreadConstraintRules } from './scheduling/spread.ts'
 import { startupRejectionRules } from './values/startup-rejected.ts'
@@ -110,17 +110,17 @@ import { syncOptionRules } from './workloads/sync-options.ts'
 import { enforcedTolerationRules } from './workloads/enforced-tolerations.ts'
 import { gatewayApiSyncRules } from './workloads/gateway-api-sync.ts'
 import { customResourceKeyRule } from './workloads/custom-resource-keys.ts'
-import { optionsWithoutSwitchRule, otherDistroOptionsRule } from './values/unused-options.ts'
+import { disabledSectionSettingsRule, otherDistroSettingsRule } from './values/unused-options.ts'
 import { syncSideEffectRules } from './workloads/sync-side-effects.ts'
 import { syncCustomResourcesRule, syncDirectionRules } from './workloads/sync.ts'
-import { filledLaterRule, secretPlaceholderRule, valueToFillInRule } from './values/unfilled-values.ts'
+import { toolPlaceholderRule, secretPlaceholderRule, valueToFillInRule } from './values/unfilled-values.ts'
 import { schemaRules } from './values/values-file.ts'
 import { valueKeyRemovedRule } from './values/removed-settings.ts'
-import { newerSettingRules } from './distro/later-settings.ts'
+import { laterSettingRules } from './distro/later-settings.ts'
 import { volumeMountRules } from './persistence/volume-mounts.ts'
-import { hostlessRules } from './host-cluster/without-host.ts'
+import { withoutHostRules } from './host-cluster/without-host.ts'
 import { accessModeRules } from './persistence/access-modes.ts'
-import { chartRejectsRule } from './manifests/chart-rejects.ts'
+import { templateErrorRule } from './manifests/chart-rejects.ts'
 import { claimTemplateRules } from './persistence/claim-templates.ts'
 import { volumeSnapshotRules } from './persistence/volume-snapshots.ts'
 import { unusedMigrationFlagRule } from './release/migration-flag.ts'
@@ -135,7 +135,7 @@ export const rules: readonly Rule[] = [
   ...admissionRules,
   affinityShapeRule,
   affinitySelectorRule,
-  ...affinityRules,
+  ...antiAffinityNodeCountRules,
   ...airGapRules,
   ...automaticPoolRules,
   autoNodesRule,
@@ -145,7 +145,7 @@ export const rules: readonly Rule[] = [
   ...budgetValueRules,
   centralAdmissionRule,
   ...certificateRules,
-  chartRejectsRule,
+  templateErrorRule,
   ...claimSizeRules,
   ...claimTemplateRules,
   ...cloudDiskRules,
@@ -159,29 +159,29 @@ export const rules: readonly Rule[] = [
   ...corednsOverwriteRules,
   controlPlaneAntiAffinityRule,
   ...dataVolumeRules,
-  ...databaseSecurityRules,
+  ...databaseOperationRules,
   ...databaseTlsRules,
-  disabledFieldsRule,
+  featureGatedFieldsRule,
   ...distroRules,
   ...dnsForwardingRules,
   ...embeddedEtcdReplicaRules,
   ...etcdAffinityRules,
   ...etcdDeploymentRules,
   ...etcdImageRules,
-  etcdBudgetMissingRule,
+  etcdDisruptionBudgetMissingRule,
   ...deployedEtcdReplicaRules,
   ...existingObjectRules,
   exportSecretNameRule,
   ...exportedKubeconfigRules,
-  ...exposureRules,
+  ...ingressAndRouteRules,
   ...externalDatabaseRules,
   ...externalEtcdRules,
   ...leaderElectionRules,
   ...haReplicaRules,
   ...haRequirementRules,
   sqliteReplicasRule,
-  filledLaterRule,
-  ...hintRules,
+  toolPlaceholderRule,
+  ...dnsPortRules,
   deprecatedSettingRule,
   ingressPassthroughRule,
   openshiftUserIdRule,
@@ -191,12 +191,12 @@ export const rules: readonly Rule[] = [
   ...hostNamespaceRules,
   ...noNodeFitsRules,
   ...hostStorageRules,
-  ...hostNameRules,
+  ...hostnameAndRegistryRules,
   identityLabelRule,
   ...imageRules,
   ...initChartRules,
   ...initManifestRules,
-  ...initNeedRules,
+  ...initManifestDependencyRules,
   initObjectRejectedRule,
   kubernetesValuesRule,
   ...kubernetesTagRules,
@@ -216,11 +216,11 @@ export const rules: readonly Rule[] = [
   alertsOutdatedRule,
   alertsWithoutCertificatesRule,
   noProxyIncompleteRule,
-  ...variableRules,
+  ...environmentVariableRules,
   ...fipsRules,
-  ...zeroReplicaRules,
-  optionsWithoutSwitchRule,
-  otherDistroOptionsRule,
+  ...noReplicasRules,
+  disabledSectionSettingsRule,
+  otherDistroSettingsRule,
   ...controlPlaneQuotaRules,
   ...customRoutingRules,
   ...permissionRules,
@@ -228,9 +228,9 @@ export const rules: readonly Rule[] = [
   ...platformHintRules,
   ...podManagementRules,
   privateNodeCidrRule,
-  ...privateNodeLimitRules,
+  ...privateNodeIgnoredSettingRules,
   ...privateNodeRules,
-  ...hostlessRules,
+  ...withoutHostRules,
   ...quotaKeyRules,
   quotaTooSmallRule,
   quotaWithoutRoomRule,
@@ -241,7 +241,7 @@ export const rules: readonly Rule[] = [
   burstablePodRule,
   ...resourceRules,
   ...retentionRules,
-  ...schedulingRules,
+  ...labelAndEnvValueRules,
   ...workloadPriorityClassRules,
   ...workloadTolerationRules,
   ...nodePoolRules,
@@ -256,7 +256,7 @@ export const rules: readonly Rule[] = [
   ...snapshotRules,
   ...spreadConstraintRules,
   spreadDuplicateRule,
-  spreadValuesRule,
+  invalidSpreadFieldsRule,
   spreadZonalVolumesRule,
   ...startupRejectionRules,
   ...storageClassRules,
@@ -269,7 +269,7 @@ export const rules: readonly Rule[] = [
   ...gatewayApiSyncRules,
   customResourceKeyRule,
   ...tenantQuotaRules,
-  ...newerSettingRules,
+  ...laterSettingRules,
   valueKeyRemovedRule,
   valueToFillInRule,
   versionDefectRule,

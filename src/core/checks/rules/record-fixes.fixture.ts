@@ -1,4 +1,4 @@
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import type { Config } from '../../config.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
@@ -46,7 +46,7 @@ const entryOf = ({ config, finding }: Report): string =>
     `${finding.severity}: ${finding.message}`,
     ...fixesOf(finding).flatMap(({ kind, title, shortTitle, patch }) => [
       `    ${kind}: ${title}${shortTitle === undefined ? '' : ` (${shortTitle})`}`,
-      ...changesOf(config, apply(config, patch)).map((change) => `      ${change}`),
+      ...changesOf(config, applyPatch(config, patch)).map((change) => `      ${change}`),
     ]),
   ].join('\n')
 

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { HelmRejection } from '../../chart/catalog/validate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import type { DerivedView } from '../../derive-values.ts'
 import { read, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { allUnsureAnswerIds } from '../engine/questions.ts'
+import { notSureAnswersToAllQuestions } from '../engine/questions.ts'
 import type { Finding } from '../engine/rule.ts'
-import { formatValueForMessage } from '../engine/wording.ts'
+import { toShortText } from '../engine/wording.ts'
 
 interface Vector {
   readonly values: string
@@ -198,7 +198,7 @@ function outcomeOf({ helmRejections, manifests }: DerivedView): string {
     if (counted.includes(kind)) return [kind]
     // If the release name looks like a number, YAML reads it as one.
     return named.includes(kind)
-      ? [`${kind} ${formatValueForMessage(getAtPath(object ?? null, ['metadata', 'name']))}`]
+      ? [`${kind} ${toShortText(getAtPath(object ?? null, ['metadata', 'name']))}`]
       : []
   })
   return names.join(', ')
@@ -210,7 +210,7 @@ const isAbout = ({ severity, paths }: Finding, { path = [] }: HelmRejection): bo
   paths.some((at) => path.every((key, index) => index >= at.length || at[index] === key))
 
 const sorted = (outcome: string): readonly string[] => outcome.split(', ').toSorted()
-const versions = [await loadVersion('0.24'), await loadVersion('0.36')]
+const versions = [await loadChartOfMinor('0.24'), await loadChartOfMinor('0.36')]
 const cases = vectors.flatMap(({ values, release = 'my-vcluster', outcome, rule }) =>
   [0, 1].map((index) => ({
     values,
@@ -229,7 +229,7 @@ test.each(cases)('$chart, $rule: $values', ({ values, name, index, outcome, rule
   const view = derive(
     {
       ...defaultConfig,
-      confirmedChecks: allUnsureAnswerIds,
+      confirmedChecks: notSureAnswersToAllQuestions,
       chart: version.catalog.minor,
       release: { ...defaultConfig.release, name, namespace: 'team-x' },
       overrides: parsed.values,

@@ -1,5 +1,5 @@
 import { describe as suite, expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import type { Config } from '../../config.ts'
@@ -86,7 +86,7 @@ const newWarnings = (config: Config, cured: Config, { paths: [path] }: Finding):
 const deleting = /\b(?:kubectl|helm|vcluster|docker)(?: \S+)? (?:delete|uninstall|rm)\b|\brm -/
 
 function faultsOfFix(rule: Rule, config: Config, finding: Finding, fix: Fix): readonly string[] {
-  const cured = apply(config, fix.patch)
+  const cured = applyPatch(config, fix.patch)
   const before = errors(config)
   const where = JSON.stringify(finding.paths)
   const faults = [
@@ -99,7 +99,7 @@ function faultsOfFix(rule: Rule, config: Config, finding: Finding, fix: Fix): re
     ...(fix === finding.fix && fix.kind === 'safe' ? newWarnings(config, cured, finding) : []).map(
       (id) => `is safe but causes ${id}`,
     ),
-    ...(apply(cured, fix.patch) === cured ? [] : ['is not idempotent']),
+    ...(applyPatch(cured, fix.patch) === cured ? [] : ['is not idempotent']),
     ...(/^[A-Z].*[^.]$/.test(fix.title)
       ? []
       : ['must start with a capital letter and not end with a full stop']),

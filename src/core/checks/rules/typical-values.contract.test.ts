@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { type StatedClusterFacts, defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { allUnsureAnswerIds } from '../engine/questions.ts'
+import { notSureAnswersToAllQuestions } from '../engine/questions.ts'
 
 const replicated =
   '{highAvailability: {replicas: 3}, persistence: {volumeClaim: {size: 3Gi, retentionPolicy: Delete}}}'
@@ -221,14 +221,14 @@ const cases: readonly {
 ]
 
 test.each(cases)('$values: $said', async ({ values, chart = '0.36', cluster, output }) => {
-  const [version, read] = [await loadVersion(chart), readValues(values)]
+  const [version, read] = [await loadChartOfMinor(chart), readValues(values)]
   if (!version || !read.ok) throw new Error('invalid test case')
   const config = {
     ...defaultConfig,
     chart,
     cluster: { ...defaultConfig.cluster, ...cluster },
     overrides: read.values,
-    confirmedChecks: allUnsureAnswerIds,
+    confirmedChecks: notSureAnswersToAllQuestions,
   }
   const { findings } = derive(config, version, { today: '2026-12-17' })
   const isFound = (text: string): boolean => {

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseLabelKey } from '../../text/formats/names.ts'
-import { isGoUrl } from './go-url.ts'
+import { canControlPlaneParseUrl } from './go-url.ts'
 import { isLabelValue, isValidNamespaceName } from './grammars.ts'
 import {
   findSettingEntries,
@@ -89,7 +89,7 @@ export function* checkExportedKubeConfig({ values, chartMinor }: StartupInput): 
   const server = readScalarAtDottedPath(values, 'exportKubeConfig.server')
   if (server === '') return
   // What counts as a URL depends on the version of Go that this vCluster was built with.
-  const isValidUrl = httpSchemePattern.test(server) && isGoUrl(server, chartMinor)
+  const isValidUrl = httpSchemePattern.test(server) && canControlPlaneParseUrl(server, chartMinor)
   if (!isValidUrl) {
     yield {
       path: splitDottedPath('exportKubeConfig.server'),

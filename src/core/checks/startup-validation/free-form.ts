@@ -7,27 +7,27 @@ import type { StartupRejection } from './rejection.ts'
 
 /** `lenientString` is a string that also accepts numbers and booleans. */
 type ScalarType = 'lenientString' | 'string' | 'boolean' | 'integer'
-type ListType = readonly [itemType: GoShape]
+type ListType = readonly [itemType: DecodedGoType]
 /** A struct or a map. `*` stands for all keys, and keys without a type are ignored. */
 interface MapType {
-  readonly [key: string]: GoShape
+  readonly [key: string]: DecodedGoType
 }
 
 /** Describes a Go type. For example, `{ add: ['string'] }` is a struct with a list of strings. */
-export type GoShape = ScalarType | ListType | MapType
+export type DecodedGoType = ScalarType | ListType | MapType
 
 interface DecodingOptions {
   /** The control plane accepts the keys of some settings, such as webhooks, in any case. */
   readonly shouldIgnoreKeyCase?: boolean
 }
 
-const labelSelectorType: GoShape = {
+const labelSelectorType: DecodedGoType = {
   matchLabels: { '*': 'lenientString' },
   matchExpressions: [{ key: 'lenientString', operator: 'lenientString', values: ['lenientString'] }],
 }
 
 /** Settings of an admission webhook. */
-export const webhookShape: GoShape = {
+export const webhookGoType: DecodedGoType = {
   rules: [
     {
       operations: ['lenientString'],
@@ -42,7 +42,7 @@ export const webhookShape: GoShape = {
   matchConditions: [{ name: 'lenientString', expression: 'lenientString' }],
 }
 
-const securityProfileType: GoShape = { type: 'string', localhostProfile: 'string' }
+const securityProfileType: DecodedGoType = { type: 'string', localhostProfile: 'string' }
 const commonSecurityFieldTypes = {
   seLinuxOptions: { user: 'string', role: 'string', type: 'string', level: 'string' },
   windowsOptions: {
@@ -56,10 +56,10 @@ const commonSecurityFieldTypes = {
   runAsNonRoot: 'boolean',
   seccompProfile: securityProfileType,
   appArmorProfile: securityProfileType,
-} satisfies GoShape
+} satisfies DecodedGoType
 
 /** The security contexts of the pods that upgrade private nodes. */
-export const securityShapes: Readonly<Record<string, GoShape>> = {
+export const securityContextGoTypes: Readonly<Record<string, DecodedGoType>> = {
   podSecurityContext: {
     ...commonSecurityFieldTypes,
     supplementalGroups: ['integer'],
@@ -80,8 +80,8 @@ export const securityShapes: Readonly<Record<string, GoShape>> = {
 }
 
 /** Finds the parts of a value that Go cannot decode into a type. */
-export function findShapeMismatches(
-  goType: GoShape,
+export function findGoTypeMismatches(
+  goType: DecodedGoType,
   value: Json | undefined,
   path: Path,
   options: DecodingOptions = {},
@@ -95,17 +95,17 @@ export function findShapeMismatches(
     const [itemType] = goType
     const items: readonly Json[] = value
     return items.flatMap((item, index) =>
-      findShapeMismatches(itemType, item, [...path, String(index)], options),
+      findGoTypeMismatches(itemType, item, [...path, String(index)], options),
     )
   }
   if (!isObject(value)) return [{ path, message: t`This value must be a map.` }]
   return Object.entries(value).flatMap(([key, child]) => {
     const childType = findFieldType(goType, key, options)
-    return childType === undefined ? [] : findShapeMismatches(childType, child, [...path, key], options)
+    return childType === undefined ? [] : findGoTypeMismatches(childType, child, [...path, key], options)
   })
 }
 
-function isListType(goType: GoShape): goType is ListType {
+function isListType(goType: DecodedGoType): goType is ListType {
   return Array.isArray(goType)
 }
 
@@ -113,7 +113,7 @@ function findFieldType(
   mapType: MapType,
   key: string,
   { shouldIgnoreKeyCase }: DecodingOptions,
-): GoShape | undefined {
+): DecodedGoType | undefined {
   for (const [fieldName, fieldType] of Object.entries(mapType)) {
     if (fieldName === '*' || fieldName === key) return fieldType
     if (shouldIgnoreKeyCase && fieldName.toLowerCase() === key.toLowerCase()) return fieldType

@@ -32,7 +32,7 @@ const forbiddenHostCharacterPattern = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\u0080
  * Checks a URL of the form `scheme://authority/path?query#fragment`, in which every part is optional. The
  * chart version decides which version of Go parses it.
  */
-export function isGoUrl(url: string, chartMinor: number): boolean {
+export function canControlPlaneParseUrl(url: string, chartMinor: number): boolean {
   const { before: urlWithoutFragment, after: fragment } = splitAtFirst(url, '#')
   if (controlCharacterPattern.test(urlWithoutFragment) || brokenEscapePattern.test(fragment)) return false
   if (urlWithoutFragment === '*') return true

@@ -9,17 +9,17 @@ import { checkPrivateNodeSettings } from './private-nodes.ts'
 import { checkProxiedResources } from './proxy.ts'
 import type { StartupCheck, StartupRejection, StartupInput } from './rejection.ts'
 import { checkResolveDns } from './resolve-dns.ts'
-import { checkLateSettings, checkServiceRange } from './running.ts'
-import { checkSettingCombinations, checkSyncDirections, checkSingleSettings } from './switches.ts'
+import { checkSettingsReadAfterApiStart, checkServiceRange } from './running.ts'
+import { checkSettingCombinations, checkSyncDirections, checkEnumsAndTolerations } from './switches.ts'
 import { checkAdmissionWebhooks } from './webhooks.ts'
 
 export { checkSyncedCustomResources } from './custom-resources.ts'
 export { checkSyncedGateways } from './gateways.ts'
 export { checkObjectMappings } from './mappings.ts'
 export { parseCustomResourceGroup, isIpAddressForGo, isHostPort, isToleration } from './grammars.ts'
-export { findManifestsTemplateFault } from './manifests-template.ts'
+export { findManifestsTemplateParseError } from './manifests-template.ts'
 export { checkNamespaceMappings } from './namespaces.ts'
-export { listRequiredKubeOvnSettings, listSharedNodeFeatures } from './private-nodes.ts'
+export { listRequiredKubeOvnSettings, listSharedNodeSwitchPaths } from './private-nodes.ts'
 export type { StartupRejection } from './rejection.ts'
 
 // The vCluster control plane validates its values when it starts, and exits if one is invalid. This folder
@@ -29,7 +29,7 @@ export type { StartupRejection } from './rejection.ts'
 /** Sources: config/config.go and pkg/config/validation.go of each minor version from 0.20 to 0.37. */
 const startupChecks: readonly StartupCheck[] = [
   checkValueDecoding,
-  checkSingleSettings,
+  checkEnumsAndTolerations,
   checkSettingCombinations,
   checkSyncDirections,
   checkSyncPatches,
@@ -42,7 +42,7 @@ const startupChecks: readonly StartupCheck[] = [
   checkAutoNodes,
   checkClassSelectors,
   checkServiceRange,
-  checkLateSettings,
+  checkSettingsReadAfterApiStart,
 ]
 
 /** Checks of `vcluster create` that the control plane does not repeat. */

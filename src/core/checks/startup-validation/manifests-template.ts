@@ -32,7 +32,7 @@ const variableCountLimit = 1000
  * Returns why the control plane cannot parse the template. Returns null if it can, or if the template has too
  * many variables to check. Source: pkg/k8s/k8s.go@v0.36.1.
  */
-export function findManifestsTemplateFault(template: string): string | null {
+export function findManifestsTemplateParseError(template: string): string | null {
   const declaredVariableCount = countSubstring(template, ':=')
   if (declaredVariableCount >= variableCountLimit) return null
   try {

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { findShapeMismatches, securityShapes } from './free-form.ts'
+import { findGoTypeMismatches, securityContextGoTypes } from './free-form.ts'
 import { isHostPort } from './grammars.ts'
 import {
   isSectionEnabled,
@@ -41,7 +41,7 @@ export function* checkPrivateNodeSettings(input: StartupInput): Generator<Startu
 }
 
 /** Lists the dotted paths of the switches whose features need the nodes of the host cluster. */
-export function listSharedNodeFeatures(chartMinor: number): readonly string[] {
+export function listSharedNodeSwitchPaths(chartMinor: number): readonly string[] {
   const switchPaths = [
     'integrations.metricsServer.enabled',
     'integrations.certManager.enabled',
@@ -116,7 +116,7 @@ function* rejectFeaturesNeedingSharedNodes({
   values,
   chartMinor,
 }: StartupInput): Generator<StartupRejection> {
-  for (const switchPath of listSharedNodeFeatures(chartMinor)) {
+  for (const switchPath of listSharedNodeSwitchPaths(chartMinor)) {
     // Compared as text, both `true` and `"true"` count.
     const isEnabled = readScalarAtDottedPath(values, switchPath) === 'true'
     if (!isEnabled) continue
@@ -129,9 +129,9 @@ function* rejectFeaturesNeedingSharedNodes({
 
 /** Checks that the fields of the security contexts in `privateNodes.autoUpgrade` have the expected types. */
 function* checkAutoUpgradeSecurityContexts(values: JsonObject): Generator<StartupRejection> {
-  for (const [key, expectedShape] of Object.entries(securityShapes)) {
+  for (const [key, expectedShape] of Object.entries(securityContextGoTypes)) {
     for (const [path, securityContext] of findSettingEntries(values, `privateNodes.autoUpgrade.${key}`)) {
-      yield* findShapeMismatches(expectedShape, securityContext, path)
+      yield* findGoTypeMismatches(expectedShape, securityContext, path)
     }
   }
 }

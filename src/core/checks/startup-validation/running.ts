@@ -48,7 +48,7 @@ function areServiceRangesValid(ranges: readonly string[]): boolean {
  * Checks settings that are read only after the API is available, so that the pod runs for minutes before it
  * exits. With private nodes, they are not read.
  */
-export function* checkLateSettings({ values }: StartupInput): Generator<StartupRejection> {
+export function* checkSettingsReadAfterApiStart({ values }: StartupInput): Generator<StartupRejection> {
   if (isSectionEnabled(values, 'privateNodes')) return
   yield* checkInitContainerQuantities(values, 'limits')
   yield* checkInitContainerQuantities(values, 'requests')

@@ -32,7 +32,7 @@ const podSecurityStandards = ['privileged', 'baseline', 'restricted']
 const referenceGrantModes = ['auto', 'true', 'false']
 
 /** Checks settings that have a fixed set of values, and the format of tolerations. */
-export function* checkSingleSettings({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+export function* checkEnumsAndTolerations({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   yield* checkEnum(values, 'policies.podSecurityStandard', podSecurityStandards)
   yield* checkTolerations(values)
   if (chartMinor >= firstMinorWithReferenceGrants) {

@@ -2,8 +2,8 @@ import { t } from '../../../i18n/index.ts'
 import { decodeBase64, isBase64 } from '../../text/go/encodings.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import { findShapeMismatches, webhookShape } from './free-form.ts'
-import { isGoUrl } from './go-url.ts'
+import { findGoTypeMismatches, webhookGoType } from './free-form.ts'
+import { canControlPlaneParseUrl } from './go-url.ts'
 import {
   findSettingEntries,
   readScalarAtDottedPath,
@@ -25,7 +25,7 @@ export function* checkAdmissionWebhooks({ values, chartMinor }: StartupInput): G
   for (const listName of ['validatingWebhooks', 'mutatingWebhooks']) {
     const webhooks = findSettingEntries(values, `policies.centralAdmission.${listName}.[].webhooks.[]`)
     for (const [webhookPath, webhook] of webhooks) {
-      yield* findShapeMismatches(webhookShape, webhook, webhookPath, { shouldIgnoreKeyCase: true })
+      yield* findGoTypeMismatches(webhookGoType, webhook, webhookPath, { shouldIgnoreKeyCase: true })
       const clientConfig = read.object(webhook, ['clientConfig'])
       const rejection = checkClientConfig(clientConfig, [...webhookPath, 'clientConfig'], chartMinor)
       if (rejection) yield rejection
@@ -46,7 +46,7 @@ function checkClientConfig(clientConfig: Json, path: Path, chartMinor: number): 
     if (missingKey) return { path: [...path, 'service'], message: missingSettingMessage(missingKey) }
   }
   const url = readScalarAtDottedPath(clientConfig, 'url')
-  if (hasUrl && !isGoUrl(url, chartMinor)) {
+  if (hasUrl && !canControlPlaneParseUrl(url, chartMinor)) {
     return { path: [...path, 'url'], message: invalidFormatMessage(url, 'https://HOST:PORT/PATH') }
   }
   return null

@@ -6,7 +6,7 @@ import { t } from '../../../i18n/index.ts'
 // file. This file reads, adds and removes those comments.
 
 /** What an accept comment says: `# vcluster-wizard: accept RULE until 2027-03-31: REASON`. */
-export interface Acceptance {
+export interface AcceptCommentContent {
   readonly rule: string
   /** Empty if the comment has none, which is a mistake. */
   readonly reason: string
@@ -15,7 +15,7 @@ export interface Acceptance {
 }
 
 /** An accept comment that was found in a text. Line numbers count from 1. */
-export interface AcceptComment extends Acceptance {
+export interface AcceptComment extends AcceptCommentContent {
   readonly lineNumber: number
   /** The setting that the comment belongs to: on its own line, or else the next one. Null if none follows. */
   readonly settingLineNumber: number | null
@@ -53,7 +53,7 @@ export function findAcceptComments(text: string): readonly AcceptComment[] {
   return comments
 }
 
-function parseAcceptComment(line: string): Acceptance | null {
+function parseAcceptComment(line: string): AcceptCommentContent | null {
   if (!line.includes(commentMark)) return null
   const { rule, until = null, reason = '' } = commentPattern.exec(line)?.groups ?? {}
   return rule === undefined ? null : { rule, reason: reason.trim(), until }
@@ -74,7 +74,7 @@ function findSettingLineNumber(lines: readonly string[], startIndex: number): nu
 export function addAcceptComment(
   text: string,
   pathsPerFinding: readonly (readonly Path[])[],
-  content: Acceptance,
+  content: AcceptCommentContent,
 ): string {
   const locateSetting = createYamlLocator(text)
   const lineNumbers = pathsPerFinding.map((paths) => {
@@ -95,7 +95,7 @@ export function addAcceptComment(
   return lines.join('\n')
 }
 
-function formatAcceptComment({ rule, reason, until }: Acceptance): string {
+function formatAcceptComment({ rule, reason, until }: AcceptCommentContent): string {
   const untilClause = until === null ? '' : ` until ${until}`
   const oneLineReason = reason.replaceAll(/\s+/g, ' ').trim()
   return `# ${commentMark} accept ${rule}${untilClause}: ${oneLineReason}`
@@ -112,10 +112,10 @@ export function removeAcceptComment(text: string, lineNumber: number): string {
 }
 
 /** The ID of the rule that reports an accept comment without effect. */
-export const unusedAcceptRuleId = 'accept-unused'
+export const unusedCommentRuleId = 'accept-unused'
 
 /** Returns the title and the rationale of that rule, for its findings and for the list of all rules. */
-export const getUnusedAcceptTexts = () => ({
+export const getUnusedCommentRuleTexts = () => ({
   title: t`Comment accepts nothing`,
   why: t`A comment without effect hides what is really accepted.`,
 })

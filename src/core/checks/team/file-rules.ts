@@ -3,8 +3,8 @@
  * several files.
  */
 export const fileRuleIds = {
-  unreadable: 'values-unreadable',
-  ignored: 'value-key-twice',
-  unchecked: 'file-not-checked',
-  neighbour: 'namespace-occupied',
+  valuesUnreadable: 'values-unreadable',
+  valueKeyTwice: 'value-key-twice',
+  fileNotChecked: 'file-not-checked',
+  namespaceOccupied: 'namespace-occupied',
 } as const

@@ -9,7 +9,7 @@ import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { parseValuesPath } from '../../text/values/read-path.ts'
 import { formatPath, getAtPath, isPathPrefix, read } from '../../text/values/tree.ts'
 import type { TeamRule } from './team.ts'
-import { explainErrors } from '../../chart/catalog/explain-schema-errors.ts'
+import { explainSchemaErrors } from '../../chart/catalog/explain-schema-errors.ts'
 
 // A team writes its own rules as JSON Schemas for the values or for the rendered objects. This file converts
 // them to the same form as the built-in rules.
@@ -223,7 +223,7 @@ function listViolationPaths(
   value: JsonObject,
 ): readonly Path[] | null {
   try {
-    const violations = explainErrors(schema, value, validator.validate(value))
+    const violations = explainSchemaErrors(schema, value, validator.validate(value))
     const pathsByText = new Map(violations.map(({ path = [] }) => [formatPath(path), path]))
     return [...pathsByText.values()]
   } catch (error) {

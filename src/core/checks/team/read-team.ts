@@ -3,7 +3,7 @@ import { findSimilarName } from '../../chart/catalog/fields.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
 import { type HelmRejection } from '../../chart/catalog/validate.ts'
-import { Regex } from '../../text/go/regex/regex.ts'
+import { GoRegex } from '../../text/go/regex/regex.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { cleanPaste } from '../../text/paste/clean-paste.ts'
@@ -13,11 +13,11 @@ import { createYamlLocator } from '../../text/values/locate.ts'
 import { parseValuesPath } from '../../text/values/read-path.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { unusedAcceptRuleId } from './comments.ts'
+import { unusedCommentRuleId } from './comments.ts'
 import { fileRuleIds } from './file-rules.ts'
-import type { Team, TeamRule } from './team.ts'
+import type { TeamConfig, TeamRule } from './team.ts'
 import schema from './team.schema.json'
-import { explainErrors } from '../../chart/catalog/explain-schema-errors.ts'
+import { explainSchemaErrors } from '../../chart/catalog/explain-schema-errors.ts'
 
 // Parses and validates `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities and
 // accepted findings.
@@ -33,7 +33,7 @@ export interface TeamProblem {
 type ProblemAtPath = Pick<HelmRejection, 'message' | 'path'>
 
 export type ReadTeamResult =
-  | { readonly ok: true; readonly team: Team }
+  | { readonly ok: true; readonly team: TeamConfig }
   | { readonly ok: false; readonly problems: readonly TeamProblem[] }
 
 /** `cleanPaste` restores lost indentation from known chart settings, and this file has none of them. */
@@ -44,7 +44,7 @@ let validator: SchemaValidator | null = null
 
 /** Reads the file and checks it against its published schema. An empty file is valid. */
 export function readTeamFile(fileText: string): ReadTeamResult {
-  const { text, question: unrepairedPasteDamage } = cleanPaste(fileText, noKnownSettings)
+  const { text, unrepairableDamage: unrepairedPasteDamage } = cleanPaste(fileText, noKnownSettings)
   if (unrepairedPasteDamage) return { ok: false, problems: [{ ...unrepairedPasteDamage, column: 1 }] }
 
   const parsed = parseYaml(text)
@@ -57,7 +57,7 @@ export function readTeamFile(fileText: string): ReadTeamResult {
   const schemaProblems = findSchemaProblems(content)
   if (schemaProblems.length > 0) return { ok: false, problems: locateProblems(schemaProblems, text) }
 
-  const team = content as Team
+  const team = content as TeamConfig
   const problems = findProblemsBeyondSchema(team)
   return problems.length > 0 ? { ok: false, problems: locateProblems(problems, text) } : { ok: true, team }
 }
@@ -74,7 +74,7 @@ function locateProblems(problems: readonly ProblemAtPath[], text: string): reado
 
 function findSchemaProblems(content: JsonObject): readonly ProblemAtPath[] {
   validator ??= new SchemaValidator(schema, { stopsAtFirstError: false })
-  return explainErrors(schema, content, validator.validate(content)).map(clarifyDateMessage)
+  return explainSchemaErrors(schema, content, validator.validate(content)).map(clarifyDateMessage)
 }
 
 /** Replaces the schema's message about a date, which would only show a regular expression. */
@@ -83,7 +83,7 @@ function clarifyDateMessage({ message, path = [] }: ProblemAtPath): ProblemAtPat
   return { message: t`${formatPath(path)} must be a date, such as 2027-03-31.`, path }
 }
 
-function findProblemsBeyondSchema(team: Team): readonly ProblemAtPath[] {
+function findProblemsBeyondSchema(team: TeamConfig): readonly ProblemAtPath[] {
   return [
     ...checkRuleReferences(team),
     ...checkSettingSyntax(team),
@@ -92,11 +92,11 @@ function findProblemsBeyondSchema(team: Team): readonly ProblemAtPath[] {
 }
 
 function listBuiltInRuleIds(): readonly string[] {
-  return [...rules.map(({ id }) => id), ...Object.values(fileRuleIds), unusedAcceptRuleId]
+  return [...rules.map(({ id }) => id), ...Object.values(fileRuleIds), unusedCommentRuleId]
 }
 
 /** Checks that every rule that the file names is built in, or is defined in the file. */
-function* checkRuleReferences(team: Team): Generator<ProblemAtPath> {
+function* checkRuleReferences(team: TeamConfig): Generator<ProblemAtPath> {
   const { rules: teamRules = [], severities = {}, accept = [], neverAccept = [] } = team
   const knownIds = [...listBuiltInRuleIds(), ...teamRules.map(({ id }) => id)]
   const references = [
@@ -118,7 +118,7 @@ function describeUnknownRule(id: string, knownIds: readonly string[]): string {
 }
 
 /** Checks that every text that names a setting or a field, such as `sync.toHost.pods`, can be parsed. */
-function* checkSettingSyntax({ accept = [], rules: teamRules = [] }: Team): Generator<ProblemAtPath> {
+function* checkSettingSyntax({ accept = [], rules: teamRules = [] }: TeamConfig): Generator<ProblemAtPath> {
   for (const [index, acceptance] of accept.entries()) {
     yield* checkSettingText(acceptance.path, ['accept', String(index), 'path'])
   }
@@ -177,7 +177,7 @@ function listPatternsOfKeyword(keyword: string, value: Json): readonly string[] 
 function isValidGoPattern(pattern: string): boolean {
   try {
     // Only an exception matters here, not whether the pattern matches.
-    new Regex(pattern).matches('')
+    new GoRegex(pattern).matches('')
     return true
   } catch (error) {
     if (error instanceof HelmError) return false

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import type { Path } from '../../text/json.ts'
-import { doesRuleIdMatchFinding } from '../engine/renamed.ts'
+import { doesAcceptedRuleIdCoverFinding } from '../engine/renamed.ts'
 import type { Finding, Rule } from '../engine/rule.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { parseValuesPath } from '../../text/values/read-path.ts'
@@ -9,11 +9,11 @@ import { isPathPrefix } from '../../text/values/tree.ts'
 import {
   type AcceptComment,
   findAcceptComments,
-  unusedAcceptRuleId,
-  getUnusedAcceptTexts,
+  unusedCommentRuleId,
+  getUnusedCommentRuleTexts,
 } from './comments.ts'
 import { maxTeamRuleSteps, convertTeamRule, type TeamRuleBudget } from './own-rules.ts'
-import type { Team } from './team.ts'
+import type { TeamConfig } from './team.ts'
 
 // Applies a team's file (`vcluster-wizard.yaml`) to the findings of the rules: it changes their severities,
 // and sets aside those that the team or a comment in the values file has accepted.
@@ -35,7 +35,7 @@ export interface TeamFindings {
 }
 
 /** What a team's file adds to the built-in checks. */
-export interface TeamCheck {
+export interface TeamPolicy {
   readonly rules: readonly Rule[]
   /**
    * Applies severities and acceptances. `valuesText` is the values file with its comments. `today` is a date
@@ -57,7 +57,7 @@ type LocateSetting = (path: Path) => { readonly startLine: number; readonly file
 /** The files from which a command has read its values. */
 export interface ValuesOrigin {
   readonly files: readonly FileWithValues[]
-  readonly find: LocateSetting
+  readonly locateSetting: LocateSetting
 }
 
 interface CommentInFile extends AcceptComment {
@@ -65,13 +65,13 @@ interface CommentInFile extends AcceptComment {
 }
 
 /** The parts of a team's file that change findings, with defaults for those that it omits. */
-type TeamSettings = Required<Pick<Team, 'title' | 'severities' | 'accept' | 'neverAccept'>>
+type TeamSettings = Required<Pick<TeamConfig, 'title' | 'severities' | 'accept' | 'neverAccept'>>
 
 /**
  * Prepares a team's file for use. Without a team, the result still applies the comments in values files. If
  * `origin` is given, the comments are read from its files instead of from `valuesText`.
  */
-export function buildTeamCheck(team: Team | null, origin?: ValuesOrigin): TeamCheck {
+export function buildTeamPolicy(team: TeamConfig | null, origin?: ValuesOrigin): TeamPolicy {
   const { title = t`Your team`, rules = [], severities = {}, accept = [], neverAccept = [] } = team ?? {}
   const settings: TeamSettings = { title, severities, accept, neverAccept }
   // All rules of the team share this object, and subtract their validation steps from it while they run.
@@ -83,7 +83,7 @@ export function buildTeamCheck(team: Team | null, origin?: ValuesOrigin): TeamCh
       ruleBudget.remainingSteps = maxTeamRuleSteps
       const valuesOrigin: ValuesOrigin = origin ?? {
         files: [{ text: valuesText }],
-        find: createYamlLocator(valuesText),
+        locateSetting: createYamlLocator(valuesText),
       }
       return separateAcceptedFindings(applySeverities(findings, settings), valuesOrigin, settings, today)
     },
@@ -95,7 +95,8 @@ function applySeverities(findings: readonly Finding[], settings: TeamSettings): 
   const severityEntries = Object.entries(settings.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
-    const [, teamSeverity] = severityEntries.find(([ruleId]) => doesRuleIdMatchFinding(ruleId, finding)) ?? []
+    const [, teamSeverity] =
+      severityEntries.find(([ruleId]) => doesAcceptedRuleIdCoverFinding(ruleId, finding)) ?? []
     if (teamSeverity === 'ignore') continue
     const markedFinding = markIfEnforced(finding, settings)
     keptFindings.push(
@@ -107,7 +108,7 @@ function applySeverities(findings: readonly Finding[], settings: TeamSettings): 
 
 /** Marks a finding that nobody may accept. */
 function markIfEnforced(finding: Finding, { neverAccept }: TeamSettings): Finding {
-  const isEnforcedByTeam = neverAccept.some((ruleId) => doesRuleIdMatchFinding(ruleId, finding))
+  const isEnforcedByTeam = neverAccept.some((ruleId) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
   return isEnforcedByTeam ? { ...finding, isEnforcedByTeam } : finding
 }
 
@@ -141,7 +142,7 @@ function separateAcceptedFindings(
       remainingFindings.push(finding)
       continue
     }
-    const comment = comments.find((candidate) => isCommentAtFinding(candidate, finding, origin.find))
+    const comment = comments.find((candidate) => isCommentAtFinding(candidate, finding, origin.locateSetting))
     if (comment && isCommentInForce(comment, today)) {
       unusedComments.delete(comment)
       accepted.push({ finding, reason: comment.reason, until: comment.until, line: comment.lineNumber })
@@ -167,7 +168,7 @@ function findCommentsInFile({ text, name: fileName }: FileWithValues): readonly 
  * settings are in no file belongs to a comment at the first setting.
  */
 function isCommentAtFinding(comment: CommentInFile, finding: Finding, locateSetting: LocateSetting): boolean {
-  if (!doesRuleIdMatchFinding(comment.rule, finding)) return false
+  if (!doesAcceptedRuleIdCoverFinding(comment.rule, finding)) return false
   const locations = finding.paths.map(locateSetting).filter((location) => location !== null)
   if (locations.length === 0) return comment.belongsToFirstSetting
   return locations.some(({ startLine, file }) => {
@@ -191,7 +192,7 @@ function findTeamAcceptance(
   today: string,
 ): AcceptedFinding | null {
   for (const { rule, path, reason, until = null } of accept) {
-    if (!doesRuleIdMatchFinding(rule, finding) || hasExpired(until, today)) continue
+    if (!doesAcceptedRuleIdCoverFinding(rule, finding) || hasExpired(until, today)) continue
     if (path === undefined || isFindingInSection(finding, path)) return { finding, reason, until, line: null }
   }
   return null
@@ -205,9 +206,9 @@ function isFindingInSection(finding: Finding, sectionPathText: string): boolean 
 function buildUnusedCommentFinding(comment: CommentInFile, settings: TeamSettings, today: string): Finding {
   const position = { line: comment.lineNumber, column: 1 }
   return {
-    rule: unusedAcceptRuleId,
+    rule: unusedCommentRuleId,
     severity: 'warning',
-    ...getUnusedAcceptTexts(),
+    ...getUnusedCommentRuleTexts(),
     docs: [],
     paths: [],
     filePosition: comment.fileName === undefined ? position : { ...position, file: comment.fileName },

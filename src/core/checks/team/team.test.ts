@@ -1,24 +1,24 @@
 import { expect, test, describe, onTestFinished, vi } from 'vitest'
 import { defaultConfig, type Config } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import type { DerivedView } from '../../derive-values.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import { buildTypedTextPatch } from '../../revise-text.ts'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { addAcceptComment, removeAcceptComment } from './comments.ts'
 import { readTeamFile } from './read-team.ts'
-import { buildTeamCheck } from './team-check.ts'
+import { buildTeamPolicy } from './team-check.ts'
 import { WorkBudget } from '../../text/go/template/work-budget.ts'
 
-const version = (await loadVersion(defaultConfig.chart)) as LoadedChart
+const version = (await loadChartOfMinor(defaultConfig.chart)) as LoadedChart
 
 /** Derives a values file with the file of a team. */
 function view(values: string, file = '', cluster: Partial<Config['cluster']> = {}): DerivedView {
   const read = readTeamFile(file)
   if (!read.ok) throw new Error(JSON.stringify(read.problems))
-  const config = apply(defaultConfig, { ...buildTypedTextPatch(defaultConfig, values, ''), cluster })
-  return derive(config, version, { today: '2027-01-15', team: buildTeamCheck(read.team) })
+  const config = applyPatch(defaultConfig, { ...buildTypedTextPatch(defaultConfig, values, ''), cluster })
+  return derive(config, version, { today: '2027-01-15', team: buildTeamPolicy(read.team) })
 }
 const reportedRules = ({ findings }: DerivedView, rule: string) =>
   findings

@@ -67,7 +67,7 @@ interface TeamStartingPoint {
 }
 
 /** The content of `vcluster-wizard.yaml`, as `team.schema.json` describes it. */
-export interface Team {
+export interface TeamConfig {
   /** The name of the team. */
   readonly title?: string
   /** The URL of the team's own documentation. */

@@ -1,6 +1,10 @@
 import { type InstallerId, installerTraitsById, defaultInstallerId } from '../../tool-names.ts'
-import { paths } from '../topology/paths.ts'
-import { listHostOnlySettings, type DeploymentMode, detectDeploymentMode } from '../topology/without-host.ts'
+import { valuePaths } from '../topology/paths.ts'
+import {
+  listHostOnlySettings,
+  type DeploymentMode,
+  detectDeploymentModeFromValues,
+} from '../topology/without-host.ts'
 import {
   type Config,
   defaultConfig,
@@ -43,9 +47,9 @@ export function resolvePurpose({
   const isChosenByUser = storedPurpose !== 'development' || isConfirmed({ cluster }, 'purpose')
   if (isChosenByUser) return storedPurpose
   // The chart defaults have 1 replica, so the overrides are enough.
-  const controlPlaneReplicaCount = read.number(overrides, paths.controlPlaneReplicas) ?? 1
-  const hasDeployedEtcd = read.isTrue(overrides, paths.deployedEtcdEnabled)
-  const etcdReplicaCount = hasDeployedEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
+  const controlPlaneReplicaCount = read.number(overrides, valuePaths.controlPlaneReplicas) ?? 1
+  const hasDeployedEtcd = read.isTrue(overrides, valuePaths.deployedEtcdEnabled)
+  const etcdReplicaCount = hasDeployedEtcd ? (read.number(overrides, valuePaths.etcdReplicas) ?? 1) : 1
   return Math.max(controlPlaneReplicaCount, etcdReplicaCount) > 1 ? 'production' : 'development'
 }
 
@@ -53,7 +57,10 @@ export function resolvePurpose({
  * Returns the fields that change when a release gets a new name. The namespace follows the name, unless the
  * user chose it.
  */
-export function renameRelease({ name, namespace }: NameAndNamespace, newName: string): Partial<Release> {
+export function buildReleaseRenamePatch(
+  { name, namespace }: NameAndNamespace,
+  newName: string,
+): Partial<Release> {
   const hasDefaultNamespace = namespace === buildDefaultNamespace(name)
   return hasDefaultNamespace
     ? { name: newName, namespace: buildDefaultNamespace(newName) }
@@ -69,7 +76,7 @@ function buildDefaultNamespace(releaseName: string): string {
  * The release name is assumed if it is not confirmed, and is the default or comes from the label selectors in
  * the values.
  */
-export function isNameAssumed(config: InstallationConfig): boolean {
+export function isReleaseNameAssumed(config: InstallationConfig): boolean {
   if (isConfirmed(config, 'name')) return false
   const { name } = config.release
   return name === defaultConfig.release.name || name === findNameInSelectors(config.overrides)
@@ -82,7 +89,7 @@ export function isNameAssumed(config: InstallationConfig): boolean {
 export function pickStatedReleaseFields(config: InstallationConfig): Partial<NameAndNamespace> {
   const { name, namespace } = config.release
   const fields: { name?: string; namespace?: string } = {}
-  if (!isNameAssumed(config)) fields.name = name
+  if (!isReleaseNameAssumed(config)) fields.name = name
   const isNamespaceAssumed = !isConfirmed(config, 'name') && namespace === buildDefaultNamespace(name)
   if (!isNamespaceAssumed) fields.namespace = namespace
   return fields
@@ -92,13 +99,13 @@ export function pickStatedReleaseFields(config: InstallationConfig): Partial<Nam
  * Returns the release under the name that the label selectors in `overrides` use, or unchanged if they use
  * none. Call it only for a release that the user has not named.
  */
-export function renameToMatchSelectors<AnyRelease extends NameAndNamespace>(
+export function inferReleaseNameFromSelectors<AnyRelease extends NameAndNamespace>(
   overrides: JsonObject,
   release: AnyRelease,
 ): AnyRelease {
   const name = findNameInSelectors(overrides)
   if (name === null || name === release.name) return release
-  return { ...release, ...renameRelease(release, name) }
+  return { ...release, ...buildReleaseRenamePatch(release, name) }
 }
 
 /**
@@ -139,7 +146,7 @@ export function buildDefaultInstaller(tool: InstallerId, { name, namespace }: Re
  * Returns Standalone or Docker if the virtual cluster has no host cluster, and null if it runs as pods on
  * one.
  */
-export function resolveDeploymentMode({
+export function resolveHostlessMode({
   cluster,
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
@@ -149,14 +156,14 @@ export function resolveDeploymentMode({
   if (installerId === 'standalone' || installerId === 'docker') return installerId
   // vCluster Platform manages both pods and Standalone machines, so the values decide between these two.
   if (installerId === 'platform') {
-    const isStandalone = detectDeploymentMode(runningRelease?.values ?? overrides) === 'standalone'
+    const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
     return isStandalone ? 'standalone' : null
   }
   // Any other installer that the user has named needs a host cluster.
   if (!assumedInstallers.includes(installerId)) return null
   return runningRelease
     ? detectRunningMode(runningRelease.values, overrides)
-    : detectDeploymentMode(overrides)
+    : detectDeploymentModeFromValues(overrides)
 }
 
 /**
@@ -164,11 +171,11 @@ export function resolveDeploymentMode({
  * so the new values can reveal it.
  */
 function detectRunningMode(runningValues: JsonObject, newValues: JsonObject): DeploymentMode | null {
-  const runningMode = detectDeploymentMode(runningValues)
+  const runningMode = detectDeploymentModeFromValues(runningValues)
   if (runningMode !== null) return runningMode
   const needsHostCluster = listHostOnlySettings(runningValues).length > 0
   if (needsHostCluster) return null
-  return detectDeploymentMode(newValues) === 'docker' ? 'docker' : null
+  return detectDeploymentModeFromValues(newValues) === 'docker' ? 'docker' : null
 }
 
 /** Returns the installer that installed the release or will install it. */
@@ -176,7 +183,7 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
   const installer =
     cluster.previous?.installer ?? buildDefaultInstaller(cluster.tool ?? assumeInstallerId(config), release)
-  const hostlessMode = resolveDeploymentMode(config)
+  const hostlessMode = resolveHostlessMode(config)
   if (hostlessMode === null || installerTraitsById[installer.tool].managesMachines) return installer
   // Standalone and Docker each have an installer with the same ID.
   return buildDefaultInstaller(hostlessMode, release)

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { type Config, defaultConfig, type ConfigPatch } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { resolveInstaller, isNameAssumed, resolvePurpose, renameRelease } from './assume.ts'
-import { confirmFacts, buildInstallerPatch, isInstallerAssumed } from './facts.ts'
+import { resolveInstaller, isReleaseNameAssumed, resolvePurpose, buildReleaseRenamePatch } from './assume.ts'
+import { buildConfirmingPatch, buildInstallerPatch, isInstallerAssumed } from './facts.ts'
 
 const long = 'a'.repeat(63)
-const after = (...patches: readonly ConfigPatch[]): Config => patches.reduce(apply, defaultConfig)
+const after = (...patches: readonly ConfigPatch[]): Config => patches.reduce(applyPatch, defaultConfig)
 
 const pods = (replicas: number, more: JsonObject = {}): JsonObject => ({
   controlPlane: { statefulSet: { highAvailability: { replicas }, ...more } },
@@ -32,7 +32,10 @@ describe('the purpose', () => {
 
   test('stays as confirmed, whatever the values suggest', () => {
     const config = after({ overrides: pods(3) })
-    const stated = apply(config, confirmFacts(config, ['purpose'], { cluster: { intent: 'development' } }))
+    const stated = applyPatch(
+      config,
+      buildConfirmingPatch(config, ['purpose'], { cluster: { intent: 'development' } }),
+    )
     expect(resolvePurpose(stated)).toBe('development')
   })
 
@@ -58,13 +61,13 @@ describe('the name', () => {
   test('follows the selectors while it is only assumed, with its namespace', () => {
     const typed = after({ overrides: selecting('t') }, { overrides: selecting('team-a') })
     expect(typed.release).toMatchObject({ name: 'team-a', namespace: 'vcluster-team-a' })
-    expect(isNameAssumed(typed)).toBe(true)
+    expect(isReleaseNameAssumed(typed)).toBe(true)
   })
 
   test('stays once somebody gave it', () => {
     const named = after({ release: { name: 'mine' } }, { overrides: selecting('team-a') })
     expect(named.release.name).toBe('mine')
-    const confirmed = after(confirmFacts(defaultConfig, ['name']), { overrides: selecting('team-a') })
+    const confirmed = after(buildConfirmingPatch(defaultConfig, ['name']), { overrides: selecting('team-a') })
     expect(confirmed.release.name).toBe('my-vcluster')
   })
 })
@@ -94,7 +97,7 @@ test.each<readonly [string, string, string, string, ConfigPatch['release']]>([
     { name: `${'a'.repeat(53)}-b`, namespace: `vcluster-${'a'.repeat(53)}` },
   ],
 ])('the namespace %s', (_, name, namespace, next, expected) =>
-  expect(renameRelease({ name, namespace }, next)).toEqual(expected),
+  expect(buildReleaseRenamePatch({ name, namespace }, next)).toEqual(expected),
 )
 
 test('a tool installs new and running clusters from its usual object', () => {
@@ -104,7 +107,7 @@ test('a tool installs new and running clusters from its usual object', () => {
     cluster: { previous: { chart: '0.36', values: {} } },
   })
   for (const config of [defaultConfig, running]) {
-    const changed = apply(config, buildInstallerPatch(config, 'argo-cd'))
+    const changed = applyPatch(config, buildInstallerPatch(config, 'argo-cd'))
     expect(resolveInstaller(changed)).toEqual(argo)
     expect([config, changed].map(isInstallerAssumed)).toEqual([true, false])
   }

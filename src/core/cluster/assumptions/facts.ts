@@ -19,7 +19,7 @@ export function isInstallerAssumed(config: Config): boolean {
 /**
  * Returns a patch that makes the changes of `patch`, and also marks the assumptions as confirmed by the user.
  */
-export function confirmFacts(
+export function buildConfirmingPatch(
   { cluster }: Config,
   assumptions: readonly AssumedFactId[],
   patch: ConfigPatch = {},
@@ -31,7 +31,7 @@ export function confirmFacts(
 /** Returns a patch that sets and confirms the installer, for the running release too if there is one. */
 export function buildInstallerPatch(config: Config, installerId: InstallerId): ConfigPatch {
   const runningRelease = config.cluster.previous
-  if (!runningRelease) return confirmFacts(config, ['installer'], { cluster: { tool: installerId } })
+  if (!runningRelease) return buildConfirmingPatch(config, ['installer'], { cluster: { tool: installerId } })
   const previous = { ...runningRelease, installer: buildDefaultInstaller(installerId, config.release) }
-  return confirmFacts(config, ['installer'], { cluster: { tool: installerId, previous } })
+  return buildConfirmingPatch(config, ['installer'], { cluster: { tool: installerId, previous } })
 }

@@ -8,7 +8,7 @@ import { installerTraitsById } from '../../tool-names.ts'
  * Returns the fleet settings if the values are for several new virtual clusters, and their installer supports
  * that. Otherwise returns null.
  */
-export function getActiveFleet({
+export function getFleetIfSupported({
   fleet,
   previous,
   tool: installerId = 'helm',
@@ -40,7 +40,7 @@ export const fleetRepositoryPattern =
 /**
  * Returns `vcluster-NAME`, the usual name of a virtual cluster's namespace and of objects that belong to it.
  */
-export const toFleetNamespace = (name: string): string => `vcluster-${name}`
+export const addVclusterPrefix = (name: string): string => `vcluster-${name}`
 
 /**
  * The user types this where each virtual cluster's own name belongs. It is a valid name itself, so fields and

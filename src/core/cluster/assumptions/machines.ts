@@ -1,9 +1,9 @@
-import { paths } from '../topology/paths.ts'
-import { dockerSection, type DeploymentMode } from '../topology/without-host.ts'
+import { valuePaths } from '../topology/paths.ts'
+import { dockerSectionPath, type DeploymentMode } from '../topology/without-host.ts'
 import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import { resolveDeploymentMode } from './assume.ts'
+import { resolveHostlessMode } from './assume.ts'
 
 // Works out the machines of a virtual cluster that runs without a host cluster: on Linux machines
 // (Standalone) or in Docker containers.
@@ -29,14 +29,14 @@ export interface MachinePlan {
 }
 
 function readBackingStore(overrides: JsonObject): MachinePlan['store'] {
-  if (read.isTrue(overrides, paths.embeddedEtcdEnabled)) return 'embedded-etcd'
-  if (read.isTrue(overrides, paths.externalDatabaseEnabled)) return 'external-database'
-  return read.isTrue(overrides, paths.externalEtcdEnabled) ? 'external-etcd' : 'sqlite'
+  if (read.isTrue(overrides, valuePaths.embeddedEtcdEnabled)) return 'embedded-etcd'
+  if (read.isTrue(overrides, valuePaths.externalDatabaseEnabled)) return 'external-database'
+  return read.isTrue(overrides, valuePaths.externalEtcdEnabled) ? 'external-etcd' : 'sqlite'
 }
 
 /** The workers of a Docker cluster, as they are in the file. */
 export const readDockerWorkers = (overrides: JsonObject): readonly JsonObject[] =>
-  read.objectList(overrides, [...dockerSection, 'nodes'])
+  read.objectList(overrides, [...dockerSectionPath, 'nodes'])
 
 export const joinNodeEnabledPath = splitDottedPath('controlPlane.standalone.joinNode.enabled')
 
@@ -51,7 +51,7 @@ const minHaNodes = 3
  * number of machines; for Docker, the values list the workers.
  */
 export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overrides'>): MachinePlan | null {
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   if (deploymentMode === null) return null
   const { overrides, release } = config
   const statedMachineCount = config.cluster.nodes

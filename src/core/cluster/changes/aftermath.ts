@@ -13,7 +13,7 @@ import {
 // A change can succeed and still leave a running virtual cluster with less protection, for example without a
 // second replica or a network policy. This file finds those losses.
 
-export interface Loss {
+export interface LostProtection {
   /** The setting that provided the protection. */
   readonly path: Path
   /** Names the loss in a few words, for the title of the change. */
@@ -76,10 +76,10 @@ const protections: readonly Protection[] = [
 ]
 
 /** Lists the protections that the running release has and the new one lacks, the worst loss first. */
-export function listPermanentLosses(
+export function listLostProtections(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
-): readonly Loss[] {
+): readonly LostProtection[] {
   return protections
     .filter(({ isLost }) => isLost(runningRelease, newRelease))
     .map(({ dottedPath, title, explanation }) => ({
@@ -95,7 +95,7 @@ function countControlPlaneReplicas(release: RenderedRelease): number {
 
 /** Counts the pods of the virtual cluster's own CoreDNS that run on the host cluster. */
 function countCorednsReplicas(release: RenderedRelease): number {
-  return findCorednsSyncedToHost(release.effective, getChartMinorNumber(release))?.replicas ?? 0
+  return findCorednsSyncedToHost(release.effectiveValues, getChartMinorNumber(release))?.replicas ?? 0
 }
 
 function hasPodSecurityStandard(release: RenderedRelease): boolean {

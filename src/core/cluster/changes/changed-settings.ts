@@ -33,7 +33,7 @@ export function describeEffect(from: RenderedRelease, to: RenderedRelease, effec
 
 /** Lists the settings that differ, and that the user has set in either release. */
 export function listUserChangedPaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
-  return diffValues(from.effective, to.effective)
+  return diffValues(from.effectiveValues, to.effectiveValues)
     .map(({ path }) => path)
     .filter((path) => isSetByUser(from, path) || isSetByUser(to, path))
 }
@@ -92,15 +92,15 @@ export function formatOldAndNewValue(
   const areBothSetAndAlike = before === after && before !== t`not set`
   if (!areBothSetAndAlike) return { before, after }
   // Only quotes tell the number 20 from the text "20".
-  const wasText = typeof getAtPath(from.effective, path) === 'string'
-  const isText = typeof getAtPath(to.effective, path) === 'string'
+  const wasText = typeof getAtPath(from.effectiveValues, path) === 'string'
+  const isText = typeof getAtPath(to.effectiveValues, path) === 'string'
   if (wasText === isText) return { before, after }
   return wasText ? { before: `"${before}"`, after } : { before, after: `"${after}"` }
 }
 
 /** Formats the value at a path, shortened and without secrets. */
-export function formatRedactedSetting({ effective }: RenderedRelease, path: Path): string {
-  const value = getAtPath(effective, path)
+export function formatRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): string {
+  const value = getAtPath(effectiveValues, path)
   if (value === undefined || value === null || value === '') return t`not set`
   // Redaction depends on the keys, so it gets the value with its whole path.
   const valueInTree = setAtPath({}, path, value)

@@ -1,7 +1,7 @@
 import { expect, it, test } from 'vitest'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { compareManifests, countObjectChanges } from './compare-manifests.ts'
+import { compareManifests, summariseManifestChanges } from './compare-manifests.ts'
 import { renderedState as stateOfConfig } from './rendered-release.fixture.ts'
 
 const manifest = (
@@ -39,7 +39,9 @@ test('ignores the API version and a missing namespace', () => {
 
 test('ignores documents without an object', () => {
   expect(
-    countObjectChanges(compareManifests([{ source: 'a', object: null }], [{ source: 'b', object: null }])),
+    summariseManifestChanges(
+      compareManifests([{ source: 'a', object: null }], [{ source: 'b', object: null }]),
+    ),
   ).toBe('no object changes')
 })
 
@@ -102,17 +104,21 @@ test('a Deployment replaces a StatefulSet', () => {
       manifest('Service', 'a', {}, 's.yaml'),
     ],
   )
-  expect(changes.changed.map(({ before, after, replaced }) => [before.kind, after.kind, replaced])).toEqual([
-    ['StatefulSet', 'Deployment', 'kind'],
-  ])
-  expect(countObjectChanges(changes)).toBe('1 object added, 1 changed, 1 of them replaced')
+  expect(
+    changes.changed.map(({ before, after, replacementReason }) => [
+      before.kind,
+      after.kind,
+      replacementReason,
+    ]),
+  ).toEqual([['StatefulSet', 'Deployment', 'kind']])
+  expect(summariseManifestChanges(changes)).toBe('1 object added, 1 changed, 1 of them replaced')
 })
 
 test('a renamed object counts as replaced only if it is the only one of its template', () => {
   const changes = compareManifests([manifest('Role', 'old')], [manifest('Role', 'new')])
-  expect(changes.changed.map(({ replaced }) => replaced)).toEqual(['name'])
+  expect(changes.changed.map(({ replacementReason }) => replacementReason)).toEqual(['name'])
   const two = compareManifests([manifest('Role', 'old')], [manifest('Role', 'b'), manifest('Role', 'c')])
-  expect(countObjectChanges(two)).toBe('2 objects added, 1 removed')
+  expect(summariseManifestChanges(two)).toBe('2 objects added, 1 removed')
 })
 
 test('compares unknown kinds and hostile names', () => {
@@ -126,9 +132,7 @@ test('a new chart version mostly changes labels', async () => {
   const { added, removed, changed } = compareManifests(before.manifests, after.manifests)
   expect(added).toEqual([])
   expect(removed.map(({ kind }) => kind)).toEqual(['ClusterRole', 'ClusterRoleBinding'])
-  expect(changed.filter(({ isLabelOnly }) => !isLabelOnly).map(({ after: { kind } }) => kind)).toEqual([
-    'Secret',
-    'Role',
-    'StatefulSet',
-  ])
+  expect(
+    changed.filter(({ isChartLabelOnly }) => !isChartLabelOnly).map(({ after: { kind } }) => kind),
+  ).toEqual(['Secret', 'Role', 'StatefulSet'])
 })

@@ -30,8 +30,8 @@ export interface ObjectChange {
   /** The fields that differ. Their paths identify named list items by name. */
   readonly changes: readonly PathChange[]
   /** Only the label with the chart version differs. */
-  readonly isLabelOnly: boolean
-  readonly replaced: ReplacementReason | null
+  readonly isChartLabelOnly: boolean
+  readonly replacementReason: ReplacementReason | null
   /** The changes of immutable fields, which Kubernetes rejects. */
   readonly rejectedFields: readonly PathChange[]
 }
@@ -93,7 +93,7 @@ export function compareManifests(before: readonly Manifest[], after: readonly Ma
 }
 
 /** Returns a phrase such as `2 objects added, 1 removed, 3 changed, 1 of them replaced`. */
-export function countObjectChanges(changes: ManifestChanges): string {
+export function summariseManifestChanges(changes: ManifestChanges): string {
   const parts: string[] = []
   for (const kind of ['added', 'removed', 'changed'] as const) {
     const count = changes[kind].length
@@ -102,7 +102,7 @@ export function countObjectChanges(changes: ManifestChanges): string {
     const isFirstPart = parts.length === 0
     parts.push(isFirstPart ? describeCountWithNoun(kind, count) : describeCount(kind, count))
   }
-  const replacedCount = changes.changed.filter((change) => change.replaced !== null).length
+  const replacedCount = changes.changed.filter((change) => change.replacementReason !== null).length
   if (replacedCount > 0) parts.push(t`${replacedCount} of them replaced`)
   return parts.length > 0 ? parts.join(', ') : t`no object changes`
 }
@@ -194,8 +194,8 @@ function compareObjects({ before, after }: ObjectPair): ObjectChange {
     after: after.ref,
     source: after.source,
     changes,
-    isLabelOnly: changes.every(isChartLabelChange),
-    replaced: rejectedFields.length > 0 ? 'refused' : identityChange,
+    isChartLabelOnly: changes.every(isChartLabelChange),
+    replacementReason: rejectedFields.length > 0 ? 'refused' : identityChange,
     rejectedFields,
   }
 }

@@ -9,5 +9,5 @@ it.each<[JsonObject, JsonObject, readonly (readonly string[])[]]>([
   [{ a: 'x' }, { a: 'x'.repeat(100) }, [['changed', `a: x becomes ${'x'.repeat(60)}…`]]],
   [{ a: null }, { a: null }, []],
 ])('%j to %j', (before, after, expected) => {
-  expect(compareValues(before, after).map(({ kind, words }) => [kind, words])).toEqual(expected)
+  expect(compareValues(before, after).map(({ kind, description }) => [kind, description])).toEqual(expected)
 })

@@ -7,7 +7,7 @@ import { type PathChange, diffValues, formatPath } from '../../text/values/tree.
 export interface ValueChange extends PathChange {
   readonly kind: 'added' | 'removed' | 'changed'
   /** For example `sync.toHost.pods.enabled: true becomes false`. */
-  readonly words: string
+  readonly description: string
 }
 
 const maxShownValueLength = 60
@@ -17,7 +17,7 @@ export function compareValues(before: JsonObject, after: JsonObject): readonly V
   return diffValues(before, after).map((change) => ({
     ...change,
     kind: classifyChange(change),
-    words: describeChange(change),
+    description: describeChange(change),
   }))
 }
 

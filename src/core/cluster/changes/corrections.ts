@@ -6,11 +6,11 @@ import type { Edit } from '../../config.ts'
 import type { Json, Path, JsonObject } from '../../text/json.ts'
 import { doPathsOverlap, diffValues, isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ChangeEffect } from './effect.ts'
-import type { StepName } from './steps.ts'
+import type { RemedyStepId } from './steps.ts'
 import { listChangeEffects } from './effects.ts'
-import { buildKubernetesVersionEdit, copyKubernetesTag } from './kubernetes-upgrade-path.ts'
+import { buildKubernetesVersionEdit, getKubernetesTagToCarryOver } from './kubernetes-upgrade-path.ts'
 import { type RenderedRelease, readReleaseValue } from './rendered-release.ts'
-import { etcdMigrationFlag, getReleaseStore } from './stores.ts'
+import { etcdMigrationDottedPath, getReleaseStore } from './stores.ts'
 import { getReleaseDistro } from './distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
@@ -47,7 +47,7 @@ export interface CorrectedRelease {
 export type UpgradeWorkaround = 'steps' | 'new-cluster'
 
 /** The steps that correct the new values before anything changes in the cluster. */
-const correctingSteps: ReadonlySet<StepName> = new Set([
+const correctingSteps: ReadonlySet<RemedyStepId> = new Set([
   'one-replica',
   'keep-value',
   'keep-kubernetes',
@@ -56,10 +56,10 @@ const correctingSteps: ReadonlySet<StepName> = new Set([
 ])
 
 /** The steps that give up the change, which then needs a new virtual cluster. */
-const revertingSteps: ReadonlySet<StepName> = new Set(['keep-value', 'keep-etcd'])
+const revertingSteps: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
 
 /** The steps that the user carries out by hand, so that the change can be made. */
-const manualSteps: ReadonlySet<StepName> = new Set([
+const manualSteps: ReadonlySet<RemedyStepId> = new Set([
   'orphan-statefulset',
   'orphan-service',
   'move-data-first',
@@ -159,7 +159,7 @@ function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): 
   // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes `v1.30.2`.
   const isSameDistro = getReleaseDistro(from) === getReleaseDistro(to)
   const runningTag = isSameDistro
-    ? copyKubernetesTag(from, to)
+    ? getKubernetesTagToCarryOver(from, to)
     : readKubernetesTag(from).replace(/[-+].*$/, '')
   return buildTagCorrection(buildKubernetesVersionEdit(to, runningTag).path, runningTag)
 }
@@ -202,7 +202,7 @@ function buildRestoringCorrection(
   const mainCausePath = effect.paths[0] ?? null
   const isCausedByNewStore = isSameJson(mainCausePath, storeEnabledPaths[getReleaseStore(to)])
   if (isCausedByNewStore) return { title: t`Keep ${storeDisplayNames[getReleaseStore(from)]}`, edits }
-  return { title: formatKeepTitle(getAtPath(from.effective, firstEdit.path)), edits }
+  return { title: formatKeepTitle(getAtPath(from.effectiveValues, firstEdit.path)), edits }
 }
 
 /**
@@ -216,7 +216,7 @@ function buildRestoringEdits(
 ): readonly Edit[] {
   const shouldRestore = (path: Path): boolean =>
     pathsToRestore.some((pathToRestore) => doPathsOverlap(path, pathToRestore))
-  return diffValues(from.effective, to.effective)
+  return diffValues(from.effectiveValues, to.effectiveValues)
     .filter(({ path }) => shouldRestore(path) && supportsSetting(to.catalog, path))
     .map(({ path, before }): Edit => {
       const oldValue = before ?? null
@@ -241,7 +241,7 @@ function formatKeepTitle(value: Json | undefined): string {
  */
 export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): ValueCorrection | null {
   if (getReleaseStore(from) !== 'deployed-etcd' || getReleaseStore(to) !== 'embedded-etcd') return null
-  const enableMigration: Edit = { op: 'set', path: splitDottedPath(etcdMigrationFlag), value: true }
+  const enableMigration: Edit = { op: 'set', path: splitDottedPath(etcdMigrationDottedPath), value: true }
   const statefulSetPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet')
   return {
     title: t`Migrate the data`,

@@ -30,7 +30,7 @@ const templateActionPattern = /\{\{[^{}]*\}\}/g
 const nonWordCharacterPattern = /\W/g
 
 /** Warns about the objects that vCluster will delete, and the charts that it will uninstall. */
-export function listDeletedDeployEffects(
+export function listManifestAndChartRemovalEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
@@ -46,7 +46,8 @@ function findSettingsWithRemovedObjects(
   newRelease: RenderedRelease,
 ): readonly ManifestSetting[] {
   const changedSettings = manifestSettings.filter(
-    ({ path }) => read.string(runningRelease.effective, path) !== read.string(newRelease.effective, path),
+    ({ path }) =>
+      read.string(runningRelease.effectiveValues, path) !== read.string(newRelease.effectiveValues, path),
   )
   // If no text has changed, no YAML needs to be parsed.
   if (changedSettings.length === 0) return []
@@ -61,7 +62,7 @@ function listObjectIds(
   release: RenderedRelease,
   { path, identifyDocument }: ManifestSetting,
 ): readonly string[] {
-  const documents = read.string(release.effective, path).split('\n---')
+  const documents = read.string(release.effectiveValues, path).split('\n---')
   return documents.map(identifyDocument).filter((id) => id !== null)
 }
 
@@ -102,7 +103,7 @@ function isAnyChartRemoved(runningRelease: RenderedRelease, newRelease: Rendered
 
 /** Identifies each chart inside the virtual cluster by the `namespace/name` under which it is installed. */
 function listDeployedChartIds(release: RenderedRelease): readonly string[] {
-  return read.objectList(release.effective, chartsPath).map((entry) => {
+  return read.objectList(release.effectiveValues, chartsPath).map((entry) => {
     const namespace = read.string(entry, ['release', 'namespace']) || 'default'
     const name = read.string(entry, ['release', 'name']) || read.string(entry, ['chart', 'name'])
     return `${namespace}/${name}`

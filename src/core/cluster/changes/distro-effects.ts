@@ -1,4 +1,4 @@
-import { isInControlPlane } from '../topology/data-location.ts'
+import { isStoreInsideControlPlane } from '../topology/data-location.ts'
 import { resolveDistro } from '../topology/distro.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
@@ -35,11 +35,11 @@ export function listDistroChangeEffects(from: RenderedRelease, to: RenderedRelea
 
   const conversionEffect = createEffect(hasDistroCheck ? 'distro-converted' : 'distro-converted-late', paths)
   // If the store is outside the control-plane pod, the conversion must recreate all pods of the tenants.
-  const isStoreInControlPlanePod = isInControlPlane(getReleaseStore(to))
+  const isStoreInControlPlanePod = isStoreInsideControlPlane(getReleaseStore(to))
   if (isStoreInControlPlanePod) return [conversionEffect]
   return [conversionEffect, createEffect('tenant-pods-recreated', paths)]
 }
 
 export function getReleaseDistro(release: RenderedRelease): ReturnType<typeof resolveDistro> {
-  return resolveDistro(release.effective, getChartMinorNumber(release))
+  return resolveDistro(release.effectiveValues, getChartMinorNumber(release))
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Severity } from '../topology/severity.ts'
-import type { StepName } from './steps.ts'
+import type { RemedyStepId } from './steps.ts'
 
 // The table of everything that a change of values or version can do to a running virtual cluster, with the
 // text shown for each. The IDs of groups and effects appear in the JSON output, so they cannot be renamed.
@@ -20,12 +20,12 @@ interface EffectKind {
   /** What happens, in one short sentence. */
   readonly summary: () => string
   /** The IDs of the steps that the user must take because of this effect. */
-  readonly steps: readonly StepName[]
+  readonly steps: readonly RemedyStepId[]
 }
 
 const defineKindWithSeverity =
   (severity: Severity) =>
-  (summary: () => string, ...steps: readonly StepName[]): EffectKind => ({ severity, summary, steps })
+  (summary: () => string, ...steps: readonly RemedyStepId[]): EffectKind => ({ severity, summary, steps })
 
 // Each of these takes the summary, and then the IDs of the steps.
 const error = defineKindWithSeverity('error')
@@ -345,7 +345,7 @@ const kindsByGroup = {
 } as const satisfies Record<EffectGroup, Record<string, EffectKind>>
 
 /** The ID of any effect in the table above, such as `api-down`. */
-export type EffectName = { [G in EffectGroup]: keyof (typeof kindsByGroup)[G] }[EffectGroup]
+export type EffectId = { [G in EffectGroup]: keyof (typeof kindsByGroup)[G] }[EffectGroup]
 
 type GroupedEffectKind = EffectKind & { readonly group: EffectGroup }
 
@@ -354,4 +354,4 @@ export const effectKinds = Object.fromEntries(
   effectGroups.flatMap((group) =>
     Object.entries<EffectKind>(kindsByGroup[group]).map(([id, kind]) => [id, { ...kind, group }]),
   ),
-) as Readonly<Record<EffectName, GroupedEffectKind>>
+) as Readonly<Record<EffectId, GroupedEffectKind>>

@@ -1,16 +1,16 @@
 import type { Severity } from '../topology/severity.ts'
 import type { Path } from '../../text/json.ts'
-import { effectKinds, type EffectName, type EffectGroup } from './effect-kinds.ts'
-import type { StepName } from './steps.ts'
+import { effectKinds, type EffectId, type EffectGroup } from './effect-kinds.ts'
+import type { RemedyStepId } from './steps.ts'
 
 // Describes what a change of the values or the chart version does to a running virtual cluster. The table
 // `effectKinds` has the severity, steps and text of each kind of effect.
 
 /** One effect of a change on the running virtual cluster. */
 export interface ChangeEffect {
-  readonly name: EffectName
+  readonly name: EffectId
   readonly severity: Severity
-  readonly remedySteps: readonly StepName[]
+  readonly remedySteps: readonly RemedyStepId[]
   /**
    * The settings that cause it, the most specific first. Reverting them removes the effect. Empty if the
    * version causes it.
@@ -35,7 +35,7 @@ export interface WorstEffectTexts {
  * optional fields.
  */
 export const createEffect = (
-  name: EffectName,
+  name: EffectId,
   paths: readonly Path[] = [],
   details: Partial<
     Pick<ChangeEffect, 'severity' | 'remedySteps' | 'affectedComponent' | 'fallbackSectionPath'>
@@ -55,12 +55,12 @@ export const releaseReplacedEffect: ChangeEffect = /* @__PURE__ */ createEffect(
 const effectNames = Object.keys(effectKinds)
 
 /** The sort key of an effect: lower is worse. */
-export const getEffectRank = (name: EffectName): number => effectNames.indexOf(name)
+export const getEffectRank = (name: EffectId): number => effectNames.indexOf(name)
 
-export const getEffectGroup = (name: EffectName): EffectGroup => effectKinds[name].group
+export const getEffectGroup = (name: EffectId): EffectGroup => effectKinds[name].group
 
 /** Returns one short sentence that says what happens. */
-export const summariseEffect = (name: EffectName): string => effectKinds[name].summary()
+export const summariseEffect = (name: EffectId): string => effectKinds[name].summary()
 
 /**
  * The release's Namespace is removed from Git. No setting causes this, so only a comparison of repository

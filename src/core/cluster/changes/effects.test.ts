@@ -1,7 +1,7 @@
 import { assert, asyncProperty, constantFrom, subarray } from 'fast-check'
 import { expect, it, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { defaultConfig } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
 import { getCatalogOfExactVersion } from '../../index.ts'
@@ -105,7 +105,7 @@ test.each([
   ['0.28.0', true],
   ['0.28.1', false],
 ])('a change on chart %s needs a manual restart: %s', async (release, isNeeded) => {
-  const chart = await loadVersion('0.28')
+  const chart = await loadChartOfMinor('0.28')
   if (!chart) throw new Error('no chart 0.28')
   const version = { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, release) }
   const render = (overrides: JsonObject) => ({

@@ -8,7 +8,7 @@ import { listServiceChangeEffects } from './service.ts'
 import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
 import { listStoreChangeEffects } from './stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
-import { listHostlessChangeEffects, listDeploymentModeEffects } from './without-host.ts'
+import { listEffectsWithoutHostCluster, listMoveToStandaloneEffects } from './without-host.ts'
 import { listRestartEffects } from './restart-effects.ts'
 import { listSettingEffects } from './setting-effects.ts'
 import { listScalingEffects } from './scaling-effects.ts'
@@ -55,7 +55,7 @@ export function listChangeEffects(
   // Standalone and Docker have no pods on a host cluster, so only some of these effects apply.
   const isHostless = Boolean(from.deploymentMode)
   const effects = isHostless
-    ? listHostlessChangeEffects(from, to, effectsOnHostCluster)
+    ? listEffectsWithoutHostCluster(from, to, effectsOnHostCluster)
     : effectsOnHostCluster
   const restartEffects = isHostless ? [] : listRestartEffects(from, to, effects)
   return sortEffectsWorstFirst([
@@ -76,7 +76,7 @@ function listEffectsOnHostCluster(from: RenderedRelease, to: RenderedRelease): r
     ...listScalingEffects(from, to),
     ...listSettingEffects(from, to),
     ...listDnsChangeEffects(from, to),
-    ...listDeploymentModeEffects(from, to),
+    ...listMoveToStandaloneEffects(from, to),
   ]
 }
 
@@ -110,7 +110,7 @@ function listInvalidValueEffects(
 
 /** Checks whether both releases have the same values and manifests. */
 export function isSameRenderedRelease(from: RenderedRelease, to: RenderedRelease): boolean {
-  if (!isSameJson(from.effective, to.effective)) return false
+  if (!isSameJson(from.effectiveValues, to.effectiveValues)) return false
   const oldObjects = from.manifests.map(({ object }) => object)
   const newObjects = to.manifests.map(({ object }) => object)
   return isSameJson(oldObjects, newObjects)

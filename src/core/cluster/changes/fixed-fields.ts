@@ -4,7 +4,7 @@ import { isSameJson, getAtPath, setAtPath, splitDottedPath, read } from '../../t
 import { compareManifests } from './compare-manifests.ts'
 import { parseSizeBytes, findImmutableStatefulSetChanges } from './immutable-fields.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { StepName } from './steps.ts'
+import type { RemedyStepId } from './steps.ts'
 import { listRejectedServiceChanges } from './service.ts'
 import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 
@@ -128,7 +128,7 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
  * The manual steps delete the StatefulSet. If its volume claims would be deleted with it, a step that retains
  * them is added at the front.
  */
-function retainClaimsIfNeeded(oldSpec: JsonObject, steps: readonly StepName[]): readonly StepName[] {
+function retainClaimsIfNeeded(oldSpec: JsonObject, steps: readonly RemedyStepId[]): readonly RemedyStepId[] {
   const retentionPolicy = read.string(
     oldSpec,
     splitDottedPath('persistentVolumeClaimRetentionPolicy.whenDeleted'),

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type ChangeEffect, getEffectGroup, summariseEffect, type WorstEffectTexts } from './effect.ts'
-import type { EffectGroup, EffectName } from './effect-kinds.ts'
+import type { EffectGroup, EffectId } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
 import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
 
@@ -15,7 +15,7 @@ const rejectedGroup = 'refused'
 
 /** A headline, and the effects for which it is used. */
 interface EffectTitle {
-  readonly effectIds: readonly EffectName[]
+  readonly effectIds: readonly EffectId[]
   readonly title: () => string
 }
 
@@ -61,7 +61,7 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
 ]
 
 /** These effects only accompany a restart of the control plane, and say nothing certain about the API. */
-const effectsAccompanyingRestart: ReadonlySet<EffectName> = new Set([
+const effectsAccompanyingRestart: ReadonlySet<EffectId> = new Set([
   'two-syncers',
   'etcd-perhaps-away',
   'etcd-perhaps-rolling',
@@ -85,7 +85,7 @@ export function buildChangeHeadline(
   const title =
     rejectedCount > 0
       ? describeRejections(rejectedCount, effects)
-      : (findLossTitle(rows, effects) ?? describeRestarts(effects, upgradeCount))
+      : (findSeriousConsequenceTitle(rows, effects) ?? describeRestarts(effects, upgradeCount))
   return { title, shortTitle: title, detail }
 }
 
@@ -107,7 +107,7 @@ export function countUpgrades(
  * Returns the headline for the worst consequence that matters more than a restart, such as a deleted load
  * balancer, or null if there is none.
  */
-export function findLossTitle(
+export function findSeriousConsequenceTitle(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],
 ): string | null {
@@ -203,7 +203,7 @@ function findWorstTitle(titles: readonly EffectTitle[], effects: readonly Change
   return worstEntry ? worstEntry.title() : null
 }
 
-function hasEffect(effects: readonly ChangeEffect[], id: EffectName): boolean {
+function hasEffect(effects: readonly ChangeEffect[], id: EffectId): boolean {
   return effects.some(({ name }) => name === id)
 }
 

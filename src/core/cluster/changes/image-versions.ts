@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import { hasSeenChart } from '../../chart/catalog/seen-releases.ts'
+import { canRenderChartExactly } from '../../chart/catalog/seen-releases.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import {
   readKubernetesTag,
   readEtcdTag,
-  followsGuessedHost,
-  dependsOnGuessedHostVersion,
+  isKubernetesVersionGuessed,
+  isKubernetesVersionChangeGuessed,
 } from './release-versions.ts'
 
 // Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. The
@@ -29,10 +29,10 @@ function readKubernetesTags(runningRelease: RenderedRelease, newRelease: Rendere
   // Some releases take their Kubernetes minor version from the host cluster. If we only guess that one, we
   // cannot tell how the patch version changes within it.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
-  const isPatchVersionGuessed = followsGuessedHost(runningRelease) && isSameMinor
+  const isPatchVersionGuessed = isKubernetesVersionGuessed(runningRelease) && isSameMinor
   if (isPatchVersionGuessed) return null
   // Nor can we compare the tags if only one of the two releases follows that guess.
-  if (dependsOnGuessedHostVersion(runningRelease, newRelease)) return null
+  if (isKubernetesVersionChangeGuessed(runningRelease, newRelease)) return null
   return pairTags(before, after)
 }
 
@@ -56,13 +56,13 @@ export const findEtcdChange = (
  * release. More may then change than our manifests show. The list is empty if the chart stays the same,
  * because only the values can then change an image.
  */
-export function listUnseenCharts(
+export function listApproximatedChartVersions(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
 ): readonly string[] {
   if (runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion) return []
   return [runningRelease.catalog, newRelease.catalog]
-    .filter((catalog) => !hasSeenChart(catalog))
+    .filter((catalog) => !canRenderChartExactly(catalog))
     .map(({ chartVersion }) => chartVersion)
 }
 
@@ -70,7 +70,9 @@ export function listUnseenCharts(
 export function isKubernetesUnchanged(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
   const tags = readKubernetesTags(runningRelease, newRelease)
   return (
-    tags !== null && tags.before === tags.after && listUnseenCharts(runningRelease, newRelease).length === 0
+    tags !== null &&
+    tags.before === tags.after &&
+    listApproximatedChartVersions(runningRelease, newRelease).length === 0
   )
 }
 
@@ -99,11 +101,11 @@ export function describeEtcdChange(
 }
 
 /** Warns that images may change unnoticed, if we can only approximate one of the two charts. */
-export function describeUnseenCharts(
+export function describeApproximatedCharts(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
 ): readonly string[] {
-  const [firstVersion, secondVersion] = listUnseenCharts(runningRelease, newRelease)
+  const [firstVersion, secondVersion] = listApproximatedChartVersions(runningRelease, newRelease)
   if (firstVersion === undefined) return []
   const chartVersions = secondVersion === undefined ? firstVersion : t`${firstVersion} and ${secondVersion}`
   const hasKnownImageChange =

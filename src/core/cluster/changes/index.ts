@@ -6,7 +6,7 @@ export {
   type ManifestChanges,
   type ObjectChange,
   type ObjectRef,
-  countObjectChanges,
+  summariseManifestChanges,
 } from './compare-manifests.ts'
 export { compareValues, type ValueChange } from './compare-values.ts'
 export { type ChangeAnalysis, listChangeEffects } from './effects.ts'
@@ -14,7 +14,7 @@ export { type ChangeEffect, namespacePrunedEffect, releaseReplacedEffect, summar
 export { type EffectGroup, effectGroups } from './effect-kinds.ts'
 export {
   countUpgrades,
-  findLossTitle,
+  findSeriousConsequenceTitle,
   formatEffectGroupTitle,
   buildChangeHeadline,
   formatEffectGroupNote,
@@ -22,7 +22,7 @@ export {
 export { listChangedDefaults, describeSettingMove, type ChangedValueRow, buildChangeRows } from './rows.ts'
 export { type UpgradeWorkaround, findUpgradeWorkaround } from './corrections.ts'
 export { buildPreviousRelease } from './previous.ts'
-export { migrateRunningOverrides, sumEffectsOfUpgradePath } from './intermediate.ts'
+export { migrateRunningOverrides, combineEffectsOfUpgradePath } from './intermediate.ts'
 export { isEtcdTooOld, listSkippedMinorEffects } from './versions.ts'
 export { type RenderedRelease } from './rendered-release.ts'
 export { buildKubernetesVersionEdit } from './kubernetes-upgrade-path.ts'

@@ -4,15 +4,15 @@ import { getLatestPatchCatalog, type Catalog } from '../../chart/catalog/catalog
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import { type Upgrade, analyseUpgrade, sumEffects } from './upgrade.ts'
+import { type Upgrade, analyseUpgrade, combineUpgradeEffects } from './upgrade.ts'
 import { type ValueCorrection, applyValueCorrections } from './corrections.ts'
-import { correctIntermediateKubernetes } from './kubernetes-upgrade-path.ts'
+import { buildIntermediateKubernetesEdit } from './kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import { getFirstInstalledMinor } from './stores.ts'
+import { estimateFirstInstalledMinor } from './stores.ts'
 import { isEtcdTooOld } from './versions.ts'
 import { getReleaseDistro, listDistroChangeEffects } from './distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest, readEtcdTag } from './release-versions.ts'
@@ -24,18 +24,18 @@ import { readKubernetesTag, readEtcdTagWithDigest, readEtcdTag } from './release
 /** The upgrade to an intermediate version, with the running values adapted to it. */
 export interface IntermediateUpgrade extends Upgrade {
   /** Further changes to its values, which make this upgrade or the next one safe. */
-  readonly corrections: readonly ValueCorrection[]
+  readonly valueCorrections: readonly ValueCorrection[]
   /** Effects that no correction of the values can remove. If there are any, this upgrade is not possible. */
-  readonly open: readonly ChangeEffect[]
+  readonly unavoidableEffects: readonly ChangeEffect[]
 }
 
 /** The charts of an upgrade, and how to render them. */
 export interface UpgradeCharts {
   /** It also refers to the running chart and the intermediate ones. */
-  readonly chart: LoadedChart
+  readonly targetChart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
-  readonly repair?: (release: RenderedRelease) => readonly ValueCorrection[]
+  readonly listRuleCorrections?: (release: RenderedRelease) => readonly ValueCorrection[]
 }
 
 /** An intermediate chart, rendered with the running values after their migration to it. */
@@ -84,7 +84,7 @@ export function planIntermediateUpgrades(
   charts: UpgradeCharts,
 ): readonly IntermediateUpgrade[] {
   const versions = listIntermediateVersions(runningRelease, targetRelease, charts)
-  const firstInstalledMinor = getFirstInstalledMinor(runningRelease)
+  const firstInstalledMinor = estimateFirstInstalledMinor(runningRelease)
   const upgrades: IntermediateUpgrade[] = []
   let precedingRelease: RenderedRelease = { ...runningRelease, firstInstalledMinor }
   for (const [index, version] of versions.entries()) {
@@ -105,18 +105,21 @@ export function planIntermediateUpgrades(
  * possible, unless Helm rejects the target values: only the final upgrade would report that.
  * @param invalidPaths new settings that the rules report as errors
  */
-export function sumEffectsOfUpgradePath(
+export function combineEffectsOfUpgradePath(
   runningRelease: RenderedRelease,
   upgrades: readonly IntermediateUpgrade[],
   targetRelease: RenderedRelease,
   invalidPaths: readonly Path[] = [],
 ): readonly ChangeEffect[] {
-  const impossibleUpgradeIndex = upgrades.findIndex((upgrade) => upgrade.open.length > 0)
+  const impossibleUpgradeIndex = upgrades.findIndex((upgrade) => upgrade.unavoidableEffects.length > 0)
   const areTargetValuesAccepted = targetRelease.helmRejections.length === 0
   if (impossibleUpgradeIndex >= 0 && areTargetValuesAccepted)
-    return sumEffects(upgrades.slice(0, impossibleUpgradeIndex + 1))
+    return combineUpgradeEffects(upgrades.slice(0, impossibleUpgradeIndex + 1))
   const releaseBeforeTarget = upgrades.at(-1)?.to ?? runningRelease
-  return sumEffects([...upgrades, analyseUpgrade(releaseBeforeTarget, targetRelease, invalidPaths)])
+  return combineUpgradeEffects([
+    ...upgrades,
+    analyseUpgrade(releaseBeforeTarget, targetRelease, invalidPaths),
+  ])
 }
 
 /**
@@ -124,7 +127,7 @@ export function sumEffectsOfUpgradePath(
  * or a newer one, the k3s settings are removed.
  */
 export function migrateRunningOverrides(overrides: JsonObject, catalog: Catalog): Migration {
-  const mustLeaveK3s = isAtLeast(catalog.minor, lastMinorConvertingK3s)
+  const mustLeaveK3s = isMinorAtLeast(catalog.minor, lastMinorConvertingK3s)
   return migrateValues(mustLeaveK3s ? unsetAtPath(overrides, k3sPath) : overrides, catalog)
 }
 
@@ -155,7 +158,7 @@ function listIntermediateVersions(
     const migration = migrateRunningOverrides(runningRelease.overrides, chart.catalog)
     return { chart, release: charts.render(chart, migration.values) }
   }
-  const { runningChart, intermediateCharts } = charts.chart
+  const { runningChart, intermediateCharts } = charts.targetChart
   const minorVersions = (intermediateCharts ?? []).map(renderVersion)
   const hasOfficialChart = runningChart && !runningChart.catalog.userChart
   if (!hasOfficialChart) return minorVersions
@@ -187,7 +190,7 @@ function planUpgrade(
   // rules, and what would damage the cluster.
   const imageCorrections = listImageCorrections(version.release, surroundings)
   const releaseWithRightImages = applyCorrections(version.release, imageCorrections, render)
-  const ruleCorrections = charts.repair?.(releaseWithRightImages) ?? []
+  const ruleCorrections = charts.listRuleCorrections?.(releaseWithRightImages) ?? []
   const releaseAfterRuleCorrections = applyCorrections(releaseWithRightImages, ruleCorrections, render)
   const damagePrevention = applyValueCorrections(precedingRelease, releaseAfterRuleCorrections, render)
 
@@ -198,8 +201,8 @@ function planUpgrade(
     ...upgrade,
     to: { ...damagePrevention.release, firstInstalledMinor: precedingRelease.firstInstalledMinor ?? null },
     effects,
-    corrections: [...imageCorrections, ...ruleCorrections, ...damagePrevention.corrections],
-    open: [...damagePrevention.unavoidableEffects, ...helmRejectionEffects],
+    valueCorrections: [...imageCorrections, ...ruleCorrections, ...damagePrevention.corrections],
+    unavoidableEffects: [...damagePrevention.unavoidableEffects, ...helmRejectionEffects],
   }
 }
 
@@ -213,7 +216,7 @@ function listDetourEffects(
 ): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
   if (version.isEtcdPatch) effects.push(createEffect('patch-first'))
-  const droppedPaths = migrateRunningOverrides(precedingRelease.overrides, version.chart.catalog).dropped
+  const droppedPaths = migrateRunningOverrides(precedingRelease.overrides, version.chart.catalog).droppedPaths
   if (droppedPaths.length > 0) effects.push(createEffect('setting-dropped', droppedPaths))
   return effects
 }
@@ -234,7 +237,7 @@ function listImageCorrections(
   surroundings: SurroundingReleases,
 ): readonly ValueCorrection[] {
   const { runningRelease, precedingRelease, targetRelease } = surroundings
-  const kubernetesEdit = correctIntermediateKubernetes(precedingRelease, release, targetRelease)
+  const kubernetesEdit = buildIntermediateKubernetesEdit(precedingRelease, release, targetRelease)
   return [
     ...toCorrections(t`Upgrade Kubernetes by one minor version at most`, kubernetesEdit),
     ...correctPinnedImageTag(runningRelease, release),

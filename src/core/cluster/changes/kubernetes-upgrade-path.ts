@@ -5,18 +5,22 @@ import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 import { getReleaseDistro } from './distro-effects.ts'
-import { dependsOnGuessedHostVersion, readKubernetesTag, readKubernetesTagWithDigest } from './release-versions.ts'
-import { findShippedImageTag } from '../../chart/catalog/kubernetes-image-tag.ts'
+import {
+  isKubernetesVersionChangeGuessed,
+  readKubernetesTag,
+  readKubernetesTagWithDigest,
+} from './release-versions.ts'
+import { findChartKubernetesImageTag } from '../../chart/catalog/kubernetes-image-tag.ts'
 
 // Kubernetes must be upgraded one minor version at a time. This file plans those upgrades for the Kubernetes
 // version inside a virtual cluster, and builds the edits of the values that set it.
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
-export interface KubernetesStage {
+export interface KubernetesMinorUpgrade {
   /** The version after this upgrade, such as `1.32`. */
-  readonly minor: string
+  readonly kubeMinor: string
   readonly edit: Edit
-  readonly chart: Catalog
+  readonly catalog: Catalog
 }
 
 const k8sSection = 'controlPlane.distro.k8s'
@@ -34,7 +38,7 @@ const firstChartMinorWithImageTag = 25
 export function planKubernetesUpgrades(
   runningRelease: RenderedRelease,
   targetRelease: RenderedRelease,
-): readonly KubernetesStage[] {
+): readonly KubernetesMinorUpgrade[] {
   const upgrades = listMinorUpgrades(runningRelease, targetRelease)
   return upgrades.length > 1 ? upgrades : []
 }
@@ -47,7 +51,7 @@ export function planUpgradesOfUntestedKubernetes(
   release: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
   isTested: (chartMinor: string, kubeMinor: string) => boolean,
-): readonly KubernetesStage[] {
+): readonly KubernetesMinorUpgrade[] {
   const kubeMinorNumber = readKubeMinorNumber(release)
   if (!kubeMinorNumber || isTested(release.catalog.minor, formatKubeMinor(kubeMinorNumber))) return []
   const releaseWithDefaultVersion = render(unsetAtPath(release.overrides, getVersionPath(release)))
@@ -58,14 +62,14 @@ export function planUpgradesOfUntestedKubernetes(
  * Returns the edit that gives the release of an intermediate chart the right Kubernetes version. Returns null
  * if it already has that version, or if the version is unknown or cannot be set there.
  */
-export function correctIntermediateKubernetes(
+export function buildIntermediateKubernetesEdit(
   runningRelease: RenderedRelease,
   intermediateRelease: RenderedRelease,
   targetRelease: RenderedRelease,
 ): Edit | null {
   const usesK8sThroughout = [runningRelease, intermediateRelease, targetRelease].every(usesK8sDistro)
   if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
-  if (dependsOnGuessedHostVersion(runningRelease, intermediateRelease)) return null
+  if (isKubernetesVersionChangeGuessed(runningRelease, intermediateRelease)) return null
 
   const runningKubeMinor = readKubeMinorNumber(runningRelease)
   const intermediateKubeMinor = readKubeMinorNumber(intermediateRelease)
@@ -78,8 +82,8 @@ export function correctIntermediateKubernetes(
   const wantedKubeMinor = shouldAdvance ? runningKubeMinor + 1 : runningKubeMinor
   if (intermediateKubeMinor === wantedKubeMinor) return null
   const tag = shouldAdvance
-    ? findShippedImageTag(intermediateRelease.catalog, formatKubeMinor(wantedKubeMinor))
-    : copyKubernetesTag(runningRelease, intermediateRelease)
+    ? findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(wantedKubeMinor))
+    : getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
   return tag === null ? null : buildKubernetesVersionEdit(intermediateRelease, tag)
 }
 
@@ -91,7 +95,7 @@ export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string
  * Returns the tag to write into the values of `destination`, so that it gets the Kubernetes version of
  * `source`. Both have the same distribution. A digest is kept, unless one setting applies to several images.
  */
-export function copyKubernetesTag(source: RenderedRelease, destination: RenderedRelease): string {
+export function getKubernetesTagToCarryOver(source: RenderedRelease, destination: RenderedRelease): string {
   const hasSeveralImages = lacksImageTagSetting(source) || lacksImageTagSetting(destination)
   return hasSeveralImages ? readKubernetesTag(source) : readKubernetesTagWithDigest(source)
 }
@@ -114,24 +118,24 @@ export function isKubernetesPinChanged(
 function listMinorUpgrades(
   runningRelease: RenderedRelease,
   targetRelease: RenderedRelease,
-): readonly KubernetesStage[] {
+): readonly KubernetesMinorUpgrade[] {
   if (!usesK8sDistro(targetRelease) || !usesK8sDistro(runningRelease)) return []
   const runningKubeMinor = readKubeMinorNumber(runningRelease)
   const targetKubeMinor = readKubeMinorNumber(targetRelease)
   if (!runningKubeMinor || !targetKubeMinor) return []
-  const upgrades: KubernetesStage[] = []
+  const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningKubeMinor + 1; minorNumber <= targetKubeMinor; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)
     // Each edit applies to the running values, so the last one carries the target's tag over to those.
     const isLastUpgrade = minorNumber === targetKubeMinor
     const tag = isLastUpgrade
-      ? copyKubernetesTag(targetRelease, runningRelease)
-      : findShippedImageTag(targetRelease.catalog, kubeMinor)
+      ? getKubernetesTagToCarryOver(targetRelease, runningRelease)
+      : findChartKubernetesImageTag(targetRelease.catalog, kubeMinor)
     if (tag === null) return []
     upgrades.push({
-      minor: kubeMinor,
+      kubeMinor,
       edit: buildKubernetesVersionEdit(runningRelease, tag),
-      chart: targetRelease.catalog,
+      catalog: targetRelease.catalog,
     })
   }
   return upgrades

@@ -71,7 +71,7 @@ export function parseMinorAndPatch(tag: string): MinorAndPatch | null {
 /**
  * Checks whether the release uses the Kubernetes version of the host cluster, and that version is a guess.
  */
-export function followsGuessedHost(release: RenderedRelease): boolean {
+export function isKubernetesVersionGuessed(release: RenderedRelease): boolean {
   return release.isKubeVersionAssumed === true && isHostVersionUsed(release)
 }
 
@@ -79,7 +79,7 @@ export function followsGuessedHost(release: RenderedRelease): boolean {
  * Checks whether exactly one of the two releases uses the guessed version of the host cluster, so that the
  * difference between their Kubernetes versions is a guess, too.
  */
-export function dependsOnGuessedHostVersion(from: RenderedRelease, to: RenderedRelease): boolean {
+export function isKubernetesVersionChangeGuessed(from: RenderedRelease, to: RenderedRelease): boolean {
   return from.isKubeVersionAssumed === true && isHostVersionUsed(from) !== isHostVersionUsed(to)
 }
 
@@ -103,7 +103,7 @@ function readComparableVersion(
   release: RenderedRelease,
   otherRelease: RenderedRelease,
 ): MinorAndPatch | null {
-  const isOnlyThisReleaseGuessed = followsGuessedHost(release) && !isHostVersionUsed(otherRelease)
+  const isOnlyThisReleaseGuessed = isKubernetesVersionGuessed(release) && !isHostVersionUsed(otherRelease)
   const tag = isOnlyThisReleaseGuessed ? readDefaultApiServerTag(release) : readKubernetesTag(release)
   return parseMinorAndPatch(tag)
 }

@@ -1,7 +1,7 @@
 import { defaultConfig } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { setAtPath } from '../../text/values/tree.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 
@@ -18,7 +18,7 @@ export async function renderedState(
   overrides: JsonObject,
   created: string | null = null,
 ): Promise<RenderedRelease> {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   return {
     ...renderReleaseForComparison({ ...defaultConfig, chart, overrides }, version),

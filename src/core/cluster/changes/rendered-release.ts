@@ -1,5 +1,5 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import { isInControlPlane } from '../topology/data-location.ts'
+import { isStoreInsideControlPlane } from '../topology/data-location.ts'
 import type { HelmRejection } from '../../chart/catalog/validate.ts'
 import { type Manifest, findRenderedObject } from '../../chart/render/chart.ts'
 import type { Topology } from '../topology/topology.ts'
@@ -19,7 +19,7 @@ export interface RenderedRelease {
   /** The user's values. */
   readonly overrides: JsonObject
   /** The chart defaults merged with the overrides. */
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   /** Empty if the chart rejects the values. */
   readonly manifests: readonly Manifest[]
   readonly helmRejections: readonly HelmRejection[]
@@ -37,8 +37,10 @@ export const getChartMinorNumber = ({ catalog }: RenderedRelease): number =>
   parseMinorNumber(catalog.minor) ?? 0
 
 /** Reads an effective value by its dotted path, such as `privateNodes.enabled`. */
-export const readReleaseValue = ({ effective }: RenderedRelease, dottedPath: string): Json | undefined =>
-  getAtPath(effective, splitDottedPath(dottedPath))
+export const readReleaseValue = (
+  { effectiveValues }: RenderedRelease,
+  dottedPath: string,
+): Json | undefined => getAtPath(effectiveValues, splitDottedPath(dottedPath))
 
 /** Checks whether the two releases have different values at a dotted path. */
 export const isSettingChanged = (from: RenderedRelease, to: RenderedRelease, dottedPath: string): boolean =>
@@ -69,5 +71,5 @@ const readPodTemplate = ({ object }: Workload): JsonObject => read.object(object
 /** The workload that contains the store; null if the store is external. */
 export function findStoreWorkload({ manifests, topology: { store } }: RenderedRelease): Workload | null {
   if (store === 'deployed-etcd') return findEtcdWorkload(manifests)
-  return isInControlPlane(store) ? findControlPlaneWorkload(manifests) : null
+  return isStoreInsideControlPlane(store) ? findControlPlaneWorkload(manifests) : null
 }

@@ -6,8 +6,8 @@ import type { Workload } from '../topology/workloads.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
-import { listUnseenCharts } from './image-versions.ts'
+import type { EffectId } from './effect-kinds.ts'
+import { listApproximatedChartVersions } from './image-versions.ts'
 import { listRolloutQuotaEffects } from './rollout-quota.ts'
 import {
   hasPodTemplateChanged,
@@ -22,7 +22,7 @@ import { getReleaseStore } from './stores.ts'
 // lasts.
 
 /** Effects that keep the new pods from starting. */
-const fatalEffectNames: readonly EffectName[] = [
+const fatalEffectNames: readonly EffectId[] = [
   'store-refused',
   'distro-refused',
   'replicas-refused',
@@ -31,7 +31,7 @@ const fatalEffectNames: readonly EffectName[] = [
 ]
 
 /** The fatal effects that stop the old pods as well. */
-const effectsThatStopOldPods: readonly EffectName[] = ['service-removed', 'account-removed']
+const effectsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
 
 const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
 const securitySection = 'controlPlane.statefulSet.security'
@@ -110,12 +110,12 @@ function listEtcdRestartEffects(from: RenderedRelease, to: RenderedRelease): rea
   const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
   if (hasPodTemplateChanged(oldEtcd, newEtcd))
     return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
-  const areChartsKnown = listUnseenCharts(from, to).length === 0
+  const areChartsKnown = listApproximatedChartVersions(from, to).length === 0
   if (areChartsKnown) return []
   return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
 }
 
-function createEtcdEffect(name: EffectName): ChangeEffect {
+function createEtcdEffect(name: EffectId): ChangeEffect {
   return createEffect(name, [], { affectedComponent: 'etcd' })
 }
 

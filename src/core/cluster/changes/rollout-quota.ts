@@ -32,7 +32,7 @@ export function listRolloutQuotaEffects(
   const namespace = read.string(newControlPlane.object, ['metadata', 'namespace'])
   const usageByKey = computeQuotaUsage(
     [...newObjects, oldDeploymentWithOnePod],
-    newRelease.effective,
+    newRelease.effectiveValues,
     namespace,
   )
 

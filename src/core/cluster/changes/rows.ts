@@ -12,7 +12,7 @@ import {
   isPathPrefix,
   splitDottedPath,
 } from '../../text/values/tree.ts'
-import { type Loss, listPermanentLosses } from './aftermath.ts'
+import { type LostProtection, listLostProtections } from './aftermath.ts'
 import {
   type ChangeEffect,
   getEffectGroup,
@@ -20,7 +20,7 @@ import {
   namespacePrunedEffect,
   getEffectRank,
 } from './effect.ts'
-import { type EffectName, type EffectGroup, effectGroups } from './effect-kinds.ts'
+import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
   needsValueCorrection,
   type ValueCorrection,
@@ -31,7 +31,7 @@ import {
 import {
   describeEtcdChange,
   describeKubernetesChange,
-  describeUnseenCharts,
+  describeApproximatedCharts,
   isKubernetesUnchanged,
 } from './image-versions.ts'
 import type { RenderedRelease } from './rendered-release.ts'
@@ -81,7 +81,7 @@ interface SettingEffects {
 }
 
 /** Effects of the whole change, shown once above the settings of their group. */
-export const effectsOfNoSingleSetting: ReadonlySet<EffectName> = new Set([
+export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   'half-applied',
   'two-control-planes',
   'api-down',
@@ -116,11 +116,11 @@ export function buildChangeRows(
   const from: RenderedRelease = {
     ...unmigratedFrom,
     overrides: moves.reduce(applyMove, unmigratedFrom.overrides),
-    effective: moves.reduce(applyMove, unmigratedFrom.effective),
+    effectiveValues: moves.reduce(applyMove, unmigratedFrom.effectiveValues),
   }
   const isRejected = to.helmRejections.length > 0
   const installsOnHostCluster = !isRejected && !to.deploymentMode
-  const losses = installsOnHostCluster ? listPermanentLosses(from, to) : []
+  const losses = installsOnHostCluster ? listLostProtections(from, to) : []
   const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
   const rows = groupEffectsPerSetting(from, to, effects).map((setting) => {
     let row = buildRow(from, to, setting, defaultGroup)
@@ -134,7 +134,7 @@ export function buildChangeRows(
   )
 }
 
-function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectName[]): boolean {
+function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectId[]): boolean {
   return effects.some(({ name }) => names.includes(name))
 }
 
@@ -144,7 +144,7 @@ function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectNa
  */
 function listMigratedSettings(from: RenderedRelease, to: RenderedRelease): readonly SettingMove[] {
   if (from.catalog.minor === to.catalog.minor) return []
-  return migrateValues(from.overrides, to.catalog).moves.filter(({ from: oldPath, to: newPaths }) => {
+  return migrateValues(from.overrides, to.catalog).moves.filter(({ oldPath, newPaths }) => {
     const isOldSettingKept = isSameJson(
       getAtPath(to.overrides, oldPath) ?? null,
       getAtPath(from.overrides, oldPath) ?? null,
@@ -159,9 +159,9 @@ function listMigratedSettings(from: RenderedRelease, to: RenderedRelease): reado
 function buildMigratedRow(move: SettingMove): ChangedValueRow {
   return {
     group: 'restarts',
-    path: move.from,
-    before: formatPath(move.from),
-    after: move.to.map(formatPath).join(', ') || t`not set`,
+    path: move.oldPath,
+    before: formatPath(move.oldPath),
+    after: move.newPaths.map(formatPath).join(', ') || t`not set`,
     explanation: describeSettingMove(move),
     furtherExplanations: [],
     keepOldValueFix: null,
@@ -171,8 +171,8 @@ function buildMigratedRow(move: SettingMove): ChangedValueRow {
 
 /** Says in a sentence how a newer chart has renamed, reformatted or removed a setting. */
 export function describeSettingMove(move: SettingMove): string {
-  const oldName = formatPath(move.from)
-  const newNames = move.to.map(formatPath).join(', ')
+  const oldName = formatPath(move.oldPath)
+  const newNames = move.newPaths.map(formatPath).join(', ')
   if (newNames === '') return t`${oldName} no longer exists, and is removed without any effect.`
   return newNames === oldName ? t`${oldName} has a new format.` : t`${oldName} is now ${newNames}.`
 }
@@ -261,7 +261,7 @@ function shouldOfferOldValue(effect: ChangeEffect): boolean {
 }
 
 /** Adds to a setting's row the permanent loss that its change causes. The version row stays as it is. */
-function addLoss(row: ChangedValueRow, losses: readonly Loss[]): ChangedValueRow {
+function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): ChangedValueRow {
   const rowPath = row.path
   if (rowPath === null) return row
   const loss = losses.find(({ path }) => doPathsOverlap(rowPath, path))
@@ -313,7 +313,7 @@ function addVersionNotes(
   // If the upgrade would skip a Kubernetes version, that effect already says so, and the upgrade plan
   // postpones the new version.
   const kubernetesNotes = hasEffect(effects, 'kubernetes-skips') ? [] : describeKubernetesChange(from, to)
-  const notes = [...kubernetesNotes, ...describeEtcdChange(from, to), ...describeUnseenCharts(from, to)]
+  const notes = [...kubernetesNotes, ...describeEtcdChange(from, to), ...describeApproximatedCharts(from, to)]
   if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
   // A note with both Kubernetes versions makes the general sentence about a new minor version redundant.
@@ -345,7 +345,7 @@ function describeRestartedComponents(effects: readonly ChangeEffect[]): string {
  */
 export function listChangedDefaults(from: RenderedRelease, to: RenderedRelease): readonly ChangedDefault[] {
   const changedDefaults: ChangedDefault[] = []
-  for (const { path, before, after } of diffValues(from.effective, to.effective)) {
+  for (const { path, before, after } of diffValues(from.effectiveValues, to.effectiveValues)) {
     if (before === undefined || after === undefined) continue
     const changesOnlyShape = containsNoValue(before) && containsNoValue(after)
     if (changesOnlyShape || isSetByUser(from, path) || isSetByUser(to, path)) continue

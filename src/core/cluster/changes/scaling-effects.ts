@@ -2,7 +2,7 @@ import { computeQuorum, storeEnabledPaths } from '../topology/stores.ts'
 import type { Path } from '../../text/json.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import {
   countWorkloadReplicas,
   findReleaseObjects,
@@ -81,7 +81,7 @@ function isDeployedEtcdStillUsed(from: RenderedRelease, to: RenderedRelease): bo
  * a new etcd cluster (`--initial-cluster-state=new` in chart/templates/etcd-statefulset.yaml of
  * loft-sh/vcluster), and nothing adds members to the existing etcd cluster or removes them.
  */
-function classifyEtcdScaling({ oldCount, newCount }: CountChange): EffectName | null {
+function classifyEtcdScaling({ oldCount, newCount }: CountChange): EffectId | null {
   if (oldCount === newCount || oldCount === 0) return null
   if (newCount > oldCount) {
     const canAddedPodsFormQuorum = newCount - oldCount >= computeQuorum(newCount)

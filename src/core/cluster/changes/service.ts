@@ -2,7 +2,7 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findImmutableServiceChanges, type ServiceField } from './immutable-fields.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 
 // Lists the effects of changing the control plane's Service in a running virtual cluster.
@@ -10,7 +10,7 @@ import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 const serviceSection = 'controlPlane.service'
 
 /** In the ID of an effect, `-fixed` means that the field is immutable. */
-const effectByImmutableField: Readonly<Record<ServiceField, EffectName>> = {
+const effectByImmutableField: Readonly<Record<ServiceField, EffectId>> = {
   clusterIP: 'cluster-ip-fixed',
   loadBalancerClass: 'load-balancer-class-fixed',
   ipFamilies: 'field-fixed',

@@ -1,9 +1,9 @@
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
-import { listDeletedDeployEffects } from './deployed.ts'
+import { listManifestAndChartRemovalEffects } from './deployed.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import {
   type RenderedRelease,
   isSettingChanged,
@@ -19,7 +19,7 @@ type SyncDirection = 'toHost' | 'fromHost'
 
 /** Settings that cannot be changed after the installation. */
 interface InstallTimeSection {
-  readonly effectName: EffectName
+  readonly effectName: EffectId
   /** The first chart version that has these settings. */
   readonly sinceChartMinor: number
   readonly section: string
@@ -57,7 +57,7 @@ export function listSettingEffects(from: RenderedRelease, to: RenderedRelease): 
   if (hasPrivateNodes(from) !== hasPrivateNodes(to)) {
     effects.push(createEffect('node-mode-fixed', [splitDottedPath('privateNodes.enabled')]))
   }
-  effects.push(...listNetworkEffects(from, to), ...listDeletedDeployEffects(from, to))
+  effects.push(...listNetworkEffects(from, to), ...listManifestAndChartRemovalEffects(from, to))
   if (!hasPrivateNodes(to)) effects.push(...listSyncEffects(from, to), ...listTenantEffects(from, to))
   return effects
 }
@@ -152,18 +152,19 @@ function toResourceId(path: Path): string {
  * Lists the sections of the synced resource types, such as `sync.toHost.ingresses`, including one for each
  * custom resource.
  */
-function listSyncedPaths({ effective }: RenderedRelease, direction: SyncDirection): readonly Path[] {
+function listSyncedPaths({ effectiveValues }: RenderedRelease, direction: SyncDirection): readonly Path[] {
   const listChildPaths = (path: Path): readonly Path[] =>
-    Object.keys(read.object(effective, path)).map((key) => [...path, key])
+    Object.keys(read.object(effectiveValues, path)).map((key) => [...path, key])
   const directionPath: Path = ['sync', direction]
   const resourcePaths = [
     ...listChildPaths(directionPath),
     ...listChildPaths([...directionPath, 'customResources']),
   ]
   const syncedPaths = resourcePaths.filter(
-    (path) => !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(getAtPath(effective, [...path, 'enabled'])),
+    (path) =>
+      !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(getAtPath(effectiveValues, [...path, 'enabled'])),
   )
-  return direction === 'toHost' ? [...syncedPaths, ...listSyncedGatewayPaths(effective)] : syncedPaths
+  return direction === 'toHost' ? [...syncedPaths, ...listSyncedGatewayPaths(effectiveValues)] : syncedPaths
 }
 
 function isTrueOrAuto(value: unknown): boolean {

@@ -2,7 +2,7 @@
  * The IDs of all steps that the user may have to take when changing a running virtual cluster, in the order
  * in which they are taken. Each effect of a change names the steps that it requires.
  */
-export const stepNames = [
+export const remedyStepIds = [
   // Correct the new values. A `keep-…` step goes back to the value or version that is running.
   'fix-values',
   'one-replica',
@@ -42,4 +42,4 @@ export const stepNames = [
   'delete-copies',
 ] as const
 
-export type StepName = (typeof stepNames)[number]
+export type RemedyStepId = (typeof remedyStepIds)[number]

@@ -2,7 +2,7 @@ import { parseDatabaseAddress } from '../topology/data-source.ts'
 import { type DataLocation, findDataLocation } from '../topology/data-location.ts'
 import { storeEnabledPaths } from '../topology/stores.ts'
 import type { Store } from '../topology/topology.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
 import { isSameJson, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
@@ -21,7 +21,7 @@ import {
 const storeSection = 'controlPlane.backingStore'
 
 /** The setting that makes embedded etcd copy the data of deployed etcd. */
-export const etcdMigrationFlag = `${storeSection}.etcd.embedded.migrateFromDeployedEtcd`
+export const etcdMigrationDottedPath = `${storeSection}.etcd.embedded.migrateFromDeployedEtcd`
 
 const persistencePath = splitDottedPath('controlPlane.statefulSet.persistence')
 
@@ -53,7 +53,7 @@ export function listStoreChangeEffects(from: RenderedRelease, to: RenderedReleas
   if (oldStore === newStore) return [...listAddressEffects(from, to), ...listDataVolumeEffects(from, to)]
 
   const oldStoreSectionPath = storeEnabledPaths[oldStore].slice(0, -1)
-  const paths = [storeEnabledPaths[newStore], oldStoreSectionPath, splitDottedPath(etcdMigrationFlag)]
+  const paths = [storeEnabledPaths[newStore], oldStoreSectionPath, splitDottedPath(etcdMigrationDottedPath)]
   if (!isStoreChangeAllowed(from, to)) return listForbiddenStoreChangeEffects(from, to, paths)
   if (isDeployedEtcdDataCopied(from, to)) return [createEffect('store-copied', paths)]
   const isUnsupportedMigration = oldStore === 'sqlite' && newStore === 'embedded-etcd'
@@ -73,7 +73,7 @@ export function isDeployedEtcdDataCopied(from: RenderedRelease, to: RenderedRele
   return (
     getReleaseStore(from) === 'deployed-etcd' &&
     getReleaseStore(to) === 'embedded-etcd' &&
-    readReleaseValue(to, etcdMigrationFlag) === true
+    readReleaseValue(to, etcdMigrationDottedPath) === true
   )
 }
 
@@ -82,7 +82,7 @@ export function isDeployedEtcdDataCopied(from: RenderedRelease, to: RenderedRele
  * that minor is not stated and a chart before 0.33 is running, the running minor is the estimate: what
  * matters is that the first installation was before 0.33, too.
  */
-export function getFirstInstalledMinor(runningRelease: RenderedRelease): string | null {
+export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): string | null {
   const isOldChartRunning = getChartMinorNumber(runningRelease) < firstMinorWithoutStoreRecord
   const estimatedMinor = isOldChartRunning ? runningRelease.catalog.minor : null
   return runningRelease.firstInstalledMinor ?? estimatedMinor
@@ -124,11 +124,11 @@ function listForbiddenStoreChangeEffects(
   to: RenderedRelease,
   paths: readonly Path[],
 ): readonly ChangeEffect[] {
-  const firstInstalledMinor = getFirstInstalledMinor(from)
+  const firstInstalledMinor = estimateFirstInstalledMinor(from)
   const isRecordUncertain = firstInstalledMinor === null
   if (isRecordUncertain)
     return [createEffect('store-perhaps-unchecked', paths), createEmptyStoreEffect(to, paths)]
-  const hasStoreRecord = !isAtLeast(firstInstalledMinor, `0.${firstMinorWithoutStoreRecord}`)
+  const hasStoreRecord = !isMinorAtLeast(firstInstalledMinor, `0.${firstMinorWithoutStoreRecord}`)
   if (hasStoreRecord) return [createEffect('store-refused', paths)]
   return [createEffect('store-unchecked', paths), createEmptyStoreEffect(to, paths)]
 }
@@ -164,7 +164,7 @@ function listAddressEffects(from: RenderedRelease, to: RenderedRelease): readonl
 
 /** Reads a data source, endpoint or connector without its user, password and options. */
 function readNormalisedAddress(release: RenderedRelease, path: Path): string {
-  const address = read.string(release.effective, path)
+  const address = read.string(release.effectiveValues, path)
   const databaseAddress = parseDatabaseAddress(address)
   if (databaseAddress) return JSON.stringify(databaseAddress)
   return address.replace(addressOptionsPattern, '').replace(addressCredentialsPattern, '://')
@@ -209,7 +209,8 @@ function listRecreatedPodEffects(
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
   if (oldLocation.kind === 'hostPath' && newLocation.kind === 'hostPath') {
-    const isPinnedToSameNode = newLocation.node !== null && newLocation.node === oldLocation.node
+    const isPinnedToSameNode =
+      newLocation.pinnedNodeName !== null && newLocation.pinnedNodeName === oldLocation.pinnedNodeName
     return isPinnedToSameNode ? [] : [createEffect('data-left-on-node')]
   }
   return newLocation.kind === 'emptyDir' ? [createEmptyStoreEffect(to, [])] : []

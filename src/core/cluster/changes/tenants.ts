@@ -1,9 +1,9 @@
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import { findSleepSection } from '../topology/sleep.ts'
+import { findEnabledSleepSection } from '../topology/sleep.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
@@ -11,7 +11,7 @@ import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './r
 
 /** An effect that editing certain sections of the values can have. */
 interface SectionEffect {
-  readonly effectId: EffectName
+  readonly effectId: EffectId
   /** The dotted paths of the sections, such as `policies.limitRange`. */
   readonly sections: readonly string[]
   readonly isTriggered: (from: RenderedRelease, to: RenderedRelease, section: string) => boolean
@@ -114,7 +114,7 @@ function isSectionEdited(from: RenderedRelease, to: RenderedRelease, sectionPath
 
 /** `enabled` may be a boolean or a string, and `auto` does not count. */
 function isEnabled(release: RenderedRelease, section: string): boolean {
-  return read.switchAsString(release.effective, splitDottedPath(`${section}.enabled`)) === 'true'
+  return read.switchAsString(release.effectiveValues, splitDottedPath(`${section}.enabled`)) === 'true'
 }
 
 function isTurnedOn(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
@@ -155,8 +155,8 @@ function areClassesNewlyLimited(from: RenderedRelease, to: RenderedRelease, sect
 }
 
 function hasNewRequiredLabel(from: RenderedRelease, to: RenderedRelease, labelsPath: Path): boolean {
-  const oldLabels = read.object(from.effective, labelsPath)
-  const newLabels = read.object(to.effective, labelsPath)
+  const oldLabels = read.object(from.effectiveValues, labelsPath)
+  const newLabels = read.object(to.effectiveValues, labelsPath)
   return Object.keys(newLabels).some((key) => !isSameJson(oldLabels[key], newLabels[key]))
 }
 
@@ -165,8 +165,8 @@ function hasNewRequiredExpression(
   to: RenderedRelease,
   expressionsPath: Path,
 ): boolean {
-  const oldExpressions = read.list(from.effective, expressionsPath)
-  const newExpressions = read.list(to.effective, expressionsPath)
+  const oldExpressions = read.list(from.effectiveValues, expressionsPath)
+  const newExpressions = read.list(to.effectiveValues, expressionsPath)
   return newExpressions.some(
     (newExpression) => !oldExpressions.some((oldExpression) => isSameJson(oldExpression, newExpression)),
   )
@@ -180,7 +180,7 @@ function listPodSecurityEffects(from: RenderedRelease, to: RenderedRelease): rea
 
 /** A stricter level has a higher rank. A level that is not in the list has the lowest rank, -1. */
 function rankPodSecurityLevel(release: RenderedRelease): number {
-  return podSecurityLevelsStrictestLast.indexOf(read.string(release.effective, podSecurityPath))
+  return podSecurityLevelsStrictestLast.indexOf(read.string(release.effectiveValues, podSecurityPath))
 }
 
 /**
@@ -201,13 +201,13 @@ function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): re
 function areOnlyLabelledNodesSynced(release: RenderedRelease): boolean {
   if (!isEnabled(release, nodesSection)) return false
   const areAllNodesSynced = readReleaseValue(release, `${nodesSection}.selector.all`) === true
-  return !areAllNodesSynced && Object.keys(read.object(release.effective, nodeLabelsPath)).length > 0
+  return !areAllNodesSynced && Object.keys(read.object(release.effectiveValues, nodeLabelsPath)).length > 0
 }
 
 /**
  * Creates an effect that no single setting causes, so that the user must revert a whole section to avoid it.
  */
-function createWholeSectionEffect(effectId: EffectName, sectionPath: Path): ChangeEffect {
+function createWholeSectionEffect(effectId: EffectId, sectionPath: Path): ChangeEffect {
   return createEffect(effectId, [], { fallbackSectionPath: sectionPath })
 }
 
@@ -236,14 +236,14 @@ function isAnyServiceCopyDropped(from: RenderedRelease, to: RenderedRelease, ser
   return listServiceCopyNames(from, servicesPath).some((name) => !remainingCopyNames.has(name))
 }
 
-function listServiceCopyNames({ effective }: RenderedRelease, servicesPath: Path): readonly string[] {
-  return read.objectList(effective, servicesPath).map((service) => read.string(service, ['to']))
+function listServiceCopyNames({ effectiveValues }: RenderedRelease, servicesPath: Path): readonly string[] {
+  return read.objectList(effectiveValues, servicesPath).map((service) => read.string(service, ['to']))
 }
 
 /** Reports that sleep mode is turned on or off. Other changes of its settings are not reported. */
 function listSleepModeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldSleepSection = findSleepSection(from.effective)
-  const newSleepSection = findSleepSection(to.effective)
+  const oldSleepSection = findEnabledSleepSection(from.effectiveValues)
+  const newSleepSection = findEnabledSleepSection(to.effectiveValues)
   if (oldSleepSection && newSleepSection) return []
   const toggledSection = oldSleepSection ?? newSleepSection
   if (!toggledSection) return []

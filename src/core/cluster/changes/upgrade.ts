@@ -1,7 +1,7 @@
 import { compareSeverity } from '../topology/severity.ts'
 import type { Path } from '../../text/json.ts'
 import { type ChangeEffect, createEffect, getEffectGroup } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import { listChangeEffects, sortEffectsWorstFirst } from './effects.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 
@@ -16,7 +16,7 @@ export interface Upgrade {
 }
 
 /** What it takes to roll an upgrade back. */
-export interface WayBack {
+export interface RollbackAnalysis {
   /**
    * - `roll-back`: Installing the previous chart and values is enough.
    * - `restore`: The previous data must be restored, too.
@@ -31,7 +31,7 @@ export interface WayBack {
  * The effects of selecting another store or distribution, whether or not vCluster rejects that. Restoring the
  * data does not help, because the control plane remembers its store and distribution.
  */
-const irreversibleEffectIds: ReadonlySet<EffectName> = new Set([
+const irreversibleEffectIds: ReadonlySet<EffectId> = new Set([
   'store-refused',
   'store-unchecked',
   'store-perhaps-unchecked',
@@ -63,7 +63,7 @@ function turnEtcdWarningIntoNote(effect: ChangeEffect): ChangeEffect {
  * Combines the effects of several upgrades in a row, without duplicates. If Helm rejects the values of the
  * last upgrade, only the effects of that upgrade are returned.
  */
-export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
+export function combineUpgradeEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   if (upgrades.length === 1) return lastUpgrade.effects
@@ -81,7 +81,7 @@ export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[
  * Kubernetes versions separately.
  */
 function dropEffectsOfSingleUpgrades(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
-  const droppedEffectIds = new Set<EffectName>(['no-restart'])
+  const droppedEffectIds = new Set<EffectId>(['no-restart'])
   const kubernetesUpgradeCount = effects.filter((effect) => effect.name === 'kubernetes-minor').length
   if (kubernetesUpgradeCount > 1) droppedEffectIds.add('kubernetes-minor')
   return effects.filter((effect) => !droppedEffectIds.has(effect.name))
@@ -98,7 +98,7 @@ function keepMostSevereOfDuplicates(effects: readonly ChangeEffect[]): ChangeEff
 }
 
 /** Works out how an upgrade can be rolled back, by analysing the reverse change. */
-export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): WayBack {
+export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): RollbackAnalysis {
   const reverseEffects = listChangeEffects(to, from)
   const effects = reverseEffects.filter((effect) => isIrreversible(effect) || isAcceptedButDamaging(effect))
   if (effects.some(isIrreversible)) return { kind: 'reinstall', effects }

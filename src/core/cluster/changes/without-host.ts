@@ -1,9 +1,13 @@
-import { dockerSection, standaloneEnabledPath, detectDeploymentMode } from '../topology/without-host.ts'
+import {
+  dockerSectionPath,
+  standaloneEnabledPath,
+  detectDeploymentModeFromValues,
+} from '../topology/without-host.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { readDockerWorkers, joinNodeEnabledPath } from '../assumptions/machines.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { EffectName } from './effect-kinds.ts'
+import type { EffectId } from './effect-kinds.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
@@ -14,7 +18,7 @@ import { getReleaseStore } from './stores.ts'
  * The IDs of the effects that do not depend on pods, volumes or Services, and so also occur without a host
  * cluster.
  */
-const hostIndependentEffectIds: ReadonlySet<EffectName> = new Set([
+const hostIndependentEffectIds: ReadonlySet<EffectId> = new Set([
   // The backing store starts empty, changes its kind or address, or cannot have several replicas.
   'tenant-emptied',
   'tenant-scrambled',
@@ -39,7 +43,7 @@ const hostIndependentEffectIds: ReadonlySet<EffectName> = new Set([
   'vpn-fixed',
 ])
 
-const dockerWorkersPath = [...dockerSection, 'nodes']
+const dockerWorkersPath = [...dockerSectionPath, 'nodes']
 const localVolumesFolder = '/opt/local-path-provisioner'
 
 /**
@@ -52,7 +56,7 @@ const immutableStandalonePaths = [joinNodeEnabledPath, splitDottedPath('deploy.c
  * Lists the effects of a change on Standalone or Docker. `effectsOnHostCluster` are the effects that the same
  * change would have on a virtual cluster that runs as pods.
  */
-export function listHostlessChangeEffects(
+export function listEffectsWithoutHostCluster(
   from: RenderedRelease,
   to: RenderedRelease,
   effectsOnHostCluster: readonly ChangeEffect[],
@@ -67,12 +71,12 @@ export function listHostlessChangeEffects(
  * cannot move off its host cluster. Only the values are compared, whatever `deploymentMode` the releases
  * have.
  */
-export function listDeploymentModeEffects(
+export function listMoveToStandaloneEffects(
   from: RenderedRelease,
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
-  if (detectDeploymentMode(to.overrides) !== 'standalone') return []
-  const isRunningAsPods = detectDeploymentMode(from.overrides) === null
+  if (detectDeploymentModeFromValues(to.overrides) !== 'standalone') return []
+  const isRunningAsPods = detectDeploymentModeFromValues(from.overrides) === null
   if (!isRunningAsPods) return []
   const immutableModeEffect = createEffect('way-fixed', [standaloneEnabledPath])
   return [immutableModeEffect]
@@ -118,14 +122,14 @@ function readWorkerName(worker: JsonObject): string {
  * Checks whether the control-plane container mounts a Docker volume at the folder that holds local volumes.
  */
 function hasMountForLocalVolumes({ overrides }: RenderedRelease): boolean {
-  const mounts = read.list(overrides, [...dockerSection, 'volumes'])
+  const mounts = read.list(overrides, [...dockerSectionPath, 'volumes'])
   return mounts.some((mount) => typeof mount === 'string' && mount.includes(`:${localVolumesFolder}`))
 }
 
 function listStandaloneEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
   const restartEffect = createStandaloneRestartEffect(to)
   const changedImmutablePaths = immutableStandalonePaths.filter(
-    (path) => !isSameJson(getAtPath(from.effective, path), getAtPath(to.effective, path)),
+    (path) => !isSameJson(getAtPath(from.effectiveValues, path), getAtPath(to.effectiveValues, path)),
   )
   if (changedImmutablePaths.length === 0) return [restartEffect]
   const immutableSettingEffect = createEffect('machines-fixed', changedImmutablePaths)

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { formatInlineCommand } from '../../text/shell/command.ts'
-import { type Crowd, findCrowdedDomain } from './crowd.ts'
+import { type CrowdedNodeOrZone, findCrowdedNodeOrZone } from './crowd.ts'
 import { isDnsUnprotected, predictFailureOutcome } from './failure.ts'
 import type { Failure, InstallationOnHost } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
-import { drainAllNodes } from './node-upgrade.ts'
+import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 import { placePods } from './placement.ts'
 import { canApiSurviveFailure } from './survival.ts'
 
@@ -12,7 +12,7 @@ import { canApiSurviveFailure } from './survival.ts'
 // turn for an upgrade. The advice comes from simulating where the pods of the virtual cluster end up.
 
 /** A step that an operator must take, with its command. `NODE` and `POD` are placeholders for names. */
-export interface ToDo {
+export interface FailureRecoveryStep {
   readonly text: string
   readonly command?: string
 }
@@ -25,7 +25,7 @@ export function listDrainSteps(
   installation: InstallationOnHost,
   failure: Failure,
   { hasPendingPods }: { readonly hasPendingPods: boolean },
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   const blockedEvictions = predictFailureOutcome(installation, failure).refused
   const steps = listBlockedEvictionSteps(installation, blockedEvictions)
   return hasPendingPods ? [...steps, buildUncordonStep()] : steps
@@ -35,9 +35,15 @@ export function listDrainSteps(
  * Lists the steps for an upgrade of all nodes: what blocks it, what to avoid, and how to spread the pods
  * again afterwards.
  */
-export function listNodeUpgradeSteps(installation: InstallationOnHost, namespace: string): readonly ToDo[] {
+export function listNodeUpgradeSteps(
+  installation: InstallationOnHost,
+  namespace: string,
+): readonly FailureRecoveryStep[] {
   const initialPods = placePods(installation.nodes, installation.workloads)
-  const { pods: podsAfterUpgrade, blockedEvictions } = drainAllNodes(installation.nodes, initialPods)
+  const { pods: podsAfterUpgrade, blockedEvictions } = simulateUpgradeOfAllNodes(
+    installation.nodes,
+    initialPods,
+  )
   const steps = [...listBlockedEvictionSteps(installation, blockedEvictions)]
 
   const { api } = predictFailureOutcome(installation, { upgrade: true }, initialPods)
@@ -45,7 +51,7 @@ export function listNodeUpgradeSteps(installation: InstallationOnHost, namespace
   if (isApiDownUntilNodeReturns) steps.push(buildUncordonStep())
   steps.push(...listUpgradePrecautions(installation))
 
-  const crowdedDomain = findCrowdedDomain(installation, podsAfterUpgrade)
+  const crowdedDomain = findCrowdedNodeOrZone(installation, podsAfterUpgrade)
   if (crowdedDomain) {
     steps.push(...listRespreadSteps(crowdedDomain, namespace))
   } else if (mustNewNodesJoinFirst(installation)) {
@@ -58,7 +64,7 @@ export function listNodeUpgradeSteps(installation: InstallationOnHost, namespace
 function listBlockedEvictionSteps(
   { workloads }: InstallationOnHost,
   blockedEvictions: readonly BlockedEviction[],
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   const budgetNames = new Set(blockedEvictions.map((eviction) => eviction.budget))
   return [...budgetNames].map((budgetName) => {
     const isEveryEvictionBlocked = workloads.some(
@@ -72,7 +78,7 @@ function listBlockedEvictionSteps(
   })
 }
 
-function buildUncordonStep(): ToDo {
+function buildUncordonStep(): FailureRecoveryStep {
   return {
     text: t`Its pods stay Pending. When maintenance is done, make the node schedulable again:`,
     command: formatInlineCommand('kubectl uncordon', 'NODE'),
@@ -80,8 +86,8 @@ function buildUncordonStep(): ToDo {
 }
 
 /** Lists what to watch during the upgrade because of missing disruption budgets or local volumes. */
-function listUpgradePrecautions(installation: InstallationOnHost): readonly ToDo[] {
-  const steps: ToDo[] = []
+function listUpgradePrecautions(installation: InstallationOnHost): readonly FailureRecoveryStep[] {
+  const steps: FailureRecoveryStep[] = []
   const storeWorkloads = installation.workloads.filter(({ storesClusterData }) => storesClusterData)
   const replicatedStore = storeWorkloads.find(({ replicaCount }) => replicaCount > 1)
   if (replicatedStore && !replicatedStore.disruptionBudget) {
@@ -109,7 +115,7 @@ function listUpgradePrecautions(installation: InstallationOnHost): readonly ToDo
  */
 function mustNewNodesJoinFirst(installation: InstallationOnHost): boolean {
   const { nodes, workloads } = installation
-  const afterUpgrade = drainAllNodes(nodes, placePods(nodes, workloads), 'delete-old-node-first')
+  const afterUpgrade = simulateUpgradeOfAllNodes(nodes, placePods(nodes, workloads), 'delete-old-node-first')
   const upgradedInstallation = { ...installation, nodes: afterUpgrade.nodes }
   return (['node', 'zone'] as const).some(
     (domainKind) =>
@@ -120,9 +126,9 @@ function mustNewNodesJoinFirst(installation: InstallationOnHost): boolean {
 
 /** Lists the steps for a node or zone that has so many pods that its failure would take the API down. */
 function listRespreadSteps(
-  { domainKind, domainName, component, podsToEvict }: Crowd,
+  { domainKind, domainName, component, podsToEvict }: CrowdedNodeOrZone,
   namespace: string,
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   const podsLabel = component === 'etcd' ? t`etcd pods` : t`control-plane pods`
   const namespaceOption = ['--namespace', namespace] as const
   const checkStep = {

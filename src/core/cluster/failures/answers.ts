@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { type FailureEffect, type FailureOutcome, predictFailureOutcome } from './failure.ts'
 import { type Failure, listFailedNodes } from './losses.ts'
-import type { PlannedInstallation } from './installation.ts'
+import type { InstallationModel } from './installation.ts'
 import {
   buildOutageDurationTexts,
   describeOutageLength,
@@ -18,24 +18,24 @@ interface EffectTexts {
   /** A sentence, such as `About one call in three fails for 40 to 75 seconds`. */
   readonly text: string
   /** It must make sense by itself, such as `some requests fail for up to 75 s`. */
-  readonly cell: string
+  readonly tableCellText: string
   /**
    * The published value in the JSON of `whatif`, which programs may compare, such as `some fail, up to 75 s`.
    */
-  readonly short: string
+  readonly jsonValue: string
 }
 
 /** How a failure affects one thing that users care about. */
-export interface FailureAnswer extends EffectTexts {
+export interface FailureEffectDescription extends EffectTexts {
   /** `sync` is the start of new pods, and `workloads` are the running pods of tenants. */
-  readonly about: 'api' | 'sync' | 'dns' | 'workloads'
+  readonly subject: 'api' | 'sync' | 'dns' | 'workloads'
   readonly title: string
   /** `ok`: as before. `warning`: partly or briefly affected. `error`: down for long or until someone acts. */
   readonly tone: 'ok' | 'warning' | 'error'
 }
 
 interface SimulatedFailure {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly outcome: FailureOutcome
   /** It is 0 if something other than a node fails. */
   readonly failedNodeCount: number
@@ -53,10 +53,10 @@ const podOrdinalPattern = /^\d+$/
  * no DNS server. Running pods are left out with private nodes, because the host cluster does not run them.
  */
 export function describeFailureEffects(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure | null,
   pods?: readonly Pod[],
-): readonly FailureAnswer[] {
+): readonly FailureEffectDescription[] {
   const noFailure = { nodes: [] }
   const simulation = simulateFailure(installation, failure ?? noFailure, pods)
   const descriptions = [describeApi(simulation), describeNewPods(simulation)]
@@ -66,7 +66,7 @@ export function describeFailureEffects(
 }
 
 function simulateFailure(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure,
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
@@ -89,7 +89,7 @@ function simulateFailure(
  * 46 s. In 2 of 5 runs the leader stopped syncing, once for 16 minutes.
  */
 export function mayHangOnEtcd(
-  { workloads, store }: PlannedInstallation,
+  { workloads, store }: InstallationModel,
   failure: Failure,
   outcome: FailureOutcome,
 ): boolean {
@@ -107,27 +107,29 @@ function countFailedPods(workloadName: string, outcome: FailureOutcome): number 
   return failedPodNames.filter(isWorkloadPod).length
 }
 
-function describeApi(simulation: SimulatedFailure): FailureAnswer {
+function describeApi(simulation: SimulatedFailure): FailureEffectDescription {
   const tone = tonesByState[simulation.outcome.api.state]
-  return { about: 'api', title: t`API`, tone, ...buildApiTexts(simulation) }
+  return { subject: 'api', title: t`API`, tone, ...buildApiTexts(simulation) }
 }
 
 function buildApiTexts(simulation: SimulatedFailure): EffectTexts {
   const { api } = simulation.outcome
-  if (api.state === 'works') return { text: t`Available`, cell: t`works as usual`, short: 'works' }
-  if (api.state === 'lost') return { text: t`Starts empty`, cell: t`all data is lost`, short: 'starts empty' }
+  if (api.state === 'works')
+    return { text: t`Available`, tableCellText: t`works as usual`, jsonValue: 'works' }
+  if (api.state === 'lost')
+    return { text: t`Starts empty`, tableCellText: t`all data is lost`, jsonValue: 'starts empty' }
   const duration = buildOutageDurationTexts(api, simulation.failedNodeCount)
   if (api.state === 'down') {
     return {
       text: t`Unavailable ${duration.inSentence}`,
-      cell: t`all requests fail ${duration.inTable}`,
-      short: `down ${duration.inJson}`,
+      tableCellText: t`all requests fail ${duration.inTable}`,
+      jsonValue: `down ${duration.inJson}`,
     }
   }
   return {
     text: describePartialApiOutage(simulation, duration.inSentence),
-    cell: t`some requests fail ${duration.inTable}`,
-    short: `some fail, ${duration.inJson}`,
+    tableCellText: t`some requests fail ${duration.inTable}`,
+    jsonValue: `some fail, ${duration.inJson}`,
   }
 }
 
@@ -160,12 +162,16 @@ function spellSmallNumber(count: number): string | undefined {
   return wordsByNumber[count]
 }
 
-function describeNewPods({ outcome, failedNodeCount, canHangOnEtcd }: SimulatedFailure): FailureAnswer {
+function describeNewPods({
+  outcome,
+  failedNodeCount,
+  canHangOnEtcd,
+}: SimulatedFailure): FailureEffectDescription {
   const podSync = outcome.sync
   const tone = isWaitingForLeader(podSync) ? 'warning' : tonesByState[podSync.state]
   const usualTexts = buildNewPodTexts(podSync, failedNodeCount)
   const texts = canHangOnEtcd ? addHangWarning(usualTexts) : usualTexts
-  return { about: 'sync', title: t`New pods`, tone, ...texts }
+  return { subject: 'sync', title: t`New pods`, tone, ...texts }
 }
 
 /**
@@ -179,12 +185,12 @@ function isWaitingForLeader(podSync: FailureEffect): boolean {
 
 function buildNewPodTexts(podSync: FailureEffect, failedNodeCount: number): EffectTexts {
   if (podSync.state === 'works')
-    return { text: t`Start as usual`, cell: t`pods start as usual`, short: 'start' }
+    return { text: t`Start as usual`, tableCellText: t`pods start as usual`, jsonValue: 'start' }
   if (podSync.state === 'lost') {
     return {
       text: t`Start, but in an empty virtual cluster`,
-      cell: t`pods start, but in an empty virtual cluster`,
-      short: 'start empty',
+      tableCellText: t`pods start, but in an empty virtual cluster`,
+      jsonValue: 'start empty',
     }
   }
   return buildSyncOutageTexts(podSync, failedNodeCount)
@@ -197,43 +203,43 @@ function buildSyncOutageTexts(podSync: FailureEffect, failedNodeCount: number): 
   if (isHostApiServerDown) {
     return {
       text: t`None start until it is back. Those created meanwhile may wait as long again`,
-      cell: noPodsStartCellText,
-      short: `none ${duration.inJson}`,
+      tableCellText: noPodsStartCellText,
+      jsonValue: `none ${duration.inJson}`,
     }
   }
   if (podSync.state === 'partly') {
     return {
       text: t`Some start late ${duration.inSentence}`,
-      cell: t`some pods are delayed ${duration.inTable}`,
-      short: `some late, ${duration.inJson}`,
+      tableCellText: t`some pods are delayed ${duration.inTable}`,
+      jsonValue: `some late, ${duration.inJson}`,
     }
   }
   const secondsRange = podSync.seconds
   if (secondsRange && isWaitingForLeader(podSync)) {
     return {
       text: t`Start late, by ${formatSecondsRange(secondsRange)}`,
-      cell: t`pods start up to ${formatLongestDuration(secondsRange)} late`,
-      short: `${duration.inJson} late`,
+      tableCellText: t`pods start up to ${formatLongestDuration(secondsRange)} late`,
+      jsonValue: `${duration.inJson} late`,
     }
   }
   return {
     text: t`None start ${duration.inSentence}`,
-    cell: noPodsStartCellText,
-    short: secondsRange ? `none, ${duration.inJson}` : `none ${duration.inJson}`,
+    tableCellText: noPodsStartCellText,
+    jsonValue: secondsRange ? `none, ${duration.inJson}` : `none ${duration.inJson}`,
   }
 }
 
 function addHangWarning(texts: EffectTexts): EffectTexts {
   return {
     text: t`${texts.text}. If the leader hangs on the failed etcd member, none start for about 16 minutes`,
-    cell: t`${texts.cell}; at worst, none start for 16 min`,
-    short: 'late, may hang',
+    tableCellText: t`${texts.tableCellText}; at worst, none start for 16 min`,
+    jsonValue: 'late, may hang',
   }
 }
 
-function describeDns({ outcome: { dns }, failedNodeCount }: SimulatedFailure): FailureAnswer {
+function describeDns({ outcome: { dns }, failedNodeCount }: SimulatedFailure): FailureEffectDescription {
   return {
-    about: 'dns',
+    subject: 'dns',
     title: t`DNS`,
     tone: tonesByState[dns.state],
     ...buildDnsTexts(dns, failedNodeCount),
@@ -241,32 +247,33 @@ function describeDns({ outcome: { dns }, failedNodeCount }: SimulatedFailure): F
 }
 
 function buildDnsTexts(dns: FailureEffect, failedNodeCount: number): EffectTexts {
-  if (dns.state === 'works') return { text: t`Available`, cell: t`works as usual`, short: 'works' }
+  if (dns.state === 'works')
+    return { text: t`Available`, tableCellText: t`works as usual`, jsonValue: 'works' }
   if (dns.state === 'lost') {
     return {
       text: t`Restarts without the old names`,
-      cell: t`the old names no longer resolve`,
-      short: 'restarts',
+      tableCellText: t`the old names no longer resolve`,
+      jsonValue: 'restarts',
     }
   }
   const duration = buildOutageDurationTexts(dns, failedNodeCount)
   if (dns.state === 'down') {
     return {
       text: t`Unavailable ${duration.inSentence}`,
-      cell: t`all lookups fail ${duration.inTable}`,
-      short: `down ${duration.inJson}`,
+      tableCellText: t`all lookups fail ${duration.inTable}`,
+      jsonValue: `down ${duration.inJson}`,
     }
   }
   return {
     text: t`Some lookups fail ${duration.inSentence}`,
-    cell: t`some lookups fail ${duration.inTable}`,
-    short: `some fail, ${duration.inJson}`,
+    tableCellText: t`some lookups fail ${duration.inTable}`,
+    jsonValue: `some fail, ${duration.inJson}`,
   }
 }
 
-function describeRunningPods(simulation: SimulatedFailure): FailureAnswer {
+function describeRunningPods(simulation: SimulatedFailure): FailureEffectDescription {
   const tone = simulation.outcome.workloads.state === 'lost' ? 'error' : 'ok'
-  return { about: 'workloads', title: t`Running pods`, tone, ...buildRunningPodTexts(simulation) }
+  return { subject: 'workloads', title: t`Running pods`, tone, ...buildRunningPodTexts(simulation) }
 }
 
 function buildRunningPodTexts({ outcome, failedNodeCount, isDrain }: SimulatedFailure): EffectTexts {
@@ -274,25 +281,29 @@ function buildRunningPodTexts({ outcome, failedNodeCount, isDrain }: SimulatedFa
   if (tenantPods.state === 'lost') {
     return {
       text: t`Are deleted, possibly with their volumes`,
-      cell: t`all pods are deleted`,
-      short: 'deleted',
+      tableCellText: t`all pods are deleted`,
+      jsonValue: 'deleted',
     }
   }
   if (isDrain) return buildDrainedPodTexts(tenantPods, failedNodeCount)
   if (tenantPods.state === 'works')
-    return { text: t`Keep running`, cell: t`pods keep running`, short: 'keep running' }
+    return { text: t`Keep running`, tableCellText: t`pods keep running`, jsonValue: 'keep running' }
   return buildFailedNodePodTexts(outcome, failedNodeCount)
 }
 
 function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number): EffectTexts {
   if (tenantPods.state === 'works') {
-    return { text: t`Restart on other nodes`, cell: t`pods move to other nodes`, short: 'restart' }
+    return {
+      text: t`Restart on other nodes`,
+      tableCellText: t`pods move to other nodes`,
+      jsonValue: 'restart',
+    }
   }
   const duration = buildOutageDurationTexts(tenantPods, failedNodeCount)
   return {
     text: t`Those on a drained node wait ${duration.inSentence}`,
-    cell: t`evicted pods are down ${duration.inTable}`,
-    short: 'restart',
+    tableCellText: t`evicted pods are down ${duration.inTable}`,
+    jsonValue: 'restart',
   }
 }
 
@@ -315,14 +326,14 @@ function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: numbe
   if (doStatefulPodsRestart) {
     return {
       text,
-      cell: t`pods on a failed node move after ${longestDelay}`,
-      short: `restart after ${longestDelay}`,
+      tableCellText: t`pods on a failed node move after ${longestDelay}`,
+      jsonValue: `restart after ${longestDelay}`,
     }
   }
   return {
     text: t`${text}; StatefulSets and pods with a volume wait ${describeOutageLength(statefulPods, failedNodeCount)}`,
-    cell: t`pods on a failed node move after ${longestDelay}, unless they are stateful`,
-    short: `some restart after ${longestDelay}`,
+    tableCellText: t`pods on a failed node move after ${longestDelay}, unless they are stateful`,
+    jsonValue: `some restart after ${longestDelay}`,
   }
 }
 
@@ -332,5 +343,5 @@ function buildWaitingPodTexts(tenantPods: FailureEffect, failedNodeCount: number
     failedNodeCount > 1
       ? t`Keep running. Those on the failed nodes wait ${duration}`
       : t`Keep running. Those on the failed node wait ${duration}`
-  return { text, cell: t`pods on a failed node are down ${duration}`, short: 'some wait' }
+  return { text, tableCellText: t`pods on a failed node are down ${duration}`, jsonValue: 'some wait' }
 }

@@ -14,7 +14,7 @@ import { canApiSurviveFailure } from './survival.ts'
 // again.
 
 /** A node or zone with so many pods of one component that its failure takes the API down. */
-export interface Crowd {
+export interface CrowdedNodeOrZone {
   readonly domainKind: FailureDomainKind
   readonly domainName: string
   readonly component: SimulatedComponent
@@ -33,10 +33,10 @@ interface PodGroup {
  * Finds the node or zone in which the pods have become crowded. Returns null if the API survives the same
  * failures as right after the installation.
  */
-export function findCrowdedDomain(
+export function findCrowdedNodeOrZone(
   installation: InstallationOnHost,
   currentPods: readonly Pod[],
-): Crowd | null {
+): CrowdedNodeOrZone | null {
   for (const domainKind of ['node', 'zone'] as const) {
     const couldSurviveAfterInstallation = canApiSurviveFailure(domainKind, installation)
     if (!couldSurviveAfterInstallation) continue

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import type { Store } from '../topology/topology.ts'
-import { defaultTolerationSeconds, recoveryEstimateSeconds } from '../../chart/facts/failure-times.ts'
+import { defaultTolerationSeconds, recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
 import type { JsonObject } from '../../text/json.ts'
 import {
   createCountSchema,
@@ -215,7 +215,7 @@ function buildEtcdWorkload(vcluster: VirtualClusterInput): SimulatedWorkload {
     isStateful: true,
     storesClusterData: true,
     persistentVolumeScope: vcluster.etcdDisk,
-    startSeconds: recoveryEstimateSeconds.start.etcd,
+    startSeconds: recoverySecondsRanges.start.etcd,
   }
 }
 
@@ -231,7 +231,7 @@ function buildControlPlaneWorkload(vcluster: VirtualClusterInput, store: Store):
     storesClusterData,
     persistentVolumeScope,
     tolerationSeconds: vcluster.toleration,
-    startSeconds: recoveryEstimateSeconds.start.controlPlane,
+    startSeconds: recoverySecondsRanges.start.controlPlane,
   }
 }
 
@@ -243,7 +243,7 @@ function buildCorednsWorkload(vcluster: VirtualClusterInput): SimulatedWorkload 
     isStateful: false,
     storesClusterData: false,
     persistentVolumeScope: 'none',
-    startSeconds: recoveryEstimateSeconds.start.coredns,
+    startSeconds: recoverySecondsRanges.start.coredns,
   }
 }
 

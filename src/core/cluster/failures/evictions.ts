@@ -1,6 +1,6 @@
 import {
   evictionIntervalSeconds,
-  getNodeDetectionSeconds,
+  getNodeDetectionSecondsRange,
   slowEvictionIntervalSeconds,
   type SecondsRange,
 } from '../../chart/facts/failure-times.ts'
@@ -9,12 +9,12 @@ import type { SchedulableNode } from './placement.ts'
 // Predicts whether and when Kubernetes evicts the pods from nodes of the host cluster that have stopped
 // responding. Source: kubernetes pkg/controller/nodelifecycle.
 
-export interface Evictions {
+export interface EvictionForecast {
   /**
    * The zones whose pods stay on their unreachable nodes, because Kubernetes suspects a network problem. It
    * does so if all nodes of the cluster are unreachable, or most nodes of a small zone.
    */
-  readonly frozenZones: ReadonlySet<string | null>
+  readonly zonesWithoutEvictions: ReadonlySet<string | null>
   /** The seconds until the unreachable nodes are treated as failed, which happens to one after the other. */
   readonly detectionSeconds: SecondsRange
 }
@@ -45,7 +45,7 @@ export function predictEvictions(
   nodes: readonly SchedulableNode[],
   unreachableNodeNames: ReadonlySet<string>,
   kubeMinor: number,
-): Evictions {
+): EvictionForecast {
   const zones = listZoneHealth(nodes, unreachableNodeNames)
   const mostlyUnreachableZones = zones.filter(isMostlyUnreachable)
   const areAllNodesUnreachable = zones.every(
@@ -60,9 +60,9 @@ export function predictEvictions(
     mostlyUnreachableZones.length > 0 ? slowEvictionIntervalSeconds : evictionIntervalSeconds
   const earlierNodeCount = Math.max(0, unreachableNodeNames.size - 1)
   const lastNodeWaitSeconds = secondsBetweenNodes * earlierNodeCount
-  const [minSeconds, maxSeconds] = getNodeDetectionSeconds(kubeMinor)
+  const [minSeconds, maxSeconds] = getNodeDetectionSecondsRange(kubeMinor)
   return {
-    frozenZones: new Set(zonesWithoutEvictions.map(({ name }) => name)),
+    zonesWithoutEvictions: new Set(zonesWithoutEvictions.map(({ name }) => name)),
     detectionSeconds: [minSeconds, maxSeconds + lastNodeWaitSeconds],
   }
 }

@@ -1,27 +1,27 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import { type FailureAnswer, describeFailureEffects } from './answers.ts'
+import { type FailureEffectDescription, describeFailureEffects } from './answers.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { Failure } from './losses.ts'
-import type { PlannedInstallation } from './installation.ts'
+import type { InstallationModel } from './installation.ts'
 import { type Pod, type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
 // the store and the host API server.
 
-export interface FailureRow {
+export interface FailureTableRow {
   readonly title: string
   readonly failure: Failure
   /** All failures that this row stands for because they have the same effects, including `failure`. */
-  readonly covers: readonly Failure[]
+  readonly equivalentFailures: readonly Failure[]
   /** What happens to the API, new pods, DNS and running pods. */
-  readonly answers: readonly FailureAnswer[]
+  readonly effects: readonly FailureEffectDescription[]
 }
 
 /** The installation, with its pods placed on the nodes once for all rows. */
 interface TableContext {
-  readonly installation: PlannedInstallation
+  readonly installation: InstallationModel
   readonly pods: readonly Pod[]
 }
 
@@ -48,7 +48,7 @@ const podTitlesByComponent: Readonly<Record<SimulatedWorkload['component'], () =
 }
 
 /** Returns one row for each possible failure. Nodes and zones with the same effects share a row. */
-export function buildFailureTable(installation: PlannedInstallation): readonly FailureRow[] {
+export function buildFailureTable(installation: InstallationModel): readonly FailureTableRow[] {
   const pods = placePods(installation.nodes, installation.workloads)
   const context = { installation, pods }
   const nodesWithPods = installation.nodes.filter((node) => pods.some((pod) => pod.node === node))
@@ -68,15 +68,20 @@ export function buildFailureTable(installation: PlannedInstallation): readonly F
   return rows
 }
 
-function buildRow({ installation, pods }: TableContext, title: string, failure: Failure): FailureRow {
-  return { title, failure, covers: [failure], answers: describeFailureEffects(installation, failure, pods) }
+function buildRow({ installation, pods }: TableContext, title: string, failure: Failure): FailureTableRow {
+  return {
+    title,
+    failure,
+    equivalentFailures: [failure],
+    effects: describeFailureEffects(installation, failure, pods),
+  }
 }
 
 /**
  * Returns the row for an upgrade of all nodes, which is the most frequent event. A single node gets no such
  * row, because its upgrade is the same as a drain.
  */
-function listUpgradeRows(context: TableContext): readonly FailureRow[] {
+function listUpgradeRows(context: TableContext): readonly FailureTableRow[] {
   if (context.installation.nodes.length <= 1 || context.pods.length === 0) return []
   const failure = { upgrade: true } as const
   const title = isDrainBlocked(context, failure)
@@ -95,7 +100,7 @@ function isDrainBlocked({ installation, pods }: TableContext, failure: Failure):
 function listNodeRows(
   context: TableContext,
   nodesWithPods: readonly SchedulableNode[],
-): readonly FailureRow[] {
+): readonly FailureTableRow[] {
   const { installation } = context
   const nodeFailures = nodesWithPods.map(({ name }) => ({ name, failure: { nodes: [name] } }))
   const rows = buildSharedRows(context, nodeFailures, (nodeNames) =>
@@ -107,7 +112,7 @@ function listNodeRows(
   return [...rows, buildRow(context, title, { nodes: [nodeWithoutPods.name] })]
 }
 
-function formatNodeRowTitle(installation: PlannedInstallation, nodeNames: readonly string[]): string {
+function formatNodeRowTitle(installation: InstallationModel, nodeNames: readonly string[]): string {
   if (!hasOneNodePerZone(installation)) return t`Node ${joinAlternatives(nodeNames)}`
   const zoneNames = nodeNames.map(
     (nodeName) => installation.nodes.find(({ name }) => name === nodeName)?.zone ?? '',
@@ -116,11 +121,11 @@ function formatNodeRowTitle(installation: PlannedInstallation, nodeNames: readon
 }
 
 /** With one node in each zone, the rows for the nodes also stand for the zones. */
-function hasOneNodePerZone({ zones, totalNodeCount }: PlannedInstallation): boolean {
+function hasOneNodePerZone({ zones, totalNodeCount }: InstallationModel): boolean {
   return zones.length > 1 && zones.length === totalNodeCount
 }
 
-function listZoneRows(context: TableContext): readonly FailureRow[] {
+function listZoneRows(context: TableContext): readonly FailureTableRow[] {
   const { nodes, zones } = context.installation
   if (zones.length < 2 || hasOneNodePerZone(context.installation)) return []
   const zoneFailures = zones.map(({ name: zoneName }) => {
@@ -135,29 +140,29 @@ function buildSharedRows(
   { installation, pods }: TableContext,
   namedFailures: readonly NamedFailure[],
   formatTitle: (names: readonly string[]) => string,
-): readonly FailureRow[] {
+): readonly FailureTableRow[] {
   const describedFailures = namedFailures.map(({ name, failure }) => ({
     name,
     failure,
     effects: describeFailureEffects(installation, failure, pods),
   }))
-  const rows: FailureRow[] = []
+  const rows: FailureTableRow[] = []
   for (const group of groupItems(describedFailures, ({ effects }) => buildEffectsKey(effects)).values()) {
     const [firstInGroup] = group
     if (!firstInGroup) continue
     rows.push({
       title: formatTitle(group.map(({ name }) => name)),
       failure: firstInGroup.failure,
-      covers: group.map(({ failure }) => failure),
-      answers: firstInGroup.effects,
+      equivalentFailures: group.map(({ failure }) => failure),
+      effects: firstInGroup.effects,
     })
   }
   return rows
 }
 
 /** Returns a text that is equal for failures with the same effects. */
-function buildEffectsKey(effects: readonly FailureAnswer[]): string {
-  return effects.map((effect) => effect.short).join('|')
+function buildEffectsKey(effects: readonly FailureEffectDescription[]): string {
+  return effects.map((effect) => effect.jsonValue).join('|')
 }
 
 /** Joins names as `a, b or c`. */
@@ -174,8 +179,8 @@ function joinAlternatives(names: readonly string[]): string {
 function listNodePairRows(
   context: TableContext,
   comparedNodes: readonly SchedulableNode[],
-): readonly FailureRow[] {
-  const pairRows: FailureRow[] = []
+): readonly FailureTableRow[] {
+  const pairRows: FailureTableRow[] = []
   for (const [index, node] of comparedNodes.entries()) {
     for (const laterNode of comparedNodes.slice(index + 1)) {
       const title = t`Nodes ${node.name} and ${laterNode.name}`
@@ -186,16 +191,16 @@ function listNodePairRows(
   if (!worstRow) return []
 
   const areAllNodesCompared = comparedNodes.length === context.installation.nodes.length
-  const worstEffectsKey = buildEffectsKey(worstRow.answers)
+  const worstEffectsKey = buildEffectsKey(worstRow.effects)
   const areAllPairsAlike =
-    pairRows.length > 1 && pairRows.every((row) => buildEffectsKey(row.answers) === worstEffectsKey)
+    pairRows.length > 1 && pairRows.every((row) => buildEffectsKey(row.effects) === worstEffectsKey)
   if (!areAllNodesCompared || !areAllPairsAlike) return [worstRow]
   return [
     {
       title: t`Any two nodes`,
       failure: worstRow.failure,
-      covers: pairRows.map(({ failure }) => failure),
-      answers: worstRow.answers,
+      equivalentFailures: pairRows.map(({ failure }) => failure),
+      effects: worstRow.effects,
     },
   ]
 }
@@ -204,7 +209,7 @@ function listNodePairRows(
 function listDrainRows(
   context: TableContext,
   comparedNodes: readonly SchedulableNode[],
-): readonly FailureRow[] {
+): readonly FailureTableRow[] {
   const drains = comparedNodes.map(({ name }) => ({ drain: name }))
   const blockedDrain = drains.find((drain) => isDrainBlocked(context, drain))
   if (blockedDrain) return [buildRow(context, t`A node is drained, but the drain hangs`, blockedDrain)]
@@ -212,15 +217,15 @@ function listDrainRows(
   return worstRow ? [worstRow] : []
 }
 
-function findWorstRow(rows: readonly FailureRow[]): FailureRow | undefined {
+function findWorstRow(rows: readonly FailureTableRow[]): FailureTableRow | undefined {
   const [worstRow] = rows.toSorted(compareWorstFirst)
   return worstRow
 }
 
 /** All rows list their effects in the same order. The first effect whose tone differs decides. */
-function compareWorstFirst(row: FailureRow, otherRow: FailureRow): number {
-  for (const [index, { tone }] of row.answers.entries()) {
-    const otherTone = otherRow.answers[index]?.tone ?? tone
+function compareWorstFirst(row: FailureTableRow, otherRow: FailureTableRow): number {
+  for (const [index, { tone }] of row.effects.entries()) {
+    const otherTone = otherRow.effects[index]?.tone ?? tone
     if (otherTone !== tone) return ranksByTone[otherTone] - ranksByTone[tone]
   }
   return 0
@@ -230,21 +235,21 @@ function compareWorstFirst(row: FailureRow, otherRow: FailureRow): number {
  * Returns a row for the restart of a control-plane pod, and rows for other pods if their restart has an
  * effect.
  */
-function listPodRows(context: TableContext): readonly FailureRow[] {
+function listPodRows(context: TableContext): readonly FailureTableRow[] {
   const sortedWorkloads = context.installation.workloads
     .filter(({ replicaCount }) => replicaCount > 0)
     .toSorted((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component))
-  const rows: FailureRow[] = []
+  const rows: FailureTableRow[] = []
   for (const { component, name } of sortedWorkloads) {
     const row = buildRow(context, podTitlesByComponent[component](), { restart: [`${name}-0`] })
-    const hasEffect = row.answers.some(({ tone }) => tone !== 'ok')
+    const hasEffect = row.effects.some(({ tone }) => tone !== 'ok')
     if (component === 'controlPlane' || hasEffect) rows.push(row)
   }
   return rows
 }
 
 /** Returns the rows for losing the persistent volumes that hold the data of the virtual cluster. */
-function listVolumeRows(context: TableContext): readonly FailureRow[] {
+function listVolumeRows(context: TableContext): readonly FailureTableRow[] {
   const storeWorkload = context.installation.workloads.find(({ storesClusterData }) => storesClusterData)
   if (!storeWorkload) return []
   const { name, replicaCount, persistentVolumeScope } = storeWorkload

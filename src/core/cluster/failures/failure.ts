@@ -1,11 +1,11 @@
 import {
-  podGcSeconds,
+  podCleanupSecondsRange,
   defaultTolerationSeconds,
-  forcedDetachSeconds,
-  recoveryEstimateSeconds,
+  forcedDetachSecondsRange,
+  recoverySecondsRanges,
   hangingEtcdClientSeconds,
-  getNodeDetectionSeconds,
-  estimateLeaderFailoverSeconds,
+  getNodeDetectionSecondsRange,
+  estimateFailoverSecondsRange,
 } from '../../chart/facts/failure-times.ts'
 import {
   getMaxRecoverySeconds,
@@ -22,9 +22,9 @@ import {
   compareRecoveries,
 } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
-import { drainAllNodes } from './node-upgrade.ts'
+import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 import { placePods, type Pod } from './placement.ts'
-import { countPodsNeededForApi } from '../topology/availability.ts'
+import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
 // pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
@@ -158,13 +158,13 @@ function listRecoveriesNeededForApi(
   etcd: ComponentLosses,
 ): readonly Recovery[] {
   const hasEmbeddedEtcd = store === 'embedded-etcd'
-  const neededControlPlanePods = countPodsNeededForApi({
+  const neededControlPlanePods = countPodsNeededToServe({
     replicaCount: controlPlane.totalCount,
     storesClusterData: hasEmbeddedEtcd,
   })
   const recoveries = [predictQuorumRecovery(controlPlane, neededControlPlanePods)]
   if (store === 'deployed-etcd') {
-    const neededEtcdPods = countPodsNeededForApi({ replicaCount: etcd.totalCount, storesClusterData: true })
+    const neededEtcdPods = countPodsNeededToServe({ replicaCount: etcd.totalCount, storesClusterData: true })
     recoveries.push(predictQuorumRecovery(etcd, neededEtcdPods))
   }
   if ('store' in failure) recoveries.push({ until: 'store' })
@@ -180,7 +180,7 @@ function predictApiWithUnreachableNodes(
   controlPlane: ComponentLosses,
   etcd: ComponentLosses,
 ): FailureEffect {
-  const [minSeconds, maxSeconds] = getNodeDetectionSeconds(installation.kubeMinor)
+  const [minSeconds, maxSeconds] = getNodeDetectionSecondsRange(installation.kubeMinor)
   const hasLostControlPlanePod = controlPlane.failedCount > 0
   const hasLostEtcdPod = installation.store === 'deployed-etcd' && etcd.failedCount > 0
   if (!hasLostControlPlanePod && !hasLostEtcdPod) return works
@@ -206,7 +206,7 @@ function predictSync(
   // A StatefulSet pod comes back with the same name and can reclaim its Lease at once.
   const [earliestRecovery] = controlPlane.recoveries
   const reclaimSeconds = isStateful ? getMaxRecoverySeconds(earliestRecovery) : undefined
-  const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
+  const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
   const maxOutageSeconds = Math.min(maxFailoverSeconds, reclaimSeconds ?? Infinity)
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
 }
@@ -223,14 +223,14 @@ function predictDns(
     if (!hasUnreachablePods) return works
     return toFailureEffect(
       'partly',
-      buildRecoveryAfterDelays(getNodeDetectionSeconds(installation.kubeMinor)),
+      buildRecoveryAfterDelays(getNodeDetectionSecondsRange(installation.kubeMinor)),
     )
   }
   if (coredns.totalCount === 0) return works
   const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
   if (api.state !== 'down' || !api.until) return toFailureEffect('down', earliestRecovery)
   const recoveryAfterApi = api.seconds
-    ? buildRecoveryAfterDelays(api.seconds, recoveryEstimateSeconds.start.coredns)
+    ? buildRecoveryAfterDelays(api.seconds, recoverySecondsRanges.start.coredns)
     : { until: api.until }
   return toFailureEffect('down', pickLaterRecovery(earliestRecovery, recoveryAfterApi))
 }
@@ -261,13 +261,13 @@ function predictTenantPodEviction(
 ): Recovery {
   if ('drain' in failure) return buildRecoveryAfterDelays([0, 0])
   if ('removed' in failure) {
-    const detectionSeconds = getNodeDetectionSeconds(installation.kubeMinor)
-    const volumeDelays = isStateful ? [forcedDetachSeconds, recoveryEstimateSeconds.attach] : []
-    return buildRecoveryAfterDelays(detectionSeconds, podGcSeconds, ...volumeDelays)
+    const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
+    const volumeDelays = isStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
+    return buildRecoveryAfterDelays(detectionSeconds, podCleanupSecondsRange, ...volumeDelays)
   }
   // Kubernetes evicts nothing in a zone in which most nodes are unreachable, because it suspects the network.
   const areEvictionsSuspended = installation.nodes.some(
-    (node) => failedNodeNames.has(node.name) && evictions.frozenZones.has(node.zone),
+    (node) => failedNodeNames.has(node.name) && evictions.zonesWithoutEvictions.has(node.zone),
   )
   if (areEvictionsSuspended) return { until: 'node' }
   // The old pod stays on the host cluster until someone acts, so the syncer does not delete it in the virtual
@@ -281,7 +281,7 @@ function predictTenantPodEviction(
 
 /** Drains each node in turn, and returns the worst effect that any of the drains has. */
 function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Pod[]): FailureOutcome {
-  const { drains, blockedEvictions } = drainAllNodes(installation.nodes, pods)
+  const { drains, blockedEvictions } = simulateUpgradeOfAllNodes(installation.nodes, pods)
   const outcomes = drains.map((drain) =>
     predictFailureOutcome(installation, { drain: drain.nodeName }, drain.podsBeforeDrain),
   )
@@ -310,8 +310,8 @@ function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Po
  */
 function predictDnsAfterQuickDrains(installation: InstallationOnHost): FailureEffect {
   if (!isDnsUnprotected(installation)) return works
-  const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
-  const [, maxDnsStartSeconds] = recoveryEstimateSeconds.start.coredns
+  const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
+  const [, maxDnsStartSeconds] = recoverySecondsRanges.start.coredns
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxFailoverSeconds + maxDnsStartSeconds]))
 }
 

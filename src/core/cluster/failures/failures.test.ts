@@ -1,29 +1,29 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { defaultConfig, defaultKubeVersion, type StatedClusterFacts, type Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import type { DerivedView } from '../../derive-values.ts'
 import {
   describeFailureEffects,
   type Failure,
   buildFailureTable,
-  modelInstallation,
+  buildInstallationModel,
   predictFailureOutcome,
   judgeApiSurvival,
   placePods,
-  type PlannedInstallation,
-  buildSpreadRulePatch,
+  type InstallationModel,
+  buildSpreadConstraintPatch,
   listRecoverySteps,
-  findDomainWithoutSpreadRule,
-  drainAllNodes,
+  findUnspreadDomainKind,
+  simulateUpgradeOfAllNodes,
   summariseResilience,
   judgeWorstCaseSurvival,
 } from './index.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
 
 const configOf = (overrides: JsonObject, cluster: Partial<StatedClusterFacts> = {}): Config => ({
@@ -40,20 +40,20 @@ function viewOf({ overrides, release }: Config): Rendered {
   return view
 }
 
-type Rendered = Pick<DerivedView, 'manifests' | 'effective'>
+type Rendered = Pick<DerivedView, 'manifests' | 'effectiveValues'>
 function render(overrides: JsonObject, release: Config['release']): Rendered {
   const { chart } = version as NonNullable<typeof version>
   const effective = chart.mergeWithDefaults(overrides)
   const result = chart.render({ values: effective, release, kubeVersion: defaultKubeVersion })
-  return { manifests: result.ok ? result.manifests : [], effective }
+  return { manifests: result.ok ? result.manifests : [], effectiveValues: effective }
 }
 
-function planned(config: Config): PlannedInstallation {
-  const installation = modelInstallation(config, viewOf(config))
+function planned(config: Config): InstallationModel {
+  const installation = buildInstallationModel(config, viewOf(config))
   if (!installation) throw new Error('no control plane')
   return installation
 }
-const plan = (overrides: JsonObject, cluster?: Partial<StatedClusterFacts>): PlannedInstallation =>
+const plan = (overrides: JsonObject, cluster?: Partial<StatedClusterFacts>): InstallationModel =>
   planned(configOf(overrides, cluster))
 
 const deployed = (replicas: number, members: number, scheduling: JsonObject = {}): JsonObject => ({
@@ -142,7 +142,7 @@ describe('the installation', () => {
   })
 
   test('is null for values that Helm rejects', () =>
-    expect(modelInstallation(defaultConfig, { manifests: [], effective: {} })).toBeNull())
+    expect(buildInstallationModel(defaultConfig, { manifests: [], effectiveValues: {} })).toBeNull())
 
   test('limits huge numbers', () =>
     expect(buildFailureTable(planned(configOf(deployed(1e5, 3), { nodes: 1e9, zones: 1e9 })))).not.toEqual(
@@ -217,7 +217,7 @@ test('the verdict says if pods cannot be scheduled', () => {
 test('with private nodes, the host affects neither DNS nor running pods', () =>
   expect(
     describeFailureEffects(plan({ privateNodes: { enabled: true } }, { nodes: 3 }), null).map(
-      ({ about }) => about,
+      ({ subject }) => subject,
     ),
   ).toEqual(['api', 'sync']))
 
@@ -299,7 +299,10 @@ describe('as measured', () => {
     ['volumes of a zone stay there', members(3), { nodes: 4, zones: 3 }, 'zone', 'as placed'],
   ] as const)('after an upgrade of all nodes, %s', (_, overrides, cluster, by, survives) => {
     const installation = plan(overrides, cluster)
-    const { pods } = drainAllNodes(installation.nodes, placePods(installation.nodes, installation.workloads))
+    const { pods } = simulateUpgradeOfAllNodes(
+      installation.nodes,
+      placePods(installation.nodes, installation.workloads),
+    )
     expect(judgeApiSurvival(by, installation, pods)).toBe(survives)
   })
 
@@ -332,7 +335,7 @@ describe('as measured', () => {
     const overrides = members(5, { scheduling: spread({}) })
     expect(judgeApiSurvival('node', plan(overrides, { nodes: 3 }))).toBe('as placed')
     const config = configOf(overrides, { nodes: 3 })
-    const known = modelInstallation(config, viewOf(config), { tainted: 1 })
+    const known = buildInstallationModel(config, viewOf(config), { taintedNodeCount: 1 })
     expect(known && predictFailureOutcome(known, { nodes: [] }).pending).toHaveLength(2)
   })
 
@@ -350,8 +353,8 @@ describe('as measured', () => {
     const cluster = { nodes: 6, zones: 3 }
     expect(judgeApiSurvival('zone', plan(members(3, { scheduling: spread({}) }), cluster))).toBe('no')
     const config = configOf(members(3), cluster)
-    const patch = buildSpreadRulePatch('node', planned(config), config, viewOf(config).effective)
-    expect(judgeApiSurvival('zone', planned(apply(config, patch)))).toBe('as placed')
+    const patch = buildSpreadConstraintPatch('node', planned(config), config, viewOf(config).effectiveValues)
+    expect(judgeApiSurvival('zone', planned(applyPatch(config, patch)))).toBe('as placed')
   })
 })
 
@@ -368,7 +371,7 @@ const setUp = fc.record({
 
 const states = ['works', 'partly', 'down', 'lost']
 /** The worst effect of a node failure on the API. */
-const worstNode = (installation: PlannedInstallation): number =>
+const worstNode = (installation: InstallationModel): number =>
   Math.max(
     ...installation.nodes.map(({ name }) =>
       states.indexOf(predictFailureOutcome(installation, { nodes: [name] }).api.state),
@@ -392,10 +395,10 @@ test('the table has the same answers as a single failure', () =>
   fc.assert(
     fc.property(setUp, ({ overrides, nodes, zones }) => {
       const installation = plan(overrides, { nodes, zones })
-      for (const { covers, answers } of buildFailureTable(installation))
-        for (const failure of covers)
-          expect(describeFailureEffects(installation, failure).map(({ short }) => short)).toEqual(
-            answers.map(({ short }) => short),
+      for (const { equivalentFailures, effects } of buildFailureTable(installation))
+        for (const failure of equivalentFailures)
+          expect(describeFailureEffects(installation, failure).map(({ jsonValue }) => jsonValue)).toEqual(
+            effects.map(({ jsonValue }) => jsonValue),
           )
     }),
     { numRuns: runsOf(30) },
@@ -406,10 +409,13 @@ test('the suggested rule makes survival certain, and all pods can still be sched
     fc.property(setUp, ({ overrides, nodes, zones }) => {
       const config = configOf(overrides, { nodes, zones })
       const installation = planned(config)
-      const by = findDomainWithoutSpreadRule(installation)
+      const by = findUnspreadDomainKind(installation)
       if (!by) return
       const after = planned(
-        apply(config, buildSpreadRulePatch(by, installation, config, viewOf(config).effective)),
+        applyPatch(
+          config,
+          buildSpreadConstraintPatch(by, installation, config, viewOf(config).effectiveValues),
+        ),
       )
       expect(judgeApiSurvival(by, after)).toBe('always')
       expect(placePods(after.nodes, after.workloads).every(({ node }) => node)).toBe(true)

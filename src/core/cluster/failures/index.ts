@@ -2,27 +2,27 @@
  * Public API for failures: what still works when a pod, node, zone, volume or the host API server fails, and
  * where the pods run.
  */
-export { type FailureAnswer, describeFailureEffects } from './answers.ts'
-export { findCrowdedDomain } from './crowd.ts'
+export { type FailureEffectDescription, describeFailureEffects } from './answers.ts'
+export { findCrowdedNodeOrZone } from './crowd.ts'
 export { parseFailureScenario } from './described.ts'
 export { predictFailureOutcome } from './failure.ts'
 export { type Failure, listFailedNodes, listDirectlyFailedPodNames } from './losses.ts'
-export { countPodsNeededForApi } from '../topology/availability.ts'
+export { countPodsNeededToServe } from '../topology/availability.ts'
 export { judgeApiSurvival, isBlockedByTaintedNodes } from './survival.ts'
-export { drainAllNodes } from './node-upgrade.ts'
-export { type FailureRow, buildFailureTable, isSameFailure } from './failure-table.ts'
-export { modelInstallation, type PlannedInstallation } from './installation.ts'
+export { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
+export { type FailureTableRow, buildFailureTable, isSameFailure } from './failure-table.ts'
+export { buildInstallationModel, type InstallationModel } from './installation.ts'
 export {
-  describeMachineFailure,
+  listMachineFailureEffects,
   listMachineFailures,
   summariseMachineResilience,
   formatMachineTitle,
   listMachineRecoverySteps,
 } from './machines.ts'
-export { buildSpreadRulePatch, findDomainWithoutSpreadRule } from './rule-against.ts'
+export { buildSpreadConstraintPatch, findUnspreadDomainKind } from './rule-against.ts'
 export { summariseResilience } from './verdict.ts'
 export { type SchedulableNode, type SimulatedComponent, placePods, type Pod } from './placement.ts'
-export { survivesZone, listVitalWorkloads } from './zone-failure.ts'
+export { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
 export { listRecoverySteps } from './to-do.ts'
 export {
   switchToWorstPlacement,

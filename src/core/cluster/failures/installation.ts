@@ -1,7 +1,7 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { findViewComponents } from '../topology/components.ts'
-import { isInControlPlane } from '../topology/data-location.ts'
-import { paths } from '../topology/paths.ts'
+import { findRenderedClusterWorkloads } from '../topology/components.ts'
+import { isStoreInsideControlPlane } from '../topology/data-location.ts'
+import { valuePaths } from '../topology/paths.ts'
 import { findDisruptionBudget } from '../topology/disruption-budgets.ts'
 import {
   avoidsHostControlPlaneNodes,
@@ -13,7 +13,7 @@ import {
 import { deriveTopology } from '../topology/topology.ts'
 import { findControlPlaneWorkload, getDnsLocation, type Workload } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
-import { recoveryEstimateSeconds } from '../../chart/facts/failure-times.ts'
+import { recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isNodeAffinityTooLarge } from '../needs/label-requirements.ts'
@@ -30,20 +30,20 @@ import { findPersistentVolumeScope } from './volume-scope.ts'
  * A virtual cluster's workloads and the host nodes for them: the known nodes, or as many as the workloads
  * need.
  */
-export interface PlannedInstallation extends InstallationOnHost, HostModel {
+export interface InstallationModel extends InstallationOnHost, HostModel {
   /** The pods of tenants run on private nodes, so a failure in the host cluster does not affect them. */
   readonly hasPrivateNodes: boolean
   /** A node affinity is too large to compare with the nodes, so pods are placed as if they had none. */
-  readonly ignoresNodeAffinity: boolean
+  readonly hasOversizedNodeAffinity: boolean
 }
 
 interface ModelOptions {
   /** Nodes without pods are otherwise left out for speed. */
-  readonly allNodes?: boolean
+  readonly shouldIncludeEmptyNodes?: boolean
   /**
    * The number of additional nodes whose taints keep the pods of the virtual cluster off; null if unknown.
    */
-  readonly tainted?: number | null
+  readonly taintedNodeCount?: number | null
 }
 
 /** What is needed to model each of the workloads. */
@@ -70,39 +70,52 @@ interface RenderedWorkloads {
  * Builds the model from the rendered workloads, the effective values and what is known about the host
  * cluster. Returns null if no control plane is rendered.
  */
-export function modelInstallation(
+export function buildInstallationModel(
   { chart, cluster, host }: Pick<Config, 'chart' | 'cluster'> & Partial<Pick<Config, 'host'>>,
-  { manifests, effective }: { readonly manifests: readonly Manifest[]; readonly effective: JsonObject },
+  {
+    manifests,
+    effectiveValues,
+  }: { readonly manifests: readonly Manifest[]; readonly effectiveValues: JsonObject },
   options: ModelOptions = {},
-): PlannedInstallation | null {
+): InstallationModel | null {
   if (!findControlPlaneWorkload(manifests)) return null
-  const { store } = deriveTopology(effective, chart)
-  const dnsLocation = getDnsLocation(effective)
-  const components = findViewComponents(chart, { effective, manifests })
+  const { store } = deriveTopology(effectiveValues, chart)
+  const dnsLocation = getDnsLocation(effectiveValues)
+  const components = findRenderedClusterWorkloads(chart, { effectiveValues, manifests })
   const { controlPlane, etcd } = components
   const coredns = dnsLocation === 'pods' ? components.coredns : null
   const presentWorkloads = [controlPlane, etcd, coredns].filter((workload) => workload !== null)
 
   const hostKnowledge = { cluster, host: host ?? null }
-  const hostModel = modelHostCluster(hostKnowledge, presentWorkloads, options.allNodes ?? false)
-  const context = { hostKnowledge, hostModel, manifests, store, taintedNodeCount: options.tainted ?? null }
+  const hostModel = modelHostCluster(
+    hostKnowledge,
+    presentWorkloads,
+    options.shouldIncludeEmptyNodes ?? false,
+  )
+  const context = {
+    hostKnowledge,
+    hostModel,
+    manifests,
+    store,
+    taintedNodeCount: options.taintedNodeCount ?? null,
+  }
   return {
     ...hostModel,
     kubeMinor: parseMinorNumber(cluster.kubeVersion ?? defaultKubeVersion) ?? 0,
     store,
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     dns: dnsLocation,
-    lease: readLeaseSettings(effective),
-    hasPrivateNodes: read.isTrue(effective, ['privateNodes', 'enabled']),
-    ignoresNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
+    lease: readLeaseSettings(effectiveValues),
+    hasPrivateNodes: read.isTrue(effectiveValues, ['privateNodes', 'enabled']),
+    hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }
 }
 
 /** Reads the timing of the leader election among the replicas of the control plane. */
 export function readLeaseSettings(effective: JsonObject): InstallationOnHost['lease'] {
   return {
-    duration: read.number(effective, paths.leaseDuration) ?? 0,
-    retry: read.number(effective, paths.retryPeriod) ?? 0,
+    duration: read.number(effective, valuePaths.leaseDuration) ?? 0,
+    retry: read.number(effective, valuePaths.retryPeriod) ?? 0,
   }
 }
 
@@ -140,7 +153,7 @@ function modelWorkload(
     isStateful: workload.kind === 'StatefulSet',
     persistentVolumeScope: findPersistentVolumeScope(workload, hostKnowledge),
     tolerationSeconds: readUnreachableTolerationSeconds(workload),
-    startSeconds: recoveryEstimateSeconds.start[component],
+    startSeconds: recoverySecondsRanges.start[component],
     placementRules: areTaintedNodesCertain ? placementRules.map(accountForTaintedNodes) : placementRules,
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
@@ -155,7 +168,7 @@ function modelWorkload(
 
 function isDataStoredInComponent(component: SimulatedComponent, store: InstallationOnHost['store']): boolean {
   if (component === 'etcd') return store === 'deployed-etcd'
-  return component === 'controlPlane' && isInControlPlane(store)
+  return component === 'controlPlane' && isStoreInsideControlPlane(store)
 }
 
 /**

@@ -1,13 +1,13 @@
 import type { Store } from '../topology/topology.ts'
 import {
-  podGcSeconds,
-  forcedDetachSeconds,
-  recoveryEstimateSeconds,
-  type Lease,
-  getNodeDetectionSeconds,
+  podCleanupSecondsRange,
+  forcedDetachSecondsRange,
+  recoverySecondsRanges,
+  type LeaseTiming,
+  getNodeDetectionSecondsRange,
   type SecondsRange,
 } from '../../chart/facts/failure-times.ts'
-import { type Evictions, predictEvictions } from './evictions.ts'
+import { type EvictionForecast, predictEvictions } from './evictions.ts'
 import { simulateNodeDrain, type BlockedEviction, findReplacementNodes } from './moves.ts'
 import {
   hasNode,
@@ -32,7 +32,7 @@ export interface InstallationOnHost {
   readonly workloads: readonly SimulatedWorkload[]
   /** Where DNS runs: in its own pods, or in the control plane. With `none`, we know of no DNS server. */
   readonly dns: 'pods' | 'embedded' | 'none'
-  readonly lease: Lease
+  readonly lease: LeaseTiming
 }
 
 /** What fails. The one key of the object tells the kind of failure. */
@@ -111,7 +111,7 @@ export interface FailureContext {
   readonly failure: Failure
   readonly pods: readonly Pod[]
   readonly failedNodeNames: ReadonlySet<string>
-  readonly evictions: Evictions
+  readonly evictions: EvictionForecast
   /** The pods that stop running. In a drain, this excludes those whose eviction is blocked. */
   readonly failedPodNames: readonly string[]
   readonly blockedEvictions: readonly BlockedEviction[]
@@ -205,7 +205,7 @@ const hasExclusiveVolume = ({ persistentVolumeScope }: SimulatedWorkload): boole
 
 function predictDrainRecovery({ name, workload }: Pod, { canBeRescheduled }: FailureContext): Recovery {
   if (!canBeRescheduled.byItself(name)) return { until: 'node' }
-  const volumeDelays = hasExclusiveVolume(workload) ? [recoveryEstimateSeconds.attach] : []
+  const volumeDelays = hasExclusiveVolume(workload) ? [recoverySecondsRanges.attach] : []
   return buildRecoveryAfterDelays(workload.startSeconds, ...volumeDelays)
 }
 
@@ -214,11 +214,16 @@ function predictRemovedNodeRecovery(
   { installation, canBeRescheduled }: FailureContext,
 ): Recovery {
   if (!canBeRescheduled.afterDeletion(name)) return { until: 'node' }
-  const detectionSeconds = getNodeDetectionSeconds(installation.kubeMinor)
+  const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
   const volumeDelays = hasExclusiveVolume(workload)
-    ? [forcedDetachSeconds, recoveryEstimateSeconds.attach]
+    ? [forcedDetachSecondsRange, recoverySecondsRanges.attach]
     : []
-  return buildRecoveryAfterDelays(detectionSeconds, podGcSeconds, ...volumeDelays, workload.startSeconds)
+  return buildRecoveryAfterDelays(
+    detectionSeconds,
+    podCleanupSecondsRange,
+    ...volumeDelays,
+    workload.startSeconds,
+  )
 }
 
 /**
@@ -230,7 +235,7 @@ function predictSilentNodeRecovery(
 ): Recovery {
   const { isStateful, tolerationSeconds, startSeconds } = workload
   if (!isStateful) {
-    const areEvictionsSuspended = evictions.frozenZones.has(node.zone)
+    const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
     const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
     if (isNeverEvicted) return { until: 'node' }
     // The old pod keeps an exclusive volume attached until someone acts.

@@ -1,19 +1,19 @@
 import { t } from '../../../i18n/index.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import type { Machine, MachinePlan } from '../assumptions/machines.ts'
-import type { FailureAnswer } from './answers.ts'
-import type { ToDo } from './after-drain.ts'
+import type { FailureEffectDescription } from './answers.ts'
+import type { FailureRecoveryStep } from './after-drain.ts'
 
 // Describes what happens when machines fail in a virtual cluster without a host cluster: Standalone (Linux
 // machines) or the Docker driver (containers). This is inferred from how etcd and Kubernetes behave. Nothing
 // here was measured on machines.
 
 /** How failed machines affect the API or the workloads. */
-type MachineFailureEffect = Pick<FailureAnswer, 'title' | 'tone' | 'text'>
+type MachineFailureEffect = Pick<FailureEffectDescription, 'title' | 'tone' | 'text'>
 
 interface MachineFailure {
   readonly title: string
-  readonly off: readonly string[]
+  readonly failedMachineNames: readonly string[]
 }
 
 /** Returns `Machine 2` for Standalone, and the name of the container's node for Docker. */
@@ -22,7 +22,7 @@ export function formatMachineTitle({ deploymentMode }: MachinePlan, { name }: Ma
 }
 
 /** Describes what happens to the API and to the workloads without these machines. */
-export function describeMachineFailure(
+export function listMachineFailureEffects(
   plan: MachinePlan,
   failedMachineNames: readonly string[],
 ): readonly MachineFailureEffect[] {
@@ -95,11 +95,17 @@ export function listMachineFailures({
   const namesControlPlaneFirst = machines.map(({ name }) => name)
   const firstTitle =
     deploymentMode === 'docker' ? t`The control-plane container` : t`One control-plane machine`
-  const failures: MachineFailure[] = [{ title: firstTitle, off: namesControlPlaneFirst.slice(0, 1) }]
+  const failures: MachineFailure[] = [
+    { title: firstTitle, failedMachineNames: namesControlPlaneFirst.slice(0, 1) },
+  ]
   if (controlPlaneCount > 1)
-    failures.push({ title: t`Two control-plane machines`, off: namesControlPlaneFirst.slice(0, 2) })
+    failures.push({
+      title: t`Two control-plane machines`,
+      failedMachineNames: namesControlPlaneFirst.slice(0, 2),
+    })
   const [firstWorkerName] = namesControlPlaneFirst.slice(controlPlaneCount)
-  if (firstWorkerName !== undefined) failures.push({ title: t`One worker`, off: [firstWorkerName] })
+  if (firstWorkerName !== undefined)
+    failures.push({ title: t`One worker`, failedMachineNames: [firstWorkerName] })
   return failures
 }
 
@@ -107,7 +113,7 @@ export function listMachineFailures({
 export function listMachineRecoverySteps(
   plan: MachinePlan,
   failedMachineNames: readonly string[],
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   if (plan.deploymentMode === 'docker') {
     return [
       {
@@ -123,7 +129,10 @@ export function listMachineRecoverySteps(
   ]
 }
 
-function buildPermanentLossStep(plan: MachinePlan, failedMachineNames: readonly string[]): ToDo {
+function buildPermanentLossStep(
+  plan: MachinePlan,
+  failedMachineNames: readonly string[],
+): FailureRecoveryStep {
   if (!isApiUp(plan, failedMachineNames)) {
     return { text: t`Only if its disk is lost: install on a new machine, and restore a snapshot.` }
   }

@@ -45,7 +45,7 @@ export interface BlockedEviction {
   readonly budget: string
 }
 
-export interface Drain {
+export interface NodeDrainResult {
   /** The placement while the node is drained. Pods without another node stay Pending. */
   readonly pods: readonly Pod[]
   readonly blockedEvictions: readonly BlockedEviction[]
@@ -56,7 +56,7 @@ export function simulateNodeDrain(
   podsBeforeDrain: readonly Pod[],
   drainedNodeName: string,
   nodes: readonly SchedulableNode[],
-): Drain {
+): NodeDrainResult {
   const hostNodes = { nodes, unusableNodeNames: new Set([drainedNodeName]) }
   const blockedEvictions: BlockedEviction[] = []
   let pods = podsBeforeDrain

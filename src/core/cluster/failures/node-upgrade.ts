@@ -16,7 +16,7 @@ type NodeReplacementOrder = 'add-new-node-first' | 'delete-old-node-first'
 const replacementNameSuffix = "'"
 
 /** The state of the host cluster after some or all of its nodes were upgraded. */
-export interface NodeUpgrade {
+export interface NodeUpgradeState {
   readonly nodes: readonly SchedulableNode[]
   readonly pods: readonly Pod[]
   readonly blockedEvictions: readonly BlockedEviction[]
@@ -25,19 +25,19 @@ export interface NodeUpgrade {
 }
 
 /** Drains and upgrades the nodes in their order, and waits each time until all pods run again. */
-export function drainAllNodes(
+export function simulateUpgradeOfAllNodes(
   nodes: readonly SchedulableNode[],
   pods: readonly Pod[],
   strategy: NodeUpgradeStrategy = 'in-place',
-): NodeUpgrade {
-  let state: NodeUpgrade = { nodes, pods, blockedEvictions: [], drains: [] }
+): NodeUpgradeState {
+  let state: NodeUpgradeState = { nodes, pods, blockedEvictions: [], drains: [] }
   for (const node of nodes) {
     state = strategy === 'in-place' ? upgradeNodeInPlace(state, node) : replaceNode(state, node, strategy)
   }
   return state
 }
 
-function upgradeNodeInPlace(state: NodeUpgrade, node: SchedulableNode): NodeUpgrade {
+function upgradeNodeInPlace(state: NodeUpgradeState, node: SchedulableNode): NodeUpgradeState {
   const drainedPods = listPodsOnNode(state, node)
   if (drainedPods.length === 0) return state
   const stateAfterDrain = drainNode(state, node, state.nodes)
@@ -45,7 +45,11 @@ function upgradeNodeInPlace(state: NodeUpgrade, node: SchedulableNode): NodeUpgr
   return { ...stateAfterDrain, pods: schedulePendingPods(stateAfterDrain.pods, drainedPods, state.nodes) }
 }
 
-function replaceNode(state: NodeUpgrade, oldNode: SchedulableNode, order: NodeReplacementOrder): NodeUpgrade {
+function replaceNode(
+  state: NodeUpgradeState,
+  oldNode: SchedulableNode,
+  order: NodeReplacementOrder,
+): NodeUpgradeState {
   const newNode = { ...oldNode, name: oldNode.name + replacementNameSuffix }
   const otherNodes = state.nodes.filter((node) => node !== oldNode)
   const drainedPods = listPodsOnNode(state, oldNode)
@@ -64,16 +68,16 @@ function replaceNode(state: NodeUpgrade, oldNode: SchedulableNode, order: NodeRe
   return { ...stateAfterDrain, nodes, pods: schedulePendingPods(pods, drainedPods, nodes) }
 }
 
-function listPodsOnNode({ pods }: NodeUpgrade, { name }: SchedulableNode): readonly Pod[] {
+function listPodsOnNode({ pods }: NodeUpgradeState, { name }: SchedulableNode): readonly Pod[] {
   return pods.filter(({ node }) => node?.name === name)
 }
 
 /** Moves the pods off a node, and records the drain. */
 function drainNode(
-  state: NodeUpgrade,
+  state: NodeUpgradeState,
   { name }: SchedulableNode,
   nodesDuringDrain: readonly SchedulableNode[],
-): NodeUpgrade {
+): NodeUpgradeState {
   const { pods, blockedEvictions } = simulateNodeDrain(state.pods, name, nodesDuringDrain)
   return {
     nodes: state.nodes,

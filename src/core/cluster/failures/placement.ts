@@ -1,4 +1,4 @@
-import type { PodBudget } from '../topology/disruption-budgets.ts'
+import type { DisruptionBudgetSummary } from '../topology/disruption-budgets.ts'
 import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
@@ -48,7 +48,7 @@ export interface SimulatedWorkload {
    */
   readonly canSpreadCountTaintedNodes: boolean
   /** Limits evictions during a drain. */
-  readonly disruptionBudget: PodBudget | null
+  readonly disruptionBudget: DisruptionBudgetSummary | null
   /** Makes `placePods` put its pods as close together as the required rules allow. */
   readonly usesWorstPlacement?: boolean
 }

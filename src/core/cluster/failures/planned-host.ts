@@ -1,5 +1,9 @@
 import type { Config } from '../../config.ts'
-import { hasNodesOnDemand, summariseHostCluster, listRealHostNodes } from '../host/host-cluster.ts'
+import {
+  hasAutomaticNodeProvisioning,
+  summariseHostCluster,
+  listUsableNodesIfCountsMatch,
+} from '../host/host-cluster.ts'
 import { findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
 import { findPinnedNodeName, readPlacementRules } from '../topology/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
@@ -46,7 +50,7 @@ export function modelHostCluster(
   // This is the real replica count, not limited by `maxPods`.
   const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
   // A host that adds nodes on demand grows until each replica has its own.
-  const minNodeCount = hasNodesOnDemand(hostKnowledge.host) ? maxReplicas : 0
+  const minNodeCount = hasAutomaticNodeProvisioning(hostKnowledge.host) ? maxReplicas : 0
   const realNodes = listRealNodesForWorkloads(hostKnowledge, workloads)
   if (realNodes && realNodes.length >= minNodeCount) return modelRealNodes(realNodes)
 
@@ -111,7 +115,7 @@ function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly Sc
   const realCounts = host && summariseHostCluster(host)
   if (!realCounts) return null
   const statedCounts = { nodes: cluster.nodes ?? realCounts.nodes, zones: cluster.zones ?? realCounts.zones }
-  return listRealHostNodes(statedCounts, host)
+  return listUsableNodesIfCountsMatch(statedCounts, host)
 }
 
 /**
@@ -123,7 +127,7 @@ function listFittingNodeNames(
   workload: Workload,
 ): readonly string[] | null {
   const areRealNodesKnown = listNodesForOrdinaryPods({ cluster, host }) !== null
-  if (!host || !areRealNodesKnown || hasNodesOnDemand(host)) return null
+  if (!host || !areRealNodesKnown || hasAutomaticNodeProvisioning(host)) return null
   return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
 }
 

@@ -1,5 +1,5 @@
 import { affinityListKeys } from '../topology/anti-affinity.ts'
-import { paths } from '../topology/paths.ts'
+import { valuePaths } from '../topology/paths.ts'
 import {
   avoidsHostControlPlaneNodes,
   controlPlaneNodeLabel,
@@ -9,9 +9,9 @@ import { matchesLabelSelector } from '../topology/selector.ts'
 import type { Config, Edit, ConfigPatch } from '../../config.ts'
 import { type Json, type JsonObject, type Path, isObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import type { PlannedInstallation } from './installation.ts'
+import type { InstallationModel } from './installation.ts'
 import type { SimulatedWorkload } from './placement.ts'
-import { isKeptApart, isZoneSpreadLeftToChance, judgeApiSurvival } from './survival.ts'
+import { areEnoughPodsCertainToSurvive, isZoneSpreadLeftToChance, judgeApiSurvival } from './survival.ts'
 
 // Finds out whether nothing makes the pods of a virtual cluster spread over nodes or zones, and builds the
 // patch that adds a topology spread constraint.
@@ -33,8 +33,11 @@ interface WorkloadConstraints {
 const topologyKeys = { node: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' } as const
 
 const settingsByComponent: Partial<Readonly<Record<SimulatedWorkload['component'], ComponentSettings>>> = {
-  controlPlane: { schedulingPath: [...paths.controlPlaneStatefulSet, 'scheduling'], appLabel: 'vcluster' },
-  etcd: { schedulingPath: [...paths.etcdStatefulSet, 'scheduling'], appLabel: 'vcluster-etcd' },
+  controlPlane: {
+    schedulingPath: [...valuePaths.controlPlaneStatefulSet, 'scheduling'],
+    appLabel: 'vcluster',
+  },
+  etcd: { schedulingPath: [...valuePaths.etcdStatefulSet, 'scheduling'], appLabel: 'vcluster-etcd' },
 }
 
 const strictSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
@@ -45,7 +48,7 @@ const softSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }
  * spread constraint would help. Returns null if survival is already certain, or if the API would not survive
  * even as the pods are placed now.
  */
-export function findDomainWithoutSpreadRule(installation: PlannedInstallation): FailureDomainKind | null {
+export function findUnspreadDomainKind(installation: InstallationModel): FailureDomainKind | null {
   const { zones, nodes, workloads } = installation
   const nodeSurvival = judgeApiSurvival('node', installation)
   if (nodeSurvival === 'no') return null
@@ -66,16 +69,16 @@ export function findDomainWithoutSpreadRule(installation: PlannedInstallation): 
  * one. Unlike anti-affinity, a spread constraint allows more pods than nodes or zones. Its drawback is that
  * the pods of a failed node or zone may stay Pending.
  */
-export function buildSpreadRulePatch(
+export function buildSpreadConstraintPatch(
   domainKind: FailureDomainKind,
-  { workloads, nodes, zones }: PlannedInstallation,
+  { workloads, nodes, zones }: InstallationModel,
   { release }: Pick<Config, 'release'>,
   effective: JsonObject,
 ): ConfigPatch {
   const edits: Edit[] = []
   for (const workload of workloads) {
     const settings = settingsByComponent[workload.component]
-    if (!settings || isKeptApart(workload, domainKind, nodes)) continue
+    if (!settings || areEnoughPodsCertainToSurvive(workload, domainKind, nodes)) continue
     const path = [...settings.schedulingPath, 'topologySpreadConstraints']
     const podLabels = { app: settings.appLabel, release: release.name }
     const existing = { constraints: read.list(effective, path), podLabels }

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest'
-import type { StatedClusterFacts, Config } from '../../config.ts'
-import { apply } from '../../apply.ts'
-import { defaultConfig } from '../../config.ts'
-import { buildZonalExampleNodes } from '../../checks/rules/host-cluster/host-nodes.ts'
+import { type StatedClusterFacts, type Config, defaultConfig } from '../../config.ts'
+import { applyPatch } from '../../apply.ts'
+import { buildExampleNodePerZone } from '../../checks/rules/host-cluster/host-nodes.ts'
 import { derive, buildExampleConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { planToAddNodes } from '../assumptions/node-plan.ts'
 import { setAtPath } from '../../text/values/tree.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
 
 const apart = (app: string): JsonObject => ({
@@ -32,7 +31,7 @@ const highlyAvailable = (replicas = 3): JsonObject => ({
   },
 })
 const on = (overrides: JsonObject, cluster: Partial<StatedClusterFacts>): Config =>
-  apply(defaultConfig, { chart: '0.36', overrides, cluster })
+  applyPatch(defaultConfig, { chart: '0.36', overrides, cluster })
 const shortage = (config: Config) => derive(config, version).nodeShortage
 
 test.each<[string, Config, object | null]>([
@@ -75,7 +74,7 @@ test('more nodes do not help if the nodes have no zone labels', () => {
 })
 
 test('real nodes that a selector rules out do not count', () => {
-  const nodes = buildZonalExampleNodes('a', 'b', 'c').map((node) =>
+  const nodes = buildExampleNodePerZone('a', 'b', 'c').map((node) =>
     node.zone === 'c' ? { ...node, arch: 'amd64' } : node,
   )
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
@@ -93,6 +92,6 @@ test('real nodes that a selector rules out do not count', () => {
 
 test('a node that will be added counts', () => {
   const config = on(highlyAvailable(), { nodes: 2 })
-  const view = derive(apply(config, planToAddNodes(config, 2, 3)), version)
+  const view = derive(applyPatch(config, planToAddNodes(config, 2, 3)), version)
   expect(view.nodeShortage).toBeNull()
 })

@@ -3,22 +3,22 @@ import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
-import { modelInstallation, type PlannedInstallation } from './installation.ts'
+import { buildInstallationModel, type InstallationModel } from './installation.ts'
 import { type Pod, type SimulatedComponent, placePods } from './placement.ts'
 import { canApiSurviveFailure } from './survival.ts'
 
 // Finds the pods of a virtual cluster that will stay Pending, because no node of the host cluster can run
 // them.
 
-export interface Shortage {
-  readonly pods: readonly { readonly name: string; readonly component: SimulatedComponent }[]
-  readonly nodes: number
+export interface NodeShortage {
+  readonly pendingPods: readonly { readonly name: string; readonly component: SimulatedComponent }[]
+  readonly existingNodeCount: number
   /** The number of nodes with which all pods run; null if more nodes alone do not help. */
-  readonly needed: number | null
+  readonly neededNodeCount: number | null
   /** Whether the API starts without the Pending pods. */
-  readonly starts: boolean
+  readonly canApiStart: boolean
   /** Whether the API, without the Pending pods, survives the failure of a node. */
-  readonly survives: boolean
+  readonly canApiSurviveNodeFailure: boolean
   /** Whether the user has decided to install anyway, and to leave the pods Pending until more nodes join. */
   readonly isAccepted: boolean
 }
@@ -27,12 +27,12 @@ type ShortageConfig = Pick<Config, 'chart' | 'cluster' | 'host' | 'confirmedChec
 
 interface RenderedChart {
   readonly manifests: readonly Manifest[]
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
 }
 
 /** Simulates the scheduling of the pods on the nodes of the host cluster. Returns null if all pods run. */
-export function findNodeShortage(config: ShortageConfig, renderedChart: RenderedChart): Shortage | null {
-  const installation = modelInstallation(config, renderedChart)
+export function findNodeShortage(config: ShortageConfig, renderedChart: RenderedChart): NodeShortage | null {
+  const installation = buildInstallationModel(config, renderedChart)
   if (!installation) return null
   const pods = placePods(installation.nodes, installation.workloads)
   const pendingPods = pods.filter(({ node }) => !node)
@@ -47,11 +47,11 @@ export function findNodeShortage(config: ShortageConfig, renderedChart: Rendered
   const canApiStart = isApiUpWithoutFailure(installation, pods)
   const canBeAccepted = canApiStart && doMoreNodesHelp
   return {
-    pods: pendingPods.map(({ name, workload }) => ({ name, component: workload.component })),
-    nodes: existingNodeCount,
-    needed: doMoreNodesHelp ? maxReplicaCount : null,
-    starts: canApiStart,
-    survives: canApiSurviveFailure('node', installation, pods),
+    pendingPods: pendingPods.map(({ name, workload }) => ({ name, component: workload.component })),
+    existingNodeCount,
+    neededNodeCount: doMoreNodesHelp ? maxReplicaCount : null,
+    canApiStart,
+    canApiSurviveNodeFailure: canApiSurviveFailure('node', installation, pods),
     isAccepted: canBeAccepted && hasUserAcceptedShortage(config, existingNodeCount, maxReplicaCount),
   }
 }
@@ -59,13 +59,13 @@ export function findNodeShortage(config: ShortageConfig, renderedChart: Rendered
 /** Simulates the scheduling again, on a host cluster with this many nodes. */
 function canAllPodsRun(nodeCount: number, config: ShortageConfig, renderedChart: RenderedChart): boolean {
   const configWithMoreNodes = { ...config, cluster: { ...config.cluster, nodes: nodeCount } }
-  const installation = modelInstallation(configWithMoreNodes, renderedChart)
+  const installation = buildInstallationModel(configWithMoreNodes, renderedChart)
   if (!installation) return false
   return placePods(installation.nodes, installation.workloads).every(({ node }) => node !== null)
 }
 
 /** The state of the API in normal operation is the outcome of a failure in which no node fails. */
-function isApiUpWithoutFailure(installation: PlannedInstallation, pods: readonly Pod[]): boolean {
+function isApiUpWithoutFailure(installation: InstallationModel, pods: readonly Pod[]): boolean {
   const { api } = predictFailureOutcome(installation, { nodes: [] }, pods)
   return api.state !== 'down'
 }

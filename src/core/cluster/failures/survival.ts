@@ -10,7 +10,7 @@ import {
   countNodesPerZone,
   getFailureDomainName,
 } from './placement.ts'
-import { countPodsNeededForApi } from '../topology/availability.ts'
+import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Judges whether the API of a virtual cluster survives the failure of a node or zone of the host cluster, and
 // whether that is certain. A placement rule is a pod anti-affinity or a topology spread constraint.
@@ -41,7 +41,9 @@ export function judgeApiSurvival(
     domainKind === 'zone' && apiWorkloads.some((workload) => isZoneSpreadLeftToChance(workload, nodes))
   if (canPodsCrowdInOneZone) return 'no'
 
-  const isEnsuredByPlacementRules = apiWorkloads.every((workload) => isKeptApart(workload, domainKind, nodes))
+  const isEnsuredByPlacementRules = apiWorkloads.every((workload) =>
+    areEnoughPodsCertainToSurvive(workload, domainKind, nodes),
+  )
   const areAllPodsScheduled = apiPods.every(({ node }) => node !== null)
   return isEnsuredByPlacementRules && areAllPodsScheduled ? 'always' : 'as placed'
 }
@@ -108,21 +110,21 @@ export function isZoneSpreadLeftToChance(
   const capacityOfLargestZone = Math.max(...nodeCountsOfZones) * maxPodsPerNode
   const limitOfPlacementRules = countMaxPodsPerDomain(workload, 'zone', nodes)
   const maxPodsInOneZone = Math.min(replicaCount, capacityOfLargestZone, limitOfPlacementRules)
-  return replicaCount - maxPodsInOneZone < countPodsNeededForApi(workload)
+  return replicaCount - maxPodsInOneZone < countPodsNeededToServe(workload)
 }
 
 /**
  * Checks whether the required placement rules always leave enough pods of a workload when one node or zone
  * fails.
  */
-export function isKeptApart(
+export function areEnoughPodsCertainToSurvive(
   workload: SimulatedWorkload,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): boolean {
   const placementRules = listUpgradeProofRules(workload, domainKind, nodes)
   const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
-  const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededForApi(workload)
+  const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededToServe(workload)
   return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
 }
 

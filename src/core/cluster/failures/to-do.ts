@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { formatInlineCommand } from '../../text/shell/command.ts'
 import type { Release } from '../../config.ts'
-import { listDrainSteps, listNodeUpgradeSteps, type ToDo } from './after-drain.ts'
+import { listDrainSteps, listNodeUpgradeSteps, type FailureRecoveryStep } from './after-drain.ts'
 import { mayHangOnEtcd } from './answers.ts'
 import { predictEvictions } from './evictions.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { type Failure, listFailedNodes } from './losses.ts'
-import type { PlannedInstallation } from './installation.ts'
+import type { InstallationModel } from './installation.ts'
 import { formatSecondsRange } from './outage-duration.ts'
 import { placePods, type SimulatedWorkload } from './placement.ts'
 
@@ -34,10 +34,10 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExec
  * and namespace of the release only if the user has stated them. Otherwise, the commands show placeholders.
  */
 export function listRecoverySteps(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure,
   { name = 'NAME', namespace = 'NAMESPACE' }: Partial<Release>,
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   // The only key of a failure tells what fails.
   if ('host' in failure) return [{ text: t`Wait until the host API server responds again.` }]
   if ('store' in failure) {
@@ -57,11 +57,11 @@ export function listRecoverySteps(
  * (`restart`).
  */
 function listNodeOrPodFailureSteps(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure,
   namespace: string,
-): readonly ToDo[] {
-  const steps: ToDo[] = []
+): readonly FailureRecoveryStep[] {
+  const steps: FailureRecoveryStep[] = []
   const stuckPods = listStuckPods(installation, failure)
   // Tenant pods with a volume stay on an unreachable node, even if the control plane recovers automatically.
   const hasUnreachableNodes = 'nodes' in failure && failure.nodes.length > 0
@@ -77,7 +77,7 @@ function listNodeOrPodFailureSteps(
  * Builds the step for a leader that hangs on etcd. With vCluster 0.36.1, syncing resumed after 84 seconds.
  * The out-of-service taint did not help.
  */
-function buildReplaceLeaderStep(namespace: string): ToDo {
+function buildReplaceLeaderStep(namespace: string): FailureRecoveryStep {
   return {
     text: t`If no new pods start after 3 minutes, delete the leading control-plane pod, even if it is Ready. With several replicas, HOLDER starts with its name:`,
     command: formatInlineCommand('kubectl get', 'leases', ['--namespace', namespace]),
@@ -85,10 +85,10 @@ function buildReplaceLeaderStep(namespace: string): ToDo {
 }
 
 function listLostVolumeSteps(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure,
   release: Pick<Release, 'name' | 'namespace'>,
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   const { api } = predictFailureOutcome(installation, failure)
   if (api.state === 'works')
     return [{ text: t`Repair this member manually: it does not rejoin automatically.` }]
@@ -105,7 +105,7 @@ function listLostVolumeSteps(
 function buildStopControlPlaneStep(
   { isStateful }: SimulatedWorkload,
   { name, namespace }: Pick<Release, 'name' | 'namespace'>,
-): ToDo {
+): FailureRecoveryStep {
   const kind = isStateful ? 'statefulset' : 'deployment'
   return {
     text: t`Stop the control plane before the store starts empty:`,
@@ -119,7 +119,7 @@ function buildStopControlPlaneStep(
 }
 
 /** Pods whose eviction is blocked do not count, because they keep running. */
-function listStuckPods(installation: PlannedInstallation, failure: Failure): readonly StuckPod[] {
+function listStuckPods(installation: InstallationModel, failure: Failure): readonly StuckPod[] {
   const { back: recoveriesByPodName, refused: blockedEvictions } = predictFailureOutcome(
     installation,
     failure,
@@ -139,10 +139,10 @@ function listStuckPods(installation: PlannedInstallation, failure: Failure): rea
 }
 
 function listLostNodeSteps(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failure: Failure,
   stuckPods: readonly StuckPod[],
-): readonly ToDo[] {
+): readonly FailureRecoveryStep[] {
   const failedNodeNames = listFailedNodes(failure)
   const nodeLoss = { failedNodeNames, commonZone: findCommonZone(installation, failedNodeNames) }
   const isApiUp = isApiUpWithoutNodes(installation, failedNodeNames)
@@ -160,7 +160,7 @@ function listLostNodeSteps(
   return isWaitingEnough ? [firstStep] : [firstStep, ...listAbandonNodeSteps(nodeLoss, stuckPods)]
 }
 
-function findCommonZone({ nodes }: PlannedInstallation, nodeNames: readonly string[]): string | null {
+function findCommonZone({ nodes }: InstallationModel, nodeNames: readonly string[]): string | null {
   const zones = new Set(nodes.filter(({ name }) => nodeNames.includes(name)).map(({ zone }) => zone))
   if (zones.size !== 1) return null
   const [onlyZone = null] = zones
@@ -170,28 +170,25 @@ function findCommonZone({ nodes }: PlannedInstallation, nodeNames: readonly stri
 /**
  * Checks whether the failed nodes are all the nodes of one zone. A zone with only one node does not count.
  */
-function isWholeZoneLost({ nodes }: PlannedInstallation, { failedNodeNames, commonZone }: NodeLoss): boolean {
+function isWholeZoneLost({ nodes }: InstallationModel, { failedNodeNames, commonZone }: NodeLoss): boolean {
   if (commonZone === null || failedNodeNames.length <= 1) return false
   const zoneNodes = nodes.filter(({ zone }) => zone === commonZone)
   return zoneNodes.every(({ name }) => failedNodeNames.includes(name))
 }
 
-function isApiUpWithoutNodes(installation: PlannedInstallation, failedNodeNames: readonly string[]): boolean {
+function isApiUpWithoutNodes(installation: InstallationModel, failedNodeNames: readonly string[]): boolean {
   const { api } = predictFailureOutcome(installation, { nodes: failedNodeNames })
   return api.state === 'works' || api.state === 'partly'
 }
 
-function canOneMoreNodeStopApi(
-  installation: PlannedInstallation,
-  failedNodeNames: readonly string[],
-): boolean {
+function canOneMoreNodeStopApi(installation: InstallationModel, failedNodeNames: readonly string[]): boolean {
   const healthyNodes = installation.nodes.filter(({ name }) => !failedNodeNames.includes(name))
   return healthyNodes.some(({ name }) => !isApiUpWithoutNodes(installation, [...failedNodeNames, name]))
 }
 
 /** Returns the sentences that ask the operator to bring several failed nodes back. */
 function adviseOnSeveralNodes(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failedNodeNames: readonly string[],
   { isApiUp }: { readonly isApiUp: boolean },
 ): readonly string[] {
@@ -204,7 +201,7 @@ function adviseOnSeveralNodes(
     installation.kubeMinor,
   )
   const hasHealthyNodes = failedNodeNames.length < installation.nodes.length
-  if (evictionForecast.frozenZones.size > 0 && hasHealthyNodes) {
+  if (evictionForecast.zonesWithoutEvictions.size > 0 && hasHealthyNodes) {
     sentences.push(t`With so many silent nodes, Kubernetes evicts pods from one of them at most.`)
   }
   return sentences
@@ -212,7 +209,7 @@ function adviseOnSeveralNodes(
 
 /** Checks whether the API comes back with one of the failed nodes, whichever it is. */
 function canAnyOneNodeReviveApi(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failedNodeNames: readonly string[],
 ): boolean {
   return failedNodeNames.every((returningNodeName) => {
@@ -223,7 +220,7 @@ function canAnyOneNodeReviveApi(
 
 /** Returns the sentences that ask the operator to bring the only failed node back. */
 function adviseOnOneNode(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   failedNodeNames: readonly string[],
   { isApiUp }: { readonly isApiUp: boolean },
 ): readonly string[] {
@@ -244,7 +241,10 @@ function adviseOnOneNode(
  * Lists the steps for a node that does not come back. The out-of-service taint releases its pods and volumes
  * at once, which damages data if the machine still runs.
  */
-function listAbandonNodeSteps(nodeLoss: NodeLoss, stuckPods: readonly StuckPod[]): readonly ToDo[] {
+function listAbandonNodeSteps(
+  nodeLoss: NodeLoss,
+  stuckPods: readonly StuckPod[],
+): readonly FailureRecoveryStep[] {
   const hasDataOnLocalDisk = stuckPods.some(({ workload }) => workload.persistentVolumeScope === 'node')
   if (hasDataOnLocalDisk) {
     return [
@@ -253,7 +253,7 @@ function listAbandonNodeSteps(nodeLoss: NodeLoss, stuckPods: readonly StuckPod[]
       },
     ]
   }
-  const steps: ToDo[] = []
+  const steps: FailureRecoveryStep[] = []
   if (stuckPods.some(({ workload }) => workload.isPinnedToNode)) {
     steps.push({
       text: t`The values pin pods to this node. They can only move after you change that, and upgrade.`,

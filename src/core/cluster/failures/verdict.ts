@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { FailureDomainKind } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
-import type { PlannedInstallation } from './installation.ts'
-import { drainAllNodes } from './node-upgrade.ts'
+import type { InstallationModel } from './installation.ts'
+import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 import { placePods } from './placement.ts'
 import {
   canApiSurviveFailure,
@@ -16,14 +16,14 @@ import { describeOutageLength } from './outage-duration.ts'
  * Says in one sentence whether the API of a virtual cluster survives the failure of a node or zone, and how
  * certain that is.
  */
-export function summariseResilience(installation: PlannedInstallation): string {
+export function summariseResilience(installation: InstallationModel): string {
   const verdict = describeSurvival(installation)
-  return installation.ignoresNodeAffinity
+  return installation.hasOversizedNodeAffinity
     ? t`${verdict} (node affinity not checked: it is too large)`
     : verdict
 }
 
-function describeSurvival(installation: PlannedInstallation): string {
+function describeSurvival(installation: InstallationModel): string {
   const schedulingProblem = describeUnscheduledPods(installation)
   if (schedulingProblem !== null) return schedulingProblem
   const nodeSurvival = judgeApiSurvival('node', installation)
@@ -34,7 +34,7 @@ function describeSurvival(installation: PlannedInstallation): string {
 }
 
 /** The API is certain to survive the failure of a node, so the sentence adds what happens if a zone fails. */
-function describeCertainSurvival(installation: PlannedInstallation): string {
+function describeCertainSurvival(installation: InstallationModel): string {
   const { nodes, zones, workloads } = installation
   if (zones.length < 2) return t`Survives the failure of any node`
   const zoneSurvival = judgeApiSurvival('zone', installation)
@@ -57,7 +57,7 @@ function describeCertainSurvival(installation: PlannedInstallation): string {
  * The API survives the failure of a node as the pods are placed now, so the sentence says why that is not
  * certain.
  */
-function describeLikelySurvival(installation: PlannedInstallation): string {
+function describeLikelySurvival(installation: InstallationModel): string {
   const { nodes, workloads } = installation
   const canTaintedNodesBlockPods = workloads.some(
     (workload) => workload.component !== 'coredns' && isBlockedByTaintedNodes(workload, nodes),
@@ -74,19 +74,16 @@ function describeLikelySurvival(installation: PlannedInstallation): string {
  * Checks whether the API still survives the failure of a node or zone after all nodes have been drained once.
  * Nothing moves the drained pods back.
  */
-function canSurviveAfterNodeUpgrade(
-  domainKind: FailureDomainKind,
-  installation: PlannedInstallation,
-): boolean {
+function canSurviveAfterNodeUpgrade(domainKind: FailureDomainKind, installation: InstallationModel): boolean {
   const initialPods = placePods(installation.nodes, installation.workloads)
-  const podsAfterUpgrade = drainAllNodes(installation.nodes, initialPods).pods
+  const podsAfterUpgrade = simulateUpgradeOfAllNodes(installation.nodes, initialPods).pods
   return canApiSurviveFailure(domainKind, installation, podsAfterUpgrade)
 }
 
 /**
  * Reports pods that cannot be scheduled, or a control plane with 0 replicas. Returns null if all pods run.
  */
-function describeUnscheduledPods(installation: PlannedInstallation): string | null {
+function describeUnscheduledPods(installation: InstallationModel): string | null {
   const { nodes, workloads } = installation
   const isScaledToZero = workloads.some(
     ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 0,
@@ -101,7 +98,7 @@ function describeUnscheduledPods(installation: PlannedInstallation): string | nu
 }
 
 /** Names the first node whose failure takes the API down, and says for how long. */
-function describeFirstOutage(installation: PlannedInstallation): string {
+function describeFirstOutage(installation: InstallationModel): string {
   const { nodes, workloads } = installation
   const pods = placePods(nodes, workloads)
   for (const { name: nodeName } of nodes) {

@@ -54,7 +54,7 @@ function findClaimTemplateScope(claimTemplate: Json, hostKnowledge: HostKnowledg
   if (isZoneRedundant(requestedClassName, hostKnowledge)) return 'any'
 
   const { platform } = hostKnowledge.cluster
-  const assumedClassName = requestedClassName || getPlatformFacts(platform).defaultClass
+  const assumedClassName = requestedClassName || getPlatformFacts(platform).defaultStorageClass
   const className = findHostStorageClass(requestedClassName, hostKnowledge.host)?.name ?? assumedClassName
   if (!className) return unknownStorageScope
   const storageKind = classifyStorageClass(className, platform)?.kind
@@ -69,7 +69,7 @@ function findDataVolumeScope(workload: Workload, { cluster }: HostKnowledge): Vo
   const dataLocation = findDataLocation(workload)
   if (dataLocation.kind === 'hostPath') {
     // A hostPath does not tie a pod to its node, so a pod that can move may restart without its data.
-    const mustStayOnNode = dataLocation.node !== null || cluster.nodes === 1
+    const mustStayOnNode = dataLocation.pinnedNodeName !== null || cluster.nodes === 1
     return mustStayOnNode ? 'node' : 'none'
   }
   const isExistingClaim = dataLocation.kind === 'claim'

@@ -1,14 +1,14 @@
 import { t } from '../../../i18n/index.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import type { PlannedInstallation } from './installation.ts'
+import type { InstallationModel } from './installation.ts'
 import {
   packPodsOntoNodes,
   type SimulatedWorkload,
   type PodConstraints,
   type SchedulableNode,
 } from './placement.ts'
-import { countPodsNeededForApi } from '../topology/availability.ts'
-import { survivesZone, listVitalWorkloads } from './zone-failure.ts'
+import { countPodsNeededToServe } from '../topology/availability.ts'
+import { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
 
 // Judges how many node failures a virtual cluster survives in the worst placement, in which the scheduler
 // packs its pods as closely as their required anti-affinity and spread constraints allow.
@@ -46,7 +46,7 @@ interface PackedWorkload {
 type Headline = Pick<WorstCaseVerdict, 'tone' | 'title'>
 
 /** Returns a copy of the installation whose pods start in the worst placement when failures are simulated. */
-export const switchToWorstPlacement = (installation: PlannedInstallation): PlannedInstallation => ({
+export const switchToWorstPlacement = (installation: InstallationModel): InstallationModel => ({
   ...installation,
   workloads: installation.workloads.map((workload) => ({ ...workload, usesWorstPlacement: true })),
 })
@@ -55,8 +55,8 @@ export const switchToWorstPlacement = (installation: PlannedInstallation): Plann
  * Judges the worst placement. It only counts pods instead of simulating failures, because the page asks after
  * every edit.
  */
-export function judgeWorstCaseSurvival(installation: PlannedInstallation): WorstCaseVerdict {
-  const apiAndDnsWorkloads = listVitalWorkloads(installation)
+export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCaseVerdict {
+  const apiAndDnsWorkloads = listApiAndDnsWorkloads(installation)
   const packedWorkloads = apiAndDnsWorkloads.map((workload) => ({
     workload,
     packing: packWorkloadTightly(workload, installation.nodes),
@@ -85,7 +85,7 @@ export function judgeWorstCaseSurvival(installation: PlannedInstallation): Worst
 }
 
 function chooseHeadline(
-  installation: PlannedInstallation,
+  installation: InstallationModel,
   packedWorkloads: readonly PackedWorkload[],
   toleratedFailures: number,
 ): Headline {
@@ -106,7 +106,8 @@ function chooseHeadline(
     const areAllPodsRunning = packedWorkloads.every(
       ({ workload, packing }) => packing.runningPodCount === workload.replicaCount,
     )
-    const canLoseZone = installation.zones.length > 1 && areAllPodsRunning && survivesZone(installation)
+    const canLoseZone =
+      installation.zones.length > 1 && areAllPodsRunning && isZoneSurvivalGuaranteed(installation)
     return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
   }
 
@@ -152,7 +153,7 @@ export function packWorkloadTightly(
 ): WorkloadPacking {
   const podNodes = packPodsOntoNodes(workload, nodes)
   const podGroups = groupOrdinalsByNode(podNodes)
-  const neededPodCount = countPodsNeededForApi(workload)
+  const neededPodCount = countPodsNeededToServe(workload)
   const sparePodCount = podNodes.length - neededPodCount
 
   let toleratedFailures = 0

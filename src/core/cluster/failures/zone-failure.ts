@@ -1,5 +1,5 @@
-import { countPodsNeededForApi } from '../topology/availability.ts'
-import type { PlannedInstallation } from './installation.ts'
+import { countPodsNeededToServe } from '../topology/availability.ts'
+import type { InstallationModel } from './installation.ts'
 import type { PlacementRule } from '../topology/placement.ts'
 import type { SimulatedWorkload } from './placement.ts'
 
@@ -10,10 +10,10 @@ import type { SimulatedWorkload } from './placement.ts'
  * Checks whether the quorum, the API and DNS survive a failed zone in every placement of all pods that their
  * rules allow.
  */
-export function survivesZone(installation: PlannedInstallation): boolean {
-  return listVitalWorkloads(installation).every((workload) => {
+export function isZoneSurvivalGuaranteed(installation: InstallationModel): boolean {
+  return listApiAndDnsWorkloads(installation).every((workload) => {
     const survivingPodCount = workload.replicaCount - countMaxPodsInOneZone(workload)
-    return survivingPodCount >= countPodsNeededForApi(workload)
+    return survivingPodCount >= countPodsNeededToServe(workload)
   })
 }
 
@@ -21,10 +21,10 @@ export function survivesZone(installation: PlannedInstallation): boolean {
  * Lists the workloads on the host cluster that the API and DNS need. With private nodes, CoreDNS does not run
  * there.
  */
-export function listVitalWorkloads({
+export function listApiAndDnsWorkloads({
   workloads,
   hasPrivateNodes,
-}: PlannedInstallation): readonly SimulatedWorkload[] {
+}: InstallationModel): readonly SimulatedWorkload[] {
   return workloads.filter(({ component, storesClusterData }) => {
     if (component === 'coredns') return !hasPrivateNodes
     return component === 'controlPlane' || storesClusterData

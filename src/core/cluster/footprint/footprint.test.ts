@@ -4,17 +4,17 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { computeFootprint } from './footprint.ts'
 
 const gibi = 2 ** 30
 const mebi = 2 ** 20
 
 async function of(overrides: JsonObject): Promise<ReturnType<typeof computeFootprint>> {
-  const version = await loadVersion('0.36')
+  const version = await loadChartOfMinor('0.36')
   if (!version) throw new Error('no chart 0.36')
-  const { manifests, effective } = derive({ ...defaultConfig, overrides }, version)
-  return computeFootprint(manifests, effective)
+  const { manifests, effectiveValues } = derive({ ...defaultConfig, overrides }, version)
+  return computeFootprint(manifests, effectiveValues)
 }
 
 const workload = (spec: JsonObject, kind = 'Deployment'): Manifest => ({
@@ -175,7 +175,7 @@ test('objects outside the totals are listed', () => {
   }
   const result = computeFootprint([pods(1, { volumes }), claim, service, workload({}, 'DaemonSet')])
   expect(result).toMatchObject({ storage: gibi, claims: [{ name: 'made', storageClass: 'fast' }] })
-  expect(result.uncounted).toEqual([
+  expect(result.uncountedObjects).toEqual([
     { kind: 'PersistentVolumeClaim', name: 'kept' },
     { kind: 'LoadBalancer', name: 'api' },
     { kind: 'DaemonSet', name: 'own' },
@@ -208,8 +208,8 @@ test('invalid objects give finite numbers', () => {
   fc.assert(
     fc.property(shape.json, (spec) => {
       const object = { kind: 'StatefulSet', metadata: { name: 'x' }, spec }
-      const { pods: count, cpu, storage, nodes } = computeFootprint([{ source: 'x', object }])
-      expect([count, cpu, storage, nodes].every(Number.isFinite)).toBe(true)
+      const { pods: count, cpu, storage, requiredNodeCount } = computeFootprint([{ source: 'x', object }])
+      expect([count, cpu, storage, requiredNodeCount].every(Number.isFinite)).toBe(true)
     }),
   )
 })

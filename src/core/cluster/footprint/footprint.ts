@@ -1,6 +1,6 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { type ContainerRole, getContainerRole, computeContainerPeak } from '../topology/pod-peak.ts'
-import { buildBackupClaims } from '../topology/host-manifests.ts'
+import { type ContainerRole, getContainerRole, computePeakTotalOfContainers } from '../topology/pod-peak.ts'
+import { listBackupVolumeClaims } from '../topology/host-manifests.ts'
 import {
   findControlPlaneWorkload,
   findCorednsSyncedToHost,
@@ -34,7 +34,7 @@ export interface Footprint extends ResourceTotals, NodeAndZoneCounts {
   readonly workloads: readonly WorkloadFootprint[]
   /** The claims that belong to no workload: those of the user's own manifests, and the one for backups. */
   readonly claims: readonly ClaimFootprint[]
-  readonly uncounted: readonly UncountedObject[]
+  readonly uncountedObjects: readonly UncountedObject[]
 }
 
 /** CPU in cores, memory and ephemeral storage in bytes. */
@@ -60,7 +60,7 @@ interface WorkloadFootprint {
   readonly claims: readonly ClaimFootprint[]
   /** The claims that the pods mount by name. */
   readonly mountedClaimNames: readonly string[]
-  readonly demands: readonly SpreadNeed[]
+  readonly spreadNeeds: readonly SpreadNeed[]
 }
 
 interface PodFootprint {
@@ -115,10 +115,10 @@ export function computeFootprint(manifests: readonly Manifest[], effective: Json
   const workloads = measureWorkloads(objects, effective)
   const claimObjects = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
   const controlPlane = findControlPlaneWorkload(manifests)
-  const backupClaims = controlPlane ? buildBackupClaims(effective, controlPlane.name) : []
+  const backupClaims = controlPlane ? listBackupVolumeClaims(effective, controlPlane.name) : []
   const separateClaims = [...claimObjects, ...backupClaims].map(measureClaim)
   const claimBytesPerWorkload = workloads.map(({ replicas, claims }) => replicas * sumClaimBytes(claims))
-  const spreadNeeds = workloads.flatMap((workload) => workload.demands)
+  const spreadNeeds = workloads.flatMap((workload) => workload.spreadNeeds)
   const hasPods = workloads.some(({ replicas }) => replicas > 0)
   return {
     pods: sum(workloads.map(({ replicas }) => replicas)),
@@ -128,7 +128,10 @@ export function computeFootprint(manifests: readonly Manifest[], effective: Json
     ...countNeededNodesAndZones(spreadNeeds, { hasPods }),
     workloads,
     claims: separateClaims,
-    uncounted: [...listExistingClaims(claimObjects, workloads), ...listUncountedRenderedObjects(objects)],
+    uncountedObjects: [
+      ...listExistingClaims(claimObjects, workloads),
+      ...listUncountedRenderedObjects(objects),
+    ],
   }
 }
 
@@ -163,7 +166,7 @@ function measureWorkload(workload: Workload, origin: WorkloadFootprint['origin']
     pod: measurePod(workload),
     claims: workload.claimTemplates.map(measureClaim),
     mountedClaimNames,
-    demands: listSpreadNeeds(workload),
+    spreadNeeds: listSpreadNeeds(workload),
   }
 }
 
@@ -174,9 +177,9 @@ function measurePod({ initContainers, containers: mainContainers }: PodContainer
     ...mainContainers.map((container) => measureContainer(container, { isInit: false })),
   ]
   const computePodRequest = (resource: ResourceName): number =>
-    computeContainerPeak(containers, ({ requests }) => requests[resource]) ?? 0
+    computePeakTotalOfContainers(containers, ({ requests }) => requests[resource]) ?? 0
   const computePodLimit = (resource: ResourceName): number | null =>
-    computeContainerPeak(containers, ({ limits }) => limits[resource])
+    computePeakTotalOfContainers(containers, ({ limits }) => limits[resource])
   return {
     containers,
     requests: computeForEachResource(computePodRequest),

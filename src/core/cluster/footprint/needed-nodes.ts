@@ -11,17 +11,17 @@ export interface SpreadNeed {
    * With fewer nodes or zones, pods stay Pending if this is true. Otherwise they only run closer together.
    */
   readonly isRequired: boolean
-  readonly by: 'anti-affinity' | 'spread'
+  readonly ruleKind: 'anti-affinity' | 'spread'
   /** The number of nodes or zones. */
   readonly count: number
 }
 
 /** With fewer than the required nodes or zones, pods stay Pending. */
 export interface NodeAndZoneCounts {
-  readonly nodes: number
-  readonly zones: number
+  readonly requiredNodeCount: number
+  readonly requiredZoneCount: number
   /** These counts also satisfy the preferred placement rules, and leave a spare node for drains. */
-  readonly advised: { readonly nodes: number; readonly zones: number }
+  readonly recommendedCounts: { readonly nodes: number; readonly zones: number }
 }
 
 /** A quorum needs 3 zones to survive the failure of one. More replicas share them. */
@@ -40,16 +40,16 @@ export function listSpreadNeeds(workload: Workload): readonly SpreadNeed[] {
 function listNeedsOfRule(rule: PlacementRule, replicaCount: number): readonly SpreadNeed[] {
   const { domainKind: domain, isRequired } = rule
   const isAntiAffinity = rule.kind === 'apart'
-  if (isAntiAffinity) return [{ domain, isRequired, by: 'anti-affinity', count: replicaCount }]
+  if (isAntiAffinity) return [{ domain, isRequired, ruleKind: 'anti-affinity', count: replicaCount }]
 
   // With this many nodes or zones, none has more than maxSkew pods, which even an empty one allows. For 4
   // replicas with maxSkew 2, that is 2.
   const sufficientCount = Math.ceil(replicaCount / rule.skew)
-  const preference: SpreadNeed = { domain, isRequired: false, by: 'spread', count: sufficientCount }
+  const preference: SpreadNeed = { domain, isRequired: false, ruleKind: 'spread', count: sufficientCount }
   if (!isRequired) return [preference]
   // Pods stay Pending only if there are fewer nodes or zones than both `minDomains` and the sufficient count.
   const requiredCount = Math.min(rule.minDomains, sufficientCount)
-  return [preference, { domain, isRequired: true, by: 'spread', count: requiredCount }]
+  return [preference, { domain, isRequired: true, ruleKind: 'spread', count: requiredCount }]
 }
 
 /**
@@ -75,9 +75,9 @@ export function countNeededNodesAndZones(
     : preferredNodeCount
   const usefulZoneCount = Math.min(maxUsefulZoneCount, preferredZoneCount)
   return {
-    nodes: requiredNodeCount,
-    zones: requiredZoneCount,
-    advised: { nodes: recommendedNodeCount, zones: Math.max(requiredZoneCount, usefulZoneCount) },
+    requiredNodeCount,
+    requiredZoneCount,
+    recommendedCounts: { nodes: recommendedNodeCount, zones: Math.max(requiredZoneCount, usefulZoneCount) },
   }
 }
 

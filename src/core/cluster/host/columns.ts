@@ -28,7 +28,7 @@ export const hostColumns = {
 } as const
 
 /** The columns of the command that lists the running virtual clusters. */
-export const runningColumns = {
+export const virtualClusterColumns = {
   KIND: '.kind',
   NAMESPACE: '.metadata.namespace',
   NAME: '.metadata.name',
@@ -51,14 +51,14 @@ export const runningColumns = {
 } as const
 
 /** What follows `kubectl get` in the command that describes the host cluster. */
-export const hostKinds =
+export const hostKindsArgument =
   'nodes,storageclasses,csidrivers,priorityclasses,ingressclasses,runtimeclasses,namespaces,resourcequotas,limitranges'
 
 /** What follows `kubectl get` in the command that lists the running virtual clusters. */
-export const runningKinds = 'statefulsets,deployments,pods,persistentvolumeclaims'
+export const virtualClusterKindsArgument = 'statefulsets,deployments,pods,persistentvolumeclaims'
 
 /** Checks whether a table has all columns of one of the two commands. */
 export const hasColumns = (
   columns: ReadonlySet<string>,
-  commandColumns: typeof hostColumns | typeof runningColumns,
+  commandColumns: typeof hostColumns | typeof virtualClusterColumns,
 ): boolean => Object.keys(commandColumns).every((name) => columns.has(name))

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { hostCommands } from './index.ts'
+import { hostFactCommands } from './index.ts'
 import { execFileSync } from '../../../testing/child-process.setup.ts'
 
-test.each(Object.entries(hostCommands))(
+test.each(Object.entries(hostFactCommands))(
   '%s: a shell passes on exactly the arguments',
   (_, { text, args }) => {
     const script = `kubectl() { printf '%s\\0' "$@"; }\n${text}`
@@ -11,7 +11,7 @@ test.each(Object.entries(hostCommands))(
   },
 )
 
-test.each(Object.values(hostCommands))(
+test.each(Object.values(hostFactCommands))(
   'other shells change nothing in the command either',
   ({ text, args }) => {
     expect(args[0]).toBe('get')

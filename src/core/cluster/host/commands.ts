@@ -1,10 +1,15 @@
 import { shellQuote } from '../../text/shell/command.ts'
-import { hostColumns, hostKinds, runningColumns, runningKinds } from './columns.ts'
+import {
+  hostColumns,
+  hostKindsArgument,
+  virtualClusterColumns,
+  virtualClusterKindsArgument,
+} from './columns.ts'
 
 // The kubectl commands that the user runs so that the wizard can read facts about the host cluster from their
 // output.
 
-export interface ReadingCommand {
+export interface ReadOnlyKubectlCommand {
   readonly program: 'kubectl'
   readonly args: readonly string[]
   /** The command line to copy. It is the same in bash, zsh, fish, PowerShell and cmd. */
@@ -15,16 +20,16 @@ export interface ReadingCommand {
 const plainWordPattern = /^[\w,-]+$/
 
 /** The two commands whose output contains all facts. They read no Secrets. */
-export const hostCommands = {
-  host: buildReadOnlyCommand('get', hostKinds, '-A', '-o', formatColumnsOption(hostColumns)),
-  running: buildReadOnlyCommand(
+export const hostFactCommands = {
+  describeHost: buildReadOnlyCommand('get', hostKindsArgument, '-A', '-o', formatColumnsOption(hostColumns)),
+  listVirtualClusters: buildReadOnlyCommand(
     'get',
-    runningKinds,
+    virtualClusterKindsArgument,
     '-A',
     '-l',
     'app in (vcluster,vcluster-etcd)',
     '-o',
-    formatColumnsOption(runningColumns),
+    formatColumnsOption(virtualClusterColumns),
   ),
 } as const
 
@@ -32,7 +37,10 @@ export const hostCommands = {
  * Adds `--context` to a command. The name of a context can contain any character, so it gets the usual single
  * quotes if it needs quotes.
  */
-export function selectContext({ program, args, text }: ReadingCommand, context: string): ReadingCommand {
+export function addContextOption(
+  { program, args, text }: ReadOnlyKubectlCommand,
+  context: string,
+): ReadOnlyKubectlCommand {
   return {
     program,
     args: [...args, `--context=${context}`],
@@ -40,7 +48,7 @@ export function selectContext({ program, args, text }: ReadingCommand, context: 
   }
 }
 
-function buildReadOnlyCommand(...args: readonly string[]): ReadingCommand {
+function buildReadOnlyCommand(...args: readonly string[]): ReadOnlyKubectlCommand {
   return { program: 'kubectl', args, text: ['kubectl', ...args.map(quoteForAnyShell)].join(' ') }
 }
 

@@ -1,5 +1,5 @@
 import { findPlatform } from './find-platform.ts'
-import type { FoundObject, FoundObjects } from './found-objects.ts'
+import type { ParsedHostObject, ParsedObjectStore } from './found-objects.ts'
 import type { HostFacts, HostNode, HostStorageClass } from './host-facts.ts'
 import type { HostKind } from './kinds.ts'
 import { findVirtualClusters } from './virtual-clusters.ts'
@@ -20,13 +20,13 @@ const kubeletVersionPattern = /^v?1\.(?<minor>\d+)/
  * @param completeKinds the kinds that were listed completely, so that finding no object means that none
  *   exists
  */
-export function concludeFacts(
-  objects: FoundObjects,
+export function buildHostFacts(
+  objects: ParsedObjectStore,
   completeKinds: ReadonlySet<HostKind | 'VirtualCluster'>,
 ): HostFacts {
   const listFacts = <Kind extends HostKind, Fact>(
     kind: Kind,
-    toFact: (object: FoundObject<Kind>) => Fact,
+    toFact: (object: ParsedHostObject<Kind>) => Fact,
   ): readonly Fact[] | null => {
     const wasKindRead = objects.has(kind) || completeKinds.has(kind)
     return wasKindRead ? objects.list(kind).map((object) => toFact(object)) : null
@@ -65,7 +65,7 @@ export function concludeFacts(
   }
 }
 
-function getName({ name }: FoundObject): string {
+function getName({ name }: ParsedHostObject): string {
   return name
 }
 
@@ -73,12 +73,12 @@ function getName({ name }: FoundObject): string {
  * Copies the fields that are stored. The provisioner and the kind of disk become null if the output does not
  * show them.
  */
-function toHostStorageClass(storageClass: FoundObject<'StorageClass'>): HostStorageClass {
+function toHostStorageClass(storageClass: ParsedHostObject<'StorageClass'>): HostStorageClass {
   const { name, isDefault, provisioner = null, disk = null, diskType, binding, expands } = storageClass
   return { name, isDefault, provisioner, disk, diskType, binding, expands }
 }
 
-function toHostNode(node: FoundObject<'Node'>): HostNode {
+function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
   const { name, zone, ready, os, arch, version, machine, cpu, memory } = node
   return {
     name,
@@ -99,13 +99,13 @@ function toHostNode(node: FoundObject<'Node'>): HostNode {
 }
 
 /** Some outputs state this directly. Otherwise the taints tell, if the output shows them. */
-function isCordoned(node: FoundObject<'Node'>): boolean {
+function isCordoned(node: ParsedHostObject<'Node'>): boolean {
   if (node.isCordoned !== undefined) return node.isCordoned
   return (node.taints ?? []).some(({ key }) => key === 'node.kubernetes.io/unschedulable')
 }
 
 /** Some outputs state this directly. Otherwise the taints tell, if the output shows them. */
-function isHostControlPlaneNode(node: FoundObject<'Node'>): boolean {
+function isHostControlPlaneNode(node: ParsedHostObject<'Node'>): boolean {
   if (node.isControlPlane !== undefined) return node.isControlPlane
   return (node.taints ?? []).some(({ key }) => controlPlaneTaintPattern.test(key))
 }
@@ -114,14 +114,14 @@ function isHostControlPlaneNode(node: FoundObject<'Node'>): boolean {
  * Judges whether a node takes ordinary Linux pods, and so can run the control plane of a virtual cluster.
  * Returns null if that depends on taints that the output does not show.
  */
-function judgeWhetherNodeTakesPods(node: FoundObject<'Node'>): boolean | null {
+function judgeWhetherNodeTakesPods(node: ParsedHostObject<'Node'>): boolean | null {
   if (!node.ready || isCordoned(node) || node.os === 'windows') return false
   if (!node.taints) return null
   return node.taints.every(({ effect }) => effect === 'PreferNoSchedule')
 }
 
 /** The control plane of a virtual cluster makes up nodes with 16 CPUs, exactly 32 GiB and no zone. */
-function isFakeNode({ isFake, memory, cpu, zone }: FoundObject<'Node'>): boolean {
+function isFakeNode({ isFake, memory, cpu, zone }: ParsedHostObject<'Node'>): boolean {
   const looksLikeFakeNode = memory === '32Gi' && cpu === '16' && !zone
   return isFake === true || looksLikeFakeNode
 }

@@ -60,7 +60,7 @@ interface WorkloadDetails {
 }
 
 /** The Kubernetes kinds that contain facts, and the releases of `helm list`. */
-export type FoundKind = HostKind | 'Release'
+export type ParsedObjectKind = HostKind | 'Release'
 
 interface ObjectIdentity {
   readonly name: string
@@ -70,19 +70,21 @@ interface ObjectIdentity {
 }
 
 /** The fields of a kind; none for kinds of which only the name matters. */
-type KindDetails<Kind extends FoundKind> = Kind extends keyof DetailsByKind ? DetailsByKind[Kind] : object
+type KindDetails<Kind extends ParsedObjectKind> = Kind extends keyof DetailsByKind
+  ? DetailsByKind[Kind]
+  : object
 
 /**
  * An object in an output, with the fields of its kind. `ParsedHostObject<'Pod'>` is a pod. Without a type
  * argument, it is the union of all kinds, which `kind` tells apart.
  */
-export type FoundObject<Kind extends FoundKind = FoundKind> = Kind extends FoundKind
+export type ParsedHostObject<Kind extends ParsedObjectKind = ParsedObjectKind> = Kind extends ParsedObjectKind
   ? ObjectIdentity & { readonly kind: Kind } & KindDetails<Kind>
   : never
 
 /** Collects the objects of all outputs in a pasted text. */
-export class FoundObjects {
-  readonly #objectsByKind = new Map<FoundKind, Map<string, FoundObject>>()
+export class ParsedObjectStore {
+  readonly #objectsByKind = new Map<ParsedObjectKind, Map<string, ParsedHostObject>>()
   #objectCount = 0
 
   /** The number of distinct objects of all kinds. */
@@ -94,24 +96,24 @@ export class FoundObjects {
    * Adds an object. If an earlier output had the same object, the fields that the new output shows replace
    * the earlier ones, and the other earlier fields stay.
    */
-  add(object: FoundObject): void {
-    const objectsById = this.#objectsByKind.get(object.kind) ?? new Map<string, FoundObject>()
+  add(object: ParsedHostObject): void {
+    const objectsById = this.#objectsByKind.get(object.kind) ?? new Map<string, ParsedHostObject>()
     this.#objectsByKind.set(object.kind, objectsById)
     const id = `${object.namespace}/${object.name}`
     const earlierObject = objectsById.get(id)
     if (!earlierObject) this.#objectCount++
     const shownFields = Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined))
-    objectsById.set(id, { ...earlierObject, ...shownFields } as FoundObject)
+    objectsById.set(id, { ...earlierObject, ...shownFields } as ParsedHostObject)
   }
 
-  has(kind: FoundKind): boolean {
+  has(kind: ParsedObjectKind): boolean {
     return this.#objectsByKind.has(kind)
   }
 
   /** Returns the objects of a kind, sorted by namespace and name. */
-  list<Kind extends FoundKind>(kind: Kind): readonly FoundObject<Kind>[] {
+  list<Kind extends ParsedObjectKind>(kind: Kind): readonly ParsedHostObject<Kind>[] {
     const objects = this.#objectsByKind.get(kind)?.values() ?? []
-    return [...(objects as Iterable<FoundObject<Kind>>)].toSorted(compareNamespacedNames)
+    return [...(objects as Iterable<ParsedHostObject<Kind>>)].toSorted(compareNamespacedNames)
   }
 }
 

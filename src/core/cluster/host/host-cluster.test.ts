@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { summariseHostCluster, readHost } from './index.ts'
+import { summariseHostCluster, parseKubectlOutput } from './index.ts'
 
 const clusterIn = (...lines: readonly string[]) => {
-  const read = readHost(lines.join('\n'))
+  const read = parseKubectlOutput(lines.join('\n'))
   return read.ok && summariseHostCluster(read.facts)
 }
 

@@ -21,7 +21,7 @@ export function listUsableHostNodes({ nodes }: HostFacts): readonly HostNode[] |
  * Lists the name and zone of each usable node. Returns null if no nodes were read, or if the user has stated
  * other numbers of nodes or zones, so that the facts no longer describe the host cluster.
  */
-export function listRealHostNodes(
+export function listUsableNodesIfCountsMatch(
   statedCounts: Pick<StatedClusterFacts, 'nodes' | 'zones'>,
   facts: HostFacts | null | undefined,
 ): readonly { readonly name: string; readonly zone: string | null }[] | null {
@@ -79,7 +79,7 @@ function countZones(nodes: readonly HostNode[], { platform }: HostFacts): number
  * Checks whether the host cluster creates the nodes that Pending pods need, as GKE Autopilot and EKS Auto
  * Mode do.
  */
-export function hasNodesOnDemand(facts: HostFacts | null | undefined): boolean {
+export function hasAutomaticNodeProvisioning(facts: HostFacts | null | undefined): boolean {
   const isGkeAutopilot = facts?.nodes?.some(({ name }) => name.startsWith('gk3-')) === true
   const isEksAutoMode = facts?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true
   return isGkeAutopilot || isEksAutoMode

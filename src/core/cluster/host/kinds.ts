@@ -1,4 +1,4 @@
-import { toSingularKind } from '../../text/tables/kinds.ts'
+import { normalizeObjectKind } from '../../text/tables/kinds.ts'
 
 // The kinds of Kubernetes objects that the wizard reads from the output of kubectl to learn about the host
 // cluster.
@@ -33,7 +33,7 @@ const kindsByLowerCaseName = new Map(hostObjectKinds.map((kind) => [kind.toLower
  * `storageclass.storage.k8s.io`. Returns null for other kinds.
  */
 export function findHostKind(word: string): HostKind | null {
-  const lowerCaseSingularName = toSingularKind(word)
+  const lowerCaseSingularName = normalizeObjectKind(word)
   return kindsByLowerCaseName.get(lowerCaseSingularName) ?? null
 }
 

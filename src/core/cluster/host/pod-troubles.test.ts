@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { describeUnreadyPods } from './pod-troubles.ts'
-import { readHost } from './read-host.ts'
+import { parseKubectlOutput } from './read-host.ts'
 
 const output = `NAME       STATUS     ROLES    AGE   VERSION
 worker-a   Ready      <none>   5d    v1.34.3
@@ -14,7 +14,7 @@ NAMESPACE   NAME        READY   STATUS             RESTARTS   AGE   IP         N
 blue        pod/crm-0   1/1     Running            0          5d    10.0.0.1   worker-b
 red         pod/crm-0   0/1     CrashLoopBackOff   9          5d    10.0.0.2   worker-a
 `
-const read = readHost(output)
+const read = parseKubectlOutput(output)
 const facts = read.ok ? read.facts : null
 
 const blue = 'blue/crm-0 is on the node worker-b, which is not ready.'

@@ -1,5 +1,4 @@
-import type { Json } from '../../text/json.ts'
-import { setOwnProperty } from '../../text/json.ts'
+import { type Json, setOwnProperty } from '../../text/json.ts'
 
 // Parses maps and lists in Go's print format, in which `kubectl get -o custom-columns` shows them.
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { type HostFacts, readHost, mergeHostFacts } from './index.ts'
+import { type HostFacts, parseKubectlOutput, mergeHostFacts } from './index.ts'
 
 /**
  * What kubectl and Helm printed, as people copy it, with the facts in it. Facts that were not read are
@@ -24,7 +24,7 @@ const recorded = gunzipSync(readFileSync(join(import.meta.dirname, 'recorded-out
   .map((line) => JSON.parse(line) as RecordedOutput)
 
 function factsIn(text: string): HostFacts {
-  const read = readHost(text)
+  const read = parseKubectlOutput(text)
   if (!read.ok) throw new Error(read.message)
   return read.facts
 }
@@ -187,11 +187,11 @@ test('another text replaces the kinds that it lists, and keeps the others', () =
 })
 
 test('a text above the limits is rejected with a reason', () => {
-  const tooLong = readHost('a'.repeat(16 * 1024 * 1024 + 1))
+  const tooLong = parseKubectlOutput('a'.repeat(16 * 1024 * 1024 + 1))
   expect(tooLong).toEqual({ ok: false, message: expect.stringContaining('16777216') as string })
-  expect(readHost('\n'.repeat(500_001))).toMatchObject({ ok: false })
+  expect(parseKubectlOutput('\n'.repeat(500_001))).toMatchObject({ ok: false })
   const nodes = Array.from({ length: 20_001 }, (_, index) => `a${index}   Ready   <none>`)
-  expect(readHost(`NAME     STATUS   ROLES\n${nodes.join('\n')}`)).toMatchObject({ ok: false })
+  expect(parseKubectlOutput(`NAME     STATUS   ROLES\n${nodes.join('\n')}`)).toMatchObject({ ok: false })
 })
 
 test.each([

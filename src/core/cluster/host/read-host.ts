@@ -3,9 +3,9 @@ import { fromYaml } from '../../text/go/read-yaml.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, parseJson } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { hasColumns, hostColumns, hostKinds, runningColumns } from './columns.ts'
-import { concludeFacts } from './conclude-facts.ts'
-import { FoundObjects } from './found-objects.ts'
+import { hasColumns, hostColumns, hostKindsArgument, virtualClusterColumns } from './columns.ts'
+import { buildHostFacts } from './conclude-facts.ts'
+import { ParsedObjectStore } from './found-objects.ts'
 import type { HostFacts } from './host-facts.ts'
 import { findHostKind, type HostKind, isNamespacedKind } from './kinds.ts'
 import { readHostObject } from './read-object.ts'
@@ -13,7 +13,7 @@ import { createRowReader } from './read-row.ts'
 import { readTable, type PrintedTable, isTableHeader } from './read-table.ts'
 import { readTableRow } from './read-table-row.ts'
 import { splitOutputs, type OutputPart } from './split-outputs.ts'
-import { findCutColumn } from './window-width.ts'
+import { findCutWidth } from './window-width.ts'
 
 // Parses the text that a user has pasted from a terminal into facts about the host cluster.
 
@@ -23,7 +23,7 @@ type HostReadResult =
 
 /** What the parts of the pasted text have shown so far. */
 interface ParsingState {
-  readonly objects: FoundObjects
+  readonly objects: ParsedObjectStore
   /** The kinds that were listed completely, so that finding no object means that none exists. */
   readonly completeKinds: Set<HostKind | 'VirtualCluster'>
   /** The kinds that the user may not list. */
@@ -58,7 +58,7 @@ const forbiddenErrorPattern = /\(Forbidden\): (?<kind>\w+)/
  * suggests, the usual tables, JSON and YAML. Several outputs can be in one text, with the commands around
  * them.
  */
-export function readHost(text: string): HostReadResult {
+export function parseKubectlOutput(text: string): HostReadResult {
   if (text.length > limits.length) {
     return {
       ok: false,
@@ -70,16 +70,16 @@ export function readHost(text: string): HostReadResult {
 
   const state = parseOutputParts(splitOutputs(text))
   if (!state) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
-  return { ok: true, facts: concludeFacts(state.objects, collectCompleteKinds(state)) }
+  return { ok: true, facts: buildHostFacts(state.objects, collectCompleteKinds(state)) }
 }
 
 /** Parses the tables, JSON, YAML and single lines of the text. Returns null if they have too many objects. */
 function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
   // A narrow window may have cut the lines of all tables after the same number of characters.
   const tableParts = parts.filter((part) => part.kind === 'table')
-  const cutLineWidth = findCutColumn(tableParts.map(({ lines }) => lines))
+  const cutLineWidth = findCutWidth(tableParts.map(({ lines }) => lines))
   const state: ParsingState = {
-    objects: new FoundObjects(),
+    objects: new ParsedObjectStore(),
     completeKinds: new Set(),
     forbiddenKinds: new Set(),
     hasHostCommandTable: false,
@@ -98,7 +98,7 @@ function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
   return state
 }
 
-function hasTooManyRows({ lines, height: linesPerRow }: Extract<OutputPart, { kind: 'table' }>): boolean {
+function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'table' }>): boolean {
   const maxRowCountWithHeader = limits.objects + 1
   return lines.length > maxRowCountWithHeader * linesPerRow
 }
@@ -111,7 +111,7 @@ function collectCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'Virt
   const completeKinds = new Set(state.completeKinds)
   const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
   if (state.hasHostCommandTable && hasEnoughPermissions) {
-    for (const kind of parseKindsArgument(hostKinds)) completeKinds.add(kind)
+    for (const kind of parseKindsArgument(hostKindsArgument)) completeKinds.add(kind)
   }
   for (const kind of state.forbiddenKinds) completeKinds.delete(kind)
   return completeKinds
@@ -137,7 +137,7 @@ function addLine(state: ParsingState, line: LinePart): void {
  * object, so the next line must be "No resources found", or the start of tables for several kinds, some of
  * which may be empty.
  */
-function findCompletelyListedKinds({ text, next: nextLine }: LinePart): readonly HostKind[] {
+function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostKind[] {
   const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
   if (filteringOptionPattern.test(options)) return []
   const isResultEmpty = nextLine.startsWith('No resources found')
@@ -153,9 +153,9 @@ function findCompletelyListedKinds({ text, next: nextLine }: LinePart): readonly
  */
 function addTable(state: ParsingState, { columns, rows }: PrintedTable): void {
   if (hasColumns(columns, hostColumns)) state.hasHostCommandTable = true
-  if (hasColumns(columns, runningColumns)) state.completeKinds.add('VirtualCluster')
+  if (hasColumns(columns, virtualClusterColumns)) state.completeKinds.add('VirtualCluster')
 
-  const wizardColumns = [runningColumns, hostColumns].find((commandColumns) =>
+  const wizardColumns = [virtualClusterColumns, hostColumns].find((commandColumns) =>
     hasColumns(columns, commandColumns),
   )
   // The wizard's commands start with the column KIND. If some of their other columns are missing, the window

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import type { FoundKind, FoundObject } from './found-objects.ts'
+import type { ParsedObjectKind, ParsedHostObject } from './found-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
 import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'
@@ -9,7 +9,10 @@ import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'
 // about the host cluster. A missing field means that the object does not have it.
 
 /** The fields of a kind, without those that all objects have. */
-type KindFields<Kind extends FoundKind> = Omit<FoundObject<Kind>, 'kind' | 'name' | 'namespace' | 'release'>
+type KindFields<Kind extends ParsedObjectKind> = Omit<
+  ParsedHostObject<Kind>,
+  'kind' | 'name' | 'namespace' | 'release'
+>
 
 const limitRangeFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
@@ -17,7 +20,7 @@ const limitRangeFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRe
  * Reads a Kubernetes object, or an entry of `helm list -o json`. Returns null for kinds that contain no
  * facts.
  */
-export function readHostObject(object: JsonObject): FoundObject | null {
+export function readHostObject(object: JsonObject): ParsedHostObject | null {
   const name = read.scalarAsString(object, ['metadata', 'name'])
   // An entry of `helm list -o json` has no metadata.
   if (name === '') return readHelmRelease(object)
@@ -57,7 +60,7 @@ export function readHostObject(object: JsonObject): FoundObject | null {
   }
 }
 
-function readHelmRelease(entry: JsonObject): FoundObject | null {
+function readHelmRelease(entry: JsonObject): ParsedHostObject | null {
   const name = readField(entry, ['name'])
   const chart = readField(entry, ['chart'])
   if (name === null || chart === null) return null

@@ -1,5 +1,5 @@
 import { identifyTableRow } from '../../text/tables/kinds.ts'
-import type { FoundObject } from './found-objects.ts'
+import type { ParsedHostObject } from './found-objects.ts'
 import type { ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'
@@ -7,7 +7,7 @@ import type { CellsByColumn } from './read-table.ts'
 // Extracts facts about the host cluster from the default tables of kubectl and helm, such as that of
 // `kubectl get nodes`. Taints, parameters and labels that a table does not show stay unknown.
 
-type ObjectIdentity = Pick<FoundObject, 'name' | 'namespace' | 'release'>
+type ObjectIdentity = Pick<ParsedHostObject, 'name' | 'namespace' | 'release'>
 
 /** Matches a NAME cell. kubectl marks the default storage class there: `gp3 (default)`. */
 const nameCellPattern = /^(?<unmarkedName>.*?)(?<defaultMark> ?\(default\))?$/
@@ -22,7 +22,7 @@ const completeVersionPattern = /^v\d+\.\d+\.\d/
 /**
  * Converts a row to the object that it describes. Returns null for a kind that the host facts do not cover.
  */
-export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): FoundObject | null {
+export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): ParsedHostObject | null {
   const { unmarkedName = '', defaultMark } = nameCellPattern.exec(row['NAME'] ?? '')?.groups ?? {}
   const { kind: lowerCaseKind, name } = identifyTableRow(unmarkedName, [...columns])
   const isHelmRelease = lowerCaseKind === 'release'
@@ -108,7 +108,7 @@ function readNode(
   row: CellsByColumn,
   columns: ReadonlySet<string>,
   identity: ObjectIdentity,
-): FoundObject | null {
+): ParsedHostObject | null {
   if (!columns.has('ROLES')) return null
   const states = (row['STATUS'] ?? '').split(',')
   if (!states.some((state) => nodeReadinessPattern.test(state))) return null

@@ -1,4 +1,9 @@
-import { detectTableLayout, hasColumnGap, readTableCells, readTableHeading } from '../../text/tables/table.ts'
+import {
+  detectCellSeparation,
+  hasMultipleSpacesBetweenWords,
+  readTableCells,
+  readTableHeading,
+} from '../../text/tables/table.ts'
 import { joinWrappedLines } from './window-width.ts'
 
 // Splits a table that kubectl or helm has printed into cells. The terminal may have wrapped or cut its lines.
@@ -53,13 +58,13 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
   const { titles } = header
   if (titles.length < 2 || titles.length > maxColumnCount) return null
   const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeader(line, headerLine))
-  const layout = detectTableLayout(rowLines, header)
+  const layout = detectCellSeparation(rowLines, header)
   const rows = rowLines.map((line) => readTableCells(line, header, layout))
 
   // With tabs, the last cell may be missing.
   if (headerLine.includes('\t')) return { titles, rows, minCellCount: titles.length - 1 }
   // With single spaces, each word is a cell, so any number of cells at the end may be missing.
-  if (!hasColumnGap(headerLine)) return { titles, rows, minCellCount: 1 }
+  if (!hasMultipleSpacesBetweenWords(headerLine)) return { titles, rows, minCellCount: 1 }
 
   const grid = { titles, rows, minCellCount: titles.length }
   const areCellsBelowTitles = layout === 'aligned'
@@ -71,7 +76,7 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
 /** Checks whether a line separates cells as the header does: with tabs, or with several spaces. */
 function hasSeparatorsOfHeader(line: string, headerLine: string): boolean {
   if (headerLine.includes('\t')) return line.includes('\t')
-  if (hasColumnGap(headerLine)) return hasColumnGap(line)
+  if (hasMultipleSpacesBetweenWords(headerLine)) return hasMultipleSpacesBetweenWords(line)
   // The titles are separated by single spaces, so any line can be a row.
   return true
 }
@@ -91,7 +96,7 @@ function hasBrokenRow({ titles, rows, minCellCount }: CellGrid): boolean {
     const startsWithText = /^\S/.test(cells[0] ?? '')
     // Either all names have a kind as their prefix, as in `pod/web-0`, or none has.
     const isNamedLikeFirstRow = cells[nameIndex]?.includes('/') === firstRow[nameIndex]?.includes('/')
-    const hasSeparatorInCell = cells.some(hasColumnGap)
+    const hasSeparatorInCell = cells.some(hasMultipleSpacesBetweenWords)
     return !hasValidCellCount || !startsWithText || !isNamedLikeFirstRow || hasSeparatorInCell
   })
 }

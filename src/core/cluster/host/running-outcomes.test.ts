@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RunningVirtualCluster } from './host-facts.ts'
-import { readHost, predictRunningOutcomes } from './index.ts'
+import { parseKubectlOutput, predictHealthAfterNodeFailure } from './index.ts'
 
 const pod = (role: 'control-plane' | 'etcd', node: string) => ({
   name: `${role}-${node}`,
@@ -12,7 +12,7 @@ const pod = (role: 'control-plane' | 'etcd', node: string) => ({
 })
 
 function stateWithout(off: readonly string[], item: Partial<RunningVirtualCluster>): string | undefined {
-  const read = readHost('')
+  const read = parseKubectlOutput('')
   if (!read.ok) throw new Error(read.message)
   const running: RunningVirtualCluster = {
     name: 'a',
@@ -29,7 +29,8 @@ function stateWithout(off: readonly string[], item: Partial<RunningVirtualCluste
     installer: null,
     ...item,
   }
-  return predictRunningOutcomes({ ...read.facts, virtualClusters: [running] }, new Set(off))?.[0]?.state
+  return predictHealthAfterNodeFailure({ ...read.facts, virtualClusters: [running] }, new Set(off))?.[0]
+    ?.state
 }
 
 const three = ['n1', 'n2', 'n3']

@@ -6,7 +6,7 @@ import { computeQuorum } from '../topology/stores.ts'
 // cluster failed.
 
 /** The health of a running virtual cluster after a node failure. */
-export interface RunningOutcome {
+export interface RunningClusterHealth {
   readonly name: string
   readonly namespace: string
   /**
@@ -17,7 +17,7 @@ export interface RunningOutcome {
   readonly text: string
 }
 
-type Health = Pick<RunningOutcome, 'state' | 'text'>
+type Health = Pick<RunningClusterHealth, 'state' | 'text'>
 
 const statesFromWorst = ['down', 'unknown', 'partly', 'works'] as const
 
@@ -25,10 +25,10 @@ const statesFromWorst = ['down', 'unknown', 'partly', 'works'] as const
  * Predicts the state of each virtual cluster if `failedNodes` fail in addition to the nodes that are already
  * down, the worst first. Returns null if no virtual cluster runs, or none was read.
  */
-export function predictRunningOutcomes(
+export function predictHealthAfterNodeFailure(
   { virtualClusters }: HostFacts,
   failedNodes: ReadonlySet<string>,
-): readonly RunningOutcome[] | null {
+): readonly RunningClusterHealth[] | null {
   if (!virtualClusters || virtualClusters.length === 0) return null
   const predictions = virtualClusters.map((cluster) => ({
     name: cluster.name,

@@ -1,8 +1,8 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
-import { normalizeOutputLine, removePasteMarks } from '../../text/paste/clean-output.ts'
+import { normalizeOutputLine, splitLinesWithoutPasteMarks } from '../../text/paste/clean-output.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
 import { isTableHeader } from './read-table.ts'
-import { countHeaderLines } from './window-width.ts'
+import { countWrappedHeaderLines } from './window-width.ts'
 
 // Splits a text that was copied from a terminal into its parts: tables, JSON, YAML, and single lines such as
 // commands and messages.
@@ -14,7 +14,7 @@ interface TablePart {
   readonly kind: 'table'
   readonly lines: readonly string[]
   /** This is more than 1 if a terminal has wrapped the table. It is measured at the header. */
-  readonly height: number
+  readonly linesPerRow: number
 }
 
 interface LinePart {
@@ -24,7 +24,7 @@ interface LinePart {
    * The next line that is not blank, which may be the result of a command. It is empty if none follows
    * closely.
    */
-  readonly next: string
+  readonly nextLine: string
 }
 
 interface ScannedPart {
@@ -62,7 +62,7 @@ const maxLinesUntilResult = 3
 
 /** Separates the outputs in a copied text. */
 export function splitOutputs(text: string): readonly OutputPart[] {
-  const pastedLines = removePasteMarks(text.replaceAll(nonBreakingSpacePattern, ' '))
+  const pastedLines = splitLinesWithoutPasteMarks(text.replaceAll(nonBreakingSpacePattern, ' '))
   const lines = stripMargin(pastedLines)
   const parts: OutputPart[] = []
   let startIndex = 0
@@ -110,7 +110,7 @@ function scanYaml(lines: readonly string[], startIndex: number): ScannedPart {
 }
 
 function scanTable(lines: readonly string[], startIndex: number): ScannedPart {
-  const headerLineCount = countHeaderLines(lines.slice(startIndex, startIndex + maxHeaderLines))
+  const headerLineCount = countWrappedHeaderLines(lines.slice(startIndex, startIndex + maxHeaderLines))
   const isWrapped = headerLineCount > 1
   const endIndex = findLineIndex(
     lines,
@@ -122,7 +122,7 @@ function scanTable(lines: readonly string[], startIndex: number): ScannedPart {
   const part: TablePart = {
     kind: 'table',
     lines: isWrapped ? tableLines : tableLines.map(normalizeOutputLine),
-    height: headerLineCount,
+    linesPerRow: headerLineCount,
   }
   return { part, endIndex }
 }
@@ -132,7 +132,7 @@ function scanSingleLine(lines: readonly string[], startIndex: number): ScannedPa
   const endIndex = startIndex + 1
   if (isBlank(text)) return { part: null, endIndex }
   const nextLine = lines.slice(endIndex, endIndex + maxLinesUntilResult).find((line) => !isBlank(line))
-  return { part: { kind: 'line', text, next: normalizeOutputLine(nextLine ?? '') }, endIndex }
+  return { part: { kind: 'line', text, nextLine: normalizeOutputLine(nextLine ?? '') }, endIndex }
 }
 
 /**

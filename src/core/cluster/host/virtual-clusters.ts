@@ -1,13 +1,13 @@
 import { groupItems } from '../../text/values/group-by.ts'
-import { compareNamespacedNames, type FoundObject, type FoundObjects } from './found-objects.ts'
+import { compareNamespacedNames, type ParsedHostObject, type ParsedObjectStore } from './found-objects.ts'
 import type { RunningClaim, RunningPod, RunningVirtualCluster } from './host-facts.ts'
 
 // Finds the virtual clusters that run in a host cluster, with their versions, pods and volume claims, among
 // the objects that were parsed from the output of kubectl and helm.
 
-type Workload = FoundObject<'StatefulSet' | 'Deployment'>
-type Pod = FoundObject<'Pod'>
-type Claim = FoundObject<'PersistentVolumeClaim'>
+type Workload = ParsedHostObject<'StatefulSet' | 'Deployment'>
+type Pod = ParsedHostObject<'Pod'>
+type Claim = ParsedHostObject<'PersistentVolumeClaim'>
 
 interface NamespacedName {
   readonly namespace: string
@@ -18,7 +18,7 @@ interface NamespacedName {
 interface ObjectIndex {
   readonly controlPlanesById: ReadonlyMap<string, Workload>
   readonly etcdWorkloadsById: ReadonlyMap<string, Workload>
-  readonly releasesById: ReadonlyMap<string, FoundObject<'Release'>>
+  readonly releasesById: ReadonlyMap<string, ParsedHostObject<'Release'>>
   /** This is null if the output does not list pods. */
   readonly podsByClusterId: ReadonlyMap<string, readonly Pod[]> | null
   /** This is null if the output does not list volume claims. */
@@ -51,7 +51,7 @@ const deploymentPodPattern = /^(?<clusterName>.+)-[\da-z]{6,10}-[\da-z]{5}$/
  *   not, finding none proves nothing, and the result is null instead of an empty list.
  */
 export function findVirtualClusters(
-  objects: FoundObjects,
+  objects: ParsedObjectStore,
   isCompleteListing: boolean,
 ): readonly RunningVirtualCluster[] | null {
   const index = indexObjects(objects, isCompleteListing)
@@ -62,7 +62,7 @@ export function findVirtualClusters(
   return clusters.map((cluster) => buildRunningCluster(cluster, index))
 }
 
-function indexObjects(objects: FoundObjects, isCompleteListing: boolean): ObjectIndex {
+function indexObjects(objects: ParsedObjectStore, isCompleteListing: boolean): ObjectIndex {
   const workloads: readonly Workload[] = [...objects.list('StatefulSet'), ...objects.list('Deployment')]
   const controlPlanesById = indexById(workloads.filter(isControlPlane))
   const releases = objects.list('Release').filter(({ chart }) => vclusterChartPattern.test(chart))

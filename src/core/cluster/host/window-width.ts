@@ -1,5 +1,5 @@
 import { isRowAligned, readTableHeading } from '../../text/tables/table.ts'
-import { hasColumns, hostColumns, runningColumns } from './columns.ts'
+import { hasColumns, hostColumns, virtualClusterColumns } from './columns.ts'
 import { isHostKind } from './kinds.ts'
 
 // Repairs kubectl tables that a narrow terminal has wrapped or cut. The wizard asks the user to run two
@@ -95,7 +95,7 @@ function joinGroups(groups: readonly LineGroup[], terminalWidth: number): readon
 function isCompleteWizardTable([headerLine = '', ...rows]: readonly string[]): boolean {
   const header = readTableHeading(headerLine)
   const titles = new Set(header.titles)
-  const hasAllColumns = hasColumns(titles, hostColumns) || hasColumns(titles, runningColumns)
+  const hasAllColumns = hasColumns(titles, hostColumns) || hasColumns(titles, virtualClusterColumns)
   return hasAllColumns && rows.every((row) => isRowAligned(row, header))
 }
 
@@ -104,7 +104,7 @@ function isCompleteWizardTable([headerLine = '', ...rows]: readonly string[]): b
  * any other table.
  * @param lines the lines from the start of the header on
  */
-export function countHeaderLines(lines: readonly string[]): number {
+export function countWrappedHeaderLines(lines: readonly string[]): number {
   const [firstLine = ''] = lines
   if (!isWizardHeader(firstLine)) return 1
   let header = ''
@@ -121,7 +121,7 @@ export function countHeaderLines(lines: readonly string[]): number {
  * Finds the number of characters after which all lines were cut, as `less -S` and narrow terminals do.
  * Returns 0 if they were not cut.
  */
-export function findCutColumn(tables: readonly (readonly string[])[]): number {
+export function findCutWidth(tables: readonly (readonly string[])[]): number {
   const maxWidth = getMaxLineLength(tables.flat())
   const widestTables = tables.filter((lines) => lines.some((line) => line.length === maxWidth))
   // Tables with different headers are rarely equally wide by chance, unlike two copies of the same table.

@@ -14,7 +14,7 @@ export interface Permission {
   /** As in a role: `ingresses`, `nodes/proxy`. */
   readonly resource: string
   /** Whether the rule has `resourceNames`. */
-  readonly isNamed: boolean
+  readonly isLimitedToNames: boolean
 }
 
 const readVerbs = new Set(['get', 'list', 'watch'])
@@ -62,7 +62,7 @@ function* expandRule(rule: JsonObject, scope: Permission['scope']): Generator<Pe
   const hasResourceNames = getStringList(rule, 'resourceNames').length > 0
   for (const group of getStringList(rule, 'apiGroups')) {
     for (const resource of getStringList(rule, 'resources')) {
-      yield { scope, access, group, resource, isNamed: hasResourceNames }
+      yield { scope, access, group, resource, isLimitedToNames: hasResourceNames }
     }
   }
 }
@@ -76,6 +76,6 @@ function includesPermission(wide: Permission, narrow: Permission): boolean {
   const includesResource = wide.resource === '*' || wide.resource === narrow.resource
   const includesScope = wide.scope === 'cluster' || wide.scope === narrow.scope
   const includesAccess = wide.access === 'write' || wide.access === narrow.access
-  const includesNames = !wide.isNamed || narrow.isNamed
+  const includesNames = !wide.isLimitedToNames || narrow.isLimitedToNames
   return includesGroup && includesResource && includesScope && includesAccess && includesNames
 }

@@ -1,8 +1,16 @@
 import { t } from '../../../i18n/index.ts'
-import { type AlertSettings, isAlertRules, readAlertRules } from '../../chart/generators/alert-rules.ts'
+import {
+  type AlertSettings,
+  isAlertRulesManifest,
+  readAlertSettings,
+} from '../../chart/generators/alert-rules.ts'
 import { getLongestCronGapSeconds } from '../../text/formats/cron-period.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { findBackupJob, listHostManifestTexts, readKnownBackupSetting } from '../topology/host-manifests.ts'
+import {
+  readBackupJobSettings,
+  listHostManifestTexts,
+  readLiteralBackupSetting,
+} from '../topology/host-manifests.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
 
@@ -17,14 +25,14 @@ const selectorColumns =
 
 /** The settings of the wizard's PrometheusRule; null if the host manifests do not have it. */
 export function findAlertSettings(values: JsonObject): AlertSettings | null {
-  const prometheusRuleText = listHostManifestTexts(values).find(isAlertRules)
-  return prometheusRuleText === undefined ? null : readAlertRules(prometheusRuleText)
+  const prometheusRuleText = listHostManifestTexts(values).find(isAlertRulesManifest)
+  return prometheusRuleText === undefined ? null : readAlertSettings(prometheusRuleText)
 }
 
 /** Returns the time between two scheduled backups, or 0 if there is no backup job. */
 export function getBackupPeriodSeconds(values: JsonObject): number {
-  if (!findBackupJob(values)) return 0
-  const schedule = readKnownBackupSetting(values, 'schedule')
+  if (!readBackupJobSettings(values)) return 0
+  const schedule = readLiteralBackupSetting(values, 'schedule')
   const isComputedByTemplate = schedule === null
   if (isComputedByTemplate) {
     // Only the user knows the period then. Unless the alert settings state one, it counts as daily.

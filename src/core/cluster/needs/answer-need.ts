@@ -1,6 +1,6 @@
 import type { HostFacts, HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement, RequiredHostObject } from './check.ts'
-import { meetsLabels } from './node-labels.ts'
+import { checkNodeLabels } from './node-labels.ts'
 
 // Checks an object that the values require, such as the storage class gp3, against the facts that were read
 // from the host cluster. Every result is true, false, or null if the facts do not tell.
@@ -19,7 +19,7 @@ const nameReaders: Readonly<Record<string, (host: HostFacts) => ObjectNames>> = 
 }
 
 /** Checks whether the host cluster has the required object. */
-export function isHostNeedMet(
+export function checkRequiredHostObject(
   host: HostFacts | null,
   requiredObject: RequiredHostObject,
   releaseNamespace: string,
@@ -68,12 +68,7 @@ function checkAnyObjectExists(
 /** Checks whether enough nodes, or all nodes, have the required labels. */
 function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null
-  const {
-    labels: alternativeSelectors = [],
-    appliesToEveryNode,
-    minNodeCount = 1,
-    countsEachZoneOnce,
-  } = requiredNodes
+  const { labels: alternativeSelectors = [], isForAll, count: minNodeCount = 1, isByZone } = requiredNodes
   const matchingNodes: HostNode[] = []
   const possiblyMatchingNodes: HostNode[] = []
   for (const node of nodes) {
@@ -81,13 +76,13 @@ function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): bo
     if (isMatch === true) matchingNodes.push(node)
     if (isMatch !== false) possiblyMatchingNodes.push(node)
   }
-  if (appliesToEveryNode) {
+  if (isForAll) {
     if (matchingNodes.length === nodes.length) return true
     // The check only fails if no node can match. A mix of matching and other nodes is left undecided.
     return possiblyMatchingNodes.length === 0 ? false : null
   }
   const count = (countedNodes: readonly HostNode[]): number =>
-    countsEachZoneOnce ? countZones(countedNodes) : countedNodes.length
+    isByZone ? countZones(countedNodes) : countedNodes.length
   if (count(matchingNodes) >= minNodeCount) return true
   return count(possiblyMatchingNodes) >= minNodeCount ? null : false
 }
@@ -96,7 +91,7 @@ function checkAnySelectorMatches(
   node: HostNode,
   selectors: readonly (readonly LabelRequirement[])[],
 ): boolean | null {
-  const results = selectors.map((selector) => meetsLabels(node, selector))
+  const results = selectors.map((selector) => checkNodeLabels(node, selector))
   if (results.includes(true)) return true
   return results.includes(null) ? null : false
 }

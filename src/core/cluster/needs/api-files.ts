@@ -3,8 +3,8 @@ import type { JsonObject } from '../../text/json.ts'
 import type { Release } from '../../config.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
-import type { ApiFile } from '../topology/api-flags.ts'
-import { paths } from '../topology/paths.ts'
+import type { ApiServerFile } from '../topology/api-flags.ts'
+import { valuePaths } from '../topology/paths.ts'
 import { type HostCheck, buildNamespacedObjectCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
 
@@ -15,33 +15,33 @@ import type { ListFromValues } from './prerequisites.ts'
  * Creates a function that lists the check for the file's ConfigMap, or no check if the values do not mount
  * the file.
  */
-export function createApiFileCheck(file: ApiFile): ListFromValues<HostCheck> {
+export function createConfigMapCheckLister(file: ApiServerFile): ListFromValues<HostCheck> {
   return (values, { release }) => (isFileMounted(values, file) ? [buildConfigMapCheck(file, release)] : [])
 }
 
-function isFileMounted(values: JsonObject, { name: configMapName, key }: ApiFile): boolean {
-  const volumes = read.objectList(values, paths.addVolumes)
+function isFileMounted(values: JsonObject, { configMapName, fileName }: ApiServerFile): boolean {
+  const volumes = read.objectList(values, valuePaths.addVolumes)
   return volumes.some((volume) => {
     const configMap = read.object(volume, ['configMap'])
-    return configMap['name'] === configMapName && read.string(configMap, ['items', '0', 'key']) === key
+    return configMap['name'] === configMapName && read.string(configMap, ['items', '0', 'key']) === fileName
   })
 }
 
 function buildConfigMapCheck(
-  { name: configMapName, key }: ApiFile,
+  { configMapName, fileName }: ApiServerFile,
   { namespace, isUpgrade }: Release,
 ): HostCheck {
   const createCommand = formatCommandText(
     'kubectl create configmap',
     configMapName,
-    ['--from-file', key],
+    ['--from-file', fileName],
     ['--namespace', namespace],
   )
   // A new installation must run the command as a preparation. A running virtual cluster may have the
   // ConfigMap already, so there the command is only offered.
   const helpKind = isUpgrade ? 'commands' : 'preparation'
   return {
-    ...buildNamespacedObjectCheck('ConfigMap', configMapName, namespace, [key]),
+    ...buildNamespacedObjectCheck('ConfigMap', configMapName, namespace, [fileName]),
     help: { label: t`How to create it`, kind: helpKind, text: createCommand },
   }
 }

@@ -5,7 +5,7 @@ import { parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
 import { pipeCommands } from '../../text/shell/compose.ts'
-import { buildBackupClaims, findBackupJob } from '../topology/host-manifests.ts'
+import { listBackupVolumeClaims, readBackupJobSettings } from '../topology/host-manifests.ts'
 import {
   type HostCheck,
   buildNamespacedObjectCheck,
@@ -13,7 +13,7 @@ import {
   buildSecretCheck,
 } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
-import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts'
+import { awsKeyPlaceholders, listBackupBucketChecks } from './snapshot-bucket.ts'
 
 // The wizard can add a CronJob that backs up the virtual cluster. This file lists what the job needs in the
 // host cluster, and the commands that try it after the installation.
@@ -21,14 +21,18 @@ import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts
 /** Lists the checks for the job's storage: its volume claim, or its bucket with a key or a role. */
 export const listBackupJobChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
-  const job = findBackupJob(values)
+  const job = readBackupJobSettings(values)
   if (!job) return []
   if (job.storage !== 's3') {
-    return buildBackupClaims(values, release.name).map((claim) => buildClaimCheck(claim, release))
+    return listBackupVolumeClaims(values, release.name).map((claim) => buildClaimCheck(claim, release))
   }
   const { bucket: bucketUrl, endpoint: customS3Endpoint, secret: secretName } = job
-  const bucket = { url: bucketUrl, hasOwnServer: customS3Endpoint !== '', hasKey: secretName !== '' }
-  const bucketChecks = listCloudStorageChecks(values, bucket, config)
+  const bucket = {
+    url: bucketUrl,
+    hasCustomS3Server: customS3Endpoint !== '',
+    hasCredentials: secretName !== '',
+  }
+  const bucketChecks = listBackupBucketChecks(values, bucket, config)
   const isSecretNameValid = parseDnsSubdomain(secretName).ok
   if (!isSecretNameValid) return bucketChecks
   return [buildAccessKeyCheck(secretName, release.namespace), ...bucketChecks]
@@ -71,7 +75,7 @@ export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'nam
 
 /** Lists the step that tries the backup after the installation, if the values have a backup job. */
 export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
-  if (!findBackupJob(values)) return []
+  if (!readBackupJobSettings(values)) return []
   return [
     {
       id: 'backup-trial',

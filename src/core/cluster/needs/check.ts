@@ -34,11 +34,11 @@ export interface RequiredHostObject {
   /** The labels that the node or the listed object must have. One of the alternatives must match. */
   readonly labels?: readonly LabelRequirements[]
   /** Whether all nodes must have the labels, not only one. */
-  readonly appliesToEveryNode?: boolean
+  readonly isForAll?: boolean
   /** How many nodes must have the labels, if one is not enough. */
-  readonly minNodeCount?: number
+  readonly count?: number
   /** Nodes in the same zone count once. */
-  readonly countsEachZoneOnce?: true
+  readonly isByZone?: true
 }
 
 /** Commands or a manifest that provide what a check requires. */

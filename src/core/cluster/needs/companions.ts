@@ -71,7 +71,7 @@ function buildMapperInstallCommand(values: JsonObject, virtualClusterName: strin
 }
 
 /** Lists the checks for the central host path mapper and for the agent, as far as the values need them. */
-export const listCompanionChecks: ListFromValues<HostCheck> = (values) => {
+export const listMapperAndAgentChecks: ListFromValues<HostCheck> = (values) => {
   const checks: HostCheck[] = []
   if (readMapperMode(values) === 'central') checks.push(buildCentralMapperCheck())
   if (hasAutoDelete(values)) checks.push(buildPlatformAgentCheck())

@@ -12,7 +12,7 @@ import {
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
-import { buildImageCommand } from '../../chart/facts/image-programs.ts'
+import { buildExecCommandForImage } from '../../chart/facts/image-programs.ts'
 
 // Network policies only work if the network plugin of the host cluster enforces them. This file builds the
 // check for that, the commands that turn enforcement on in each cloud, and a test that proves it.
@@ -128,7 +128,7 @@ const denyIngressPolicyJson = JSON.stringify({
 })
 
 /** Builds the arguments that make a busybox container run a script. */
-const toContainerCommand = (script: string) => buildImageCommand('busybox', 'sh', '-c', script)
+const toContainerCommand = (script: string) => buildExecCommandForImage('busybox', 'sh', '-c', script)
 
 /**
  * Connects two pods before and after a policy forbids it. They belong to Deployments, because EKS applies no

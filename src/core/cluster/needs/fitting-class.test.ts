@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Platform } from '../../config.ts'
 import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
-import { isZoneRedundant, choosePresetStorageClass, findIncompatibleMachines } from './fitting-class.ts'
+import {
+  isZoneRedundant,
+  chooseStartingPointStorageClass,
+  findIncompatibleMachines,
+} from './fitting-class.ts'
 
 const classOf = (name: string, diskType: string): HostStorageClass => ({
   name,
@@ -33,7 +37,7 @@ test.each<[Platform, string | null, HostFacts | null, string | null]>([
   ['eks', null, null, 'gp3'],
   ['k3s', null, null, null],
 ])('a starting point on %s %s gets a class that fits (%#)', (platform, kubeVersion, host, name) => {
-  expect(choosePresetStorageClass({ cluster: { platform, kubeVersion }, host })).toBe(name)
+  expect(chooseStartingPointStorageClass({ cluster: { platform, kubeVersion }, host })).toBe(name)
 })
 
 test.each([
@@ -41,8 +45,8 @@ test.each([
   ['c4a-standard-4', 1, false],
   ['c3-standard-4', 0, false],
 ])('persistent disks on %s', (machine, count, isCertain) => {
-  const { machines, isAll } = findIncompatibleMachines('pd-ssd', hostWith(machine))
-  expect([machines.length, isAll]).toEqual([count, isCertain])
+  const { machines, affectsAllNodes } = findIncompatibleMachines('pd-ssd', hostWith(machine))
+  expect([machines.length, affectsAllNodes]).toEqual([count, isCertain])
 })
 
 test.each<[string, number, HostFacts | null, boolean]>([

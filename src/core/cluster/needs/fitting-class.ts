@@ -1,16 +1,16 @@
 import type { StatedClusterFacts } from '../../config.ts'
 import {
   cloudDiskDrivers,
-  googleMachines,
-  hyperdiskClassName,
-  migratedDrivers,
+  googleMachineTypePatterns,
+  hyperdiskTypeAndClassName,
+  csiDriversByInTreePlugin,
   guessDiskType,
-  zoneRedundantClasses,
+  zoneRedundantClassPattern,
 } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
   isOlderKubernetesVersion,
-  findVersionRequiredForClass,
+  findUnmetKubeVersionForClass,
   getPlatformFacts,
 } from '../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../chart/facts/storage-classes.ts'
@@ -20,7 +20,7 @@ import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
 // can attach its disks. The host's facts, if there are any, were read from the output of kubectl.
 
 /** Everything that is known about the host cluster, from two sources. */
-export interface KnownHost {
+export interface StatedAndReadHostFacts {
   /** The answers that the user has given. */
   readonly cluster: Pick<StatedClusterFacts, 'platform' | 'kubeVersion'>
   /** The facts that were read from the output of kubectl, if any. */
@@ -31,7 +31,7 @@ interface IncompatibleMachines {
   /** The machine types that certainly or probably cannot attach the disk. */
   readonly machines: readonly string[]
   /** Whether it is certain that no node for the control plane can attach the disk. */
-  readonly isAll: boolean
+  readonly affectsAllNodes: boolean
 }
 
 /** A volume claim with this class name gets the default class. */
@@ -41,7 +41,7 @@ const gkePremiumClassName = 'premium-rwo'
 /** The default class of AKS is called `default`. */
 const aksDefaultClassName = 'default'
 /** The usual class for Hyperdisk is named after its disk type. */
-const hyperdiskType = hyperdiskClassName
+const hyperdiskType = hyperdiskTypeAndClassName
 /** EKS Auto Mode names its nodes after their instances, such as `i-0123456789abcdef0`. */
 const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
 
@@ -60,7 +60,7 @@ const scorePoints = {
  * Returns the best existing class other than `replacedName`, or the platform's usual one if classes were not
  * read. Returns null if there is none.
  */
-export function recommendStorageClass(knownHost: KnownHost, replacedName = ''): string | null {
+export function recommendStorageClass(knownHost: StatedAndReadHostFacts, replacedName = ''): string | null {
   const { host, cluster } = knownHost
   if (!host?.storageClasses) return guessFastClass(knownHost)
   let bestName: string | null = null
@@ -77,12 +77,12 @@ export function recommendStorageClass(knownHost: KnownHost, replacedName = ''): 
 }
 
 /** Returns the fast class that the platform usually has in the stated Kubernetes version. */
-function guessFastClass({ host, cluster }: KnownHost): string | null {
+function guessFastClass({ host, cluster }: StatedAndReadHostFacts): string | null {
   const { platform, kubeVersion } = cluster
-  const { fastClass = null } = getPlatformFacts(platform)
-  if (fastClass === null) return null
-  const needsNewerKubernetes = findVersionRequiredForClass(fastClass, platform, kubeVersion) !== null
-  if (!needsNewerKubernetes) return fastClass
+  const { fastStorageClass = null } = getPlatformFacts(platform)
+  if (fastStorageClass === null) return null
+  const needsNewerKubernetes = findUnmetKubeVersionForClass(fastStorageClass, platform, kubeVersion) !== null
+  if (!needsNewerKubernetes) return fastStorageClass
   // Only GKE has a fast class that older versions lack. Its older SSD class creates `pd-ssd` disks.
   const incompatibleMachines = host ? findIncompatibleMachines('pd-ssd', host).machines : []
   return incompatibleMachines.length > 0 ? null : gkePremiumClassName
@@ -103,7 +103,7 @@ function scoreClass(
   const hasSimilarName =
     replacedName !== '' && (replacedName.startsWith(name) || name.startsWith(replacedName))
   if (hasSimilarName) score += scorePoints.similarName
-  if (name === getPlatformFacts(platform).fastClass) score += scorePoints.platformFastClass
+  if (name === getPlatformFacts(platform).fastStorageClass) score += scorePoints.platformFastClass
   else if (name === gkePremiumClassName) score += scorePoints.gkePremiumClass
   if (isDefault) score += scorePoints.defaultClass
   return score
@@ -113,11 +113,11 @@ function scoreClass(
  * Chooses the class for a starting point on a cloud: one that fits, or else one to create. Returns null
  * elsewhere, where the default class is used.
  */
-export function choosePresetStorageClass(knownHost: KnownHost): string | null {
+export function chooseStartingPointStorageClass(knownHost: StatedAndReadHostFacts): string | null {
   const { platform } = knownHost.cluster
-  const { isCloud, fastClass = null } = getPlatformFacts(platform)
+  const { isCloud, fastStorageClass = null } = getPlatformFacts(platform)
   if (!isCloud) return null
-  const classToCreate = platform === 'gke' ? hyperdiskClassName : fastClass
+  const classToCreate = platform === 'gke' ? hyperdiskTypeAndClassName : fastStorageClass
   return recommendStorageClass(knownHost) ?? classToCreate
 }
 
@@ -125,7 +125,10 @@ export function choosePresetStorageClass(knownHost: KnownHost): string | null {
  * Finds the class that a volume claim gets, or returns null if there is none or classes were not read. An
  * empty name means the default class.
  */
-export function findHostStorageClass(name: string, host: KnownHost['host']): HostStorageClass | null {
+export function findHostStorageClass(
+  name: string,
+  host: StatedAndReadHostFacts['host'],
+): HostStorageClass | null {
   const matchingClasses = (host?.storageClasses ?? []).filter((storageClass) =>
     name === unspecifiedClassName ? storageClass.isDefault : storageClass.name === name,
   )
@@ -137,7 +140,7 @@ export function findHostStorageClass(name: string, host: KnownHost['host']): Hos
 /**
  * Checks whether the default class is known to work: it was read, or that of the platform fits all machines.
  */
-export function hasUsableDefaultClass({ cluster, host }: KnownHost): boolean {
+export function hasUsableDefaultClass({ cluster, host }: StatedAndReadHostFacts): boolean {
   if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
   const defaultClass = findHostStorageClass(unspecifiedClassName, host)
   if (defaultClass === null || !isStorageClassUsable(defaultClass, host)) return false
@@ -163,7 +166,7 @@ export function findMissingCsiDriver(
   const driver = getCsiDriver(storageClass)
   if (!csiDrivers || csiDrivers.includes(driver)) return null
   // The list only proves that a driver is missing if that driver always registers itself.
-  const selfRegisteringDrivers = [...Object.values(migratedDrivers), cloudDiskDrivers.ebsAutoMode]
+  const selfRegisteringDrivers = [...Object.values(csiDriversByInTreePlugin), cloudDiskDrivers.ebsAutoMode]
   return selfRegisteringDrivers.includes(driver) ? driver : null
 }
 
@@ -171,12 +174,12 @@ export function findMissingCsiDriver(
  * Returns the CSI driver of a class. An old in-tree provisioner stands for the driver that has replaced it.
  */
 function getCsiDriver({ provisioner }: HostStorageClass): string {
-  return migratedDrivers[provisioner ?? ''] ?? provisioner ?? ''
+  return csiDriversByInTreePlugin[provisioner ?? ''] ?? provisioner ?? ''
 }
 
 /** Returns the driver for new volumes on EKS, or null if nothing tells or the cluster has both drivers. */
 export function detectEbsDriver(
-  host: KnownHost['host'],
+  host: StatedAndReadHostFacts['host'],
   classNamesInValues: readonly string[] = [],
 ): string | null {
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
@@ -201,16 +204,16 @@ export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts)
   const machineTypes = [...new Set(candidateNodes.map((node) => node.machine ?? ''))]
   const isCertain = (machineType: string): boolean => isCertainlyIncompatible(machineType, diskType)
   const isProbable = (machineType: string): boolean =>
-    diskType.startsWith('pd-') && googleMachines.probablyNoPersistentDisk.test(machineType)
+    diskType.startsWith('pd-') && googleMachineTypePatterns.probablyNoPersistentDisk.test(machineType)
   return {
     machines: machineTypes.filter((machineType) => isCertain(machineType) || isProbable(machineType)),
-    isAll: machineTypes.length > 0 && machineTypes.every(isCertain),
+    affectsAllNodes: machineTypes.length > 0 && machineTypes.every(isCertain),
   }
 }
 
 function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
-  if (diskType.startsWith('pd-')) return googleMachines.noPersistentDisk.test(machineType)
-  return diskType === hyperdiskType && googleMachines.noHyperdisk.test(machineType)
+  if (diskType.startsWith('pd-')) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
+  return diskType === hyperdiskType && googleMachineTypePatterns.noHyperdisk.test(machineType)
 }
 
 /**
@@ -229,7 +232,7 @@ export function getGoogleDiskType(storageClass: HostStorageClass): string {
 /** Checks whether a pod can move to another zone with a volume of this class. */
 export function isZoneRedundant(
   name: string,
-  { cluster, host }: KnownHost & { readonly cluster: Pick<StatedClusterFacts, 'zones'> },
+  { cluster, host }: StatedAndReadHostFacts & { readonly cluster: Pick<StatedClusterFacts, 'zones'> },
 ): boolean {
   const storageClass = findHostStorageClass(name, host)
   // Azure's zone-redundant disk types end in `_ZRS`. Without a type, we go by the built-in classes of AKS.
@@ -238,8 +241,8 @@ export function isZoneRedundant(
   const canHaveSeveralZones = cluster.zones === null || cluster.zones > 1
   const isKubernetesTooOld = isOlderKubernetesVersion(
     cluster.kubeVersion,
-    firstKubernetesVersions.zoneRedundantDisks,
+    firstKubernetesVersions.withZoneRedundantDisks,
   )
   const className = storageClass?.name ?? (name || aksDefaultClassName)
-  return canHaveSeveralZones && !isKubernetesTooOld && zoneRedundantClasses.test(className)
+  return canHaveSeveralZones && !isKubernetesTooOld && zoneRedundantClassPattern.test(className)
 }

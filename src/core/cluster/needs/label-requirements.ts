@@ -18,7 +18,7 @@ const maxCopiedLabelCount = 1000
  * Lists the alternatives of which a node must match one to run the pod. Each alternative consists of the node
  * selector and one required term of the node affinity.
  */
-export function listNodeRequirements(podSpec: JsonObject): readonly LabelAlternative[] {
+export function listNodeLabelAlternatives(podSpec: JsonObject): readonly LabelAlternative[] {
   const selectorRequirements = labelsToRequirements(read.object(podSpec, ['nodeSelector']))
   const affinityTerms = listRequiredAffinityTerms(podSpec)
   if (affinityTerms.length === 0 || isNodeAffinityTooLarge(podSpec)) return [selectorRequirements]

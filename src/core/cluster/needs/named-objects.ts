@@ -3,7 +3,7 @@ import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { findSleepSection } from '../topology/sleep.ts'
+import { findEnabledSleepSection } from '../topology/sleep.ts'
 import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } from './check.ts'
 
 // Builds the checks for objects that the values refer to by name, and that must exist in the host cluster (or
@@ -25,7 +25,7 @@ const kindsBySyncSection = { secrets: 'Secret', configMaps: 'ConfigMap', gateway
  * Lists the checks for the objects that are synced or replicated from the host cluster, and for the Platform
  * key that licenses sleep mode.
  */
-export function listSourceObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
+export function listReferencedHostObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
   if (hasPrivateNodes(values)) return []
   const syncedObjectChecks = Object.entries(kindsBySyncSection).flatMap(([key, kind]) => {
     const section = read.object(values, ['sync', 'fromHost', key])
@@ -37,7 +37,7 @@ export function listSourceObjectChecks(values: JsonObject, release: Release): re
   const serviceChecks = services.flatMap((service) =>
     listReferenceChecks('Service', read.string(service, ['from']), release),
   )
-  const platformKeyChecks = findSleepSection(values) ? listPlatformKeyChecks(values, release) : []
+  const platformKeyChecks = findEnabledSleepSection(values) ? listPlatformKeyChecks(values, release) : []
   return [...syncedObjectChecks, ...serviceChecks, ...platformKeyChecks]
 }
 
@@ -87,7 +87,10 @@ function listPlatformKeyChecks(values: JsonObject, release: Release): readonly H
  * Lists the checks that no Service of the host cluster has the name of a Service that is replicated there.
  * vCluster does not replace a Service that exists, but may delete it.
  */
-export function listFreeServiceNameChecks(values: JsonObject, { namespace }: Release): readonly HostCheck[] {
+export function listServiceNameConflictChecks(
+  values: JsonObject,
+  { namespace }: Release,
+): readonly HostCheck[] {
   if (hasPrivateNodes(values)) return []
   const services = read.objectList(values, splitDottedPath('networking.replicateServices.toHost'))
   const names = services.map((service) => read.string(service, ['to']))

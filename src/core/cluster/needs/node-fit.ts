@@ -7,8 +7,8 @@ import type { HostFacts, HostNode, Taint } from '../host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { LabelRequirement } from './check.ts'
-import { findContradictedLabel, readNodeLabel, meetsLabels } from './node-labels.ts'
-import { listNodeRequirements } from './label-requirements.ts'
+import { findContradictedLabel, readNodeLabel, checkNodeLabels } from './node-labels.ts'
+import { listNodeLabelAlternatives } from './label-requirements.ts'
 
 // Works out which real nodes of the host cluster can run a workload's pods, given their selectors,
 // tolerations and requests.
@@ -53,7 +53,7 @@ function createUnfitReasonFinder(
   // Without worker nodes, pods run on the control-plane nodes of the host cluster.
   const hasWorkers = nodes.some(({ isControlPlane }) => !isControlPlane)
   const tolerations = read.objectList(podTemplate.podSpec, ['tolerations'])
-  const alternativeSelectors = listNodeRequirements(podTemplate.podSpec)
+  const alternativeSelectors = listNodeLabelAlternatives(podTemplate.podSpec)
   const requests = sumPodRequests(podTemplate)
   // The facts lack the label kubernetes.io/hostname. It usually equals the node's name, so a pin that matches
   // no name is ignored.
@@ -107,7 +107,7 @@ function describeBlockingTaint(
  * if the node may match one of the selectors.
  */
 function describeWrongLabels(node: HostNode, alternativeSelectors: readonly NodeSelector[]): string | null {
-  const isKnownMismatch = (selector: NodeSelector): boolean => meetsLabels(node, selector) === false
+  const isKnownMismatch = (selector: NodeSelector): boolean => checkNodeLabels(node, selector) === false
   const isRuledOut = alternativeSelectors.length > 0 && alternativeSelectors.every(isKnownMismatch)
   if (!isRuledOut) return null
   const unmetRequirements = alternativeSelectors
@@ -132,4 +132,4 @@ function describeMissingResources(
 
 /** Whether no node can ever match the selector together with the affinity. */
 export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
-  listNodeRequirements(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)
+  listNodeLabelAlternatives(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)

@@ -34,7 +34,7 @@ export function readNodeLabel(node: HostNode, key: string): string | null | unde
 }
 
 /** Checks whether a node meets all requirements for its labels. Returns null if that is not known. */
-export function meetsLabels(node: HostNode, requirements: readonly LabelRequirement[]): boolean | null {
+export function checkNodeLabels(node: HostNode, requirements: readonly LabelRequirement[]): boolean | null {
   const results = requirements.map((requirement) => {
     if (isInvalidComparison(requirement)) return false
     const value = readNodeLabel(node, requirement.key)

@@ -12,7 +12,7 @@ import {
   formatLabelSelector,
   isNodeAffinityTooLarge,
   type LabelAlternative,
-  listNodeRequirements,
+  listNodeLabelAlternatives,
 } from './label-requirements.ts'
 
 // Builds the checks that the host cluster has the nodes that the pods ask for with node selectors, affinity
@@ -45,8 +45,8 @@ export function listNodeLabelChecks(
   const checksByLabels = new Map<string, HostCheck>()
   for (const check of workloads.flatMap((workload) => listWorkloadNodeChecks(workload, platform))) {
     const labelsJson = JSON.stringify(check.requiredObject.labels)
-    const nodeCount = check.requiredObject.minNodeCount ?? 1
-    const largestNodeCount = checksByLabels.get(labelsJson)?.requiredObject.minNodeCount ?? 1
+    const nodeCount = check.requiredObject.count ?? 1
+    const largestNodeCount = checksByLabels.get(labelsJson)?.requiredObject.count ?? 1
     if (nodeCount >= largestNodeCount) checksByLabels.set(labelsJson, check)
   }
   return [...checksByLabels.values()]
@@ -69,7 +69,7 @@ export function buildMatchingNodeCheck(alternatives: readonly LabelAlternative[]
 }
 
 function listWorkloadNodeChecks(workload: Workload, platform: Platform | null): readonly HostCheck[] {
-  const alternatives = listNodeRequirements(workload.podSpec).map((requirements) =>
+  const alternatives = listNodeLabelAlternatives(workload.podSpec).map((requirements) =>
     requirements.filter((requirement) => !isAlwaysMet(requirement, platform)),
   )
   const checks: HostCheck[] = []
@@ -170,7 +170,7 @@ function buildNodeCountCheck(alternatives: readonly LabelAlternative[], nodeCoun
     ...singleNodeCheck,
     // The count is part of the ID, so that a user who confirms 1 node does not confirm 3.
     id: `${singleNodeCheck.id}/${nodeCount}`,
-    requiredObject: { ...singleNodeCheck.requiredObject, minNodeCount: nodeCount },
+    requiredObject: { ...singleNodeCheck.requiredObject, count: nodeCount },
     title,
   }
 }
@@ -191,7 +191,7 @@ function buildTopologyLabelCheck(key: string): HostCheck {
     requiredObject: {
       ...nodeOfAnyName,
       labels: [[{ key, operator: 'Exists', values: [] }]],
-      appliesToEveryNode: true,
+      isForAll: true,
     },
     title: t`The nodes have the label ${key}`,
     command: formatCommandText('kubectl get', 'nodes', ['--label-columns', key]),
@@ -208,8 +208,8 @@ function buildZoneCountCheck(requirements: readonly LabelRequirement[], zoneCoun
     requiredObject: {
       ...nodeOfAnyName,
       labels: [[...requirements, { key: zoneLabel, operator: 'Exists', values: [] }]],
-      minNodeCount: zoneCount,
-      countsEachZoneOnce: true,
+      count: zoneCount,
+      isByZone: true,
     },
     title: hasSelector
       ? t`The nodes with ${selector} are in ${zoneCount} zones`

@@ -17,7 +17,7 @@ const anyName = ''
 
 interface RenderedRbac {
   readonly manifests: readonly Manifest[]
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   /** The result of `needsDisabledClusterRole`. */
   readonly lacksClusterRole?: boolean
 }
@@ -28,13 +28,13 @@ interface RenderedRbac {
  * upgrade, because it still sees the bindings that the upgrade deletes.
  */
 export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Release): readonly HostCheck[] {
-  const { manifests, effective } = rendered
+  const { manifests, effectiveValues } = rendered
   const serviceAccount = read.scalarAsString(findControlPlaneWorkload(manifests)?.podSpec, [
     'serviceAccountName',
   ])
   if (serviceAccount === '') return []
   const checks: HostCheck[] = []
-  const isRoleDisabled = read.switchAsString(effective, ['rbac', 'role', 'enabled']) === 'false'
+  const isRoleDisabled = read.switchAsString(effectiveValues, ['rbac', 'role', 'enabled']) === 'false'
   if (isRoleDisabled && !hasUserBinding(manifests, 'RoleBinding', serviceAccount)) {
     checks.push(buildRoleBindingCheck(serviceAccount, namespace))
   }
@@ -51,11 +51,11 @@ export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Rel
  * Whether the control plane needs a ClusterRole that the values disable. Only the chart knows for which
  * settings it creates one, so the chart is rendered again without the override that disables it.
  */
-export function lacksClusterRole(
-  { effective, overrides }: { readonly effective: JsonObject; readonly overrides: JsonObject },
+export function needsDisabledClusterRole(
+  { effectiveValues, overrides }: { readonly effectiveValues: JsonObject; readonly overrides: JsonObject },
   renderObjects: (overrides: JsonObject) => readonly JsonObject[],
 ): boolean {
-  const isDisabled = read.switchAsString(effective, clusterRoleEnabledPath) === 'false'
+  const isDisabled = read.switchAsString(effectiveValues, clusterRoleEnabledPath) === 'false'
   if (!isDisabled) return false
   const objectsByDefault = renderObjects(unsetAtPath(overrides, clusterRoleEnabledPath))
   return objectsByDefault.some(({ kind }) => kind === 'ClusterRole')

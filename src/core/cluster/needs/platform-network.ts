@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { getPlatformFacts } from '../../chart/facts/platform.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { hasLoadBalancer, mayUseCloudIdentity } from '../topology/cloud-use.ts'
+import { hasLoadBalancerService, mayUseCloudIdentity } from '../topology/cloud-use.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
 
@@ -14,7 +14,7 @@ import type { ListFromValues } from './prerequisites.ts'
  * networking/networking-services.md.
  */
 export const listLoadBalancerChecks: ListFromValues<HostCheck> = (values, { cluster: { platform } }) => {
-  if (platform === null || getPlatformFacts(platform).isCloud || !hasLoadBalancer(values)) return []
+  if (platform === null || getPlatformFacts(platform).isCloud || !hasLoadBalancerService(values)) return []
   const title =
     platform === 'k3s'
       ? t`No other load balancer, such as that of Traefik, uses the port of the API`

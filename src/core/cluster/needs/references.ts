@@ -14,7 +14,7 @@ import {
 // Builds a check for each object that a pod refers to, and that must therefore exist in the host cluster:
 // Secrets, ConfigMaps, volume claims, classes and service accounts.
 
-export interface ReferenceInput {
+export interface ReleaseAndRegistry {
   readonly release: Release
   /** The private registry of the images, if there is one. */
   readonly registry: string | undefined
@@ -45,7 +45,11 @@ const referenceFields: readonly { kind: string; referencePath: Path; nameField: 
  * The names of the Secrets to which the form moves passwords. Their checks come with a command that creates
  * them. Other Secrets in volumes and variables get no such command, because an operator may create them.
  */
-export const passwordSecrets = { proxy: 'proxy-login', controlPlane: 'control-plane-env', etcd: 'etcd-env' }
+export const passwordSecretNames = {
+  proxy: 'proxy-login',
+  controlPlane: 'control-plane-env',
+  etcd: 'etcd-env',
+}
 
 /** Matches variables such as `HTTPS_PROXY` and `DATABASE_URL`. */
 const urlVariablePattern = /(?:proxy|url|uri)$/i
@@ -53,7 +57,7 @@ const urlVariablePattern = /(?:proxy|url|uri)$/i
 const passwordVariablePattern = /(?:password|passwd|pass|pwd)$/i
 
 /** Lists a check for each object and class without which a pod is not created, or does not start. */
-export function listPodReferenceChecks(workload: Workload, input: ReferenceInput): readonly HostCheck[] {
+export function listPodReferenceChecks(workload: Workload, input: ReleaseAndRegistry): readonly HostCheck[] {
   const { podSpec } = workload
   const namespace = read.string(workload.object, ['metadata', 'namespace']) || input.release.namespace
   const checks = listClassAndDriverChecks(podSpec)
@@ -68,7 +72,10 @@ export function listPodReferenceChecks(workload: Workload, input: ReferenceInput
 }
 
 /** Lists the checks for the image pull Secrets of a ServiceAccount. Other kinds of objects get none. */
-export function listAccountPullSecretChecks(object: JsonObject, input: ReferenceInput): readonly HostCheck[] {
+export function listAccountPullSecretChecks(
+  object: JsonObject,
+  input: ReleaseAndRegistry,
+): readonly HostCheck[] {
   if (object['kind'] !== 'ServiceAccount') return []
   return listPullSecretChecks(object, input, input.release.namespace)
 }
@@ -122,7 +129,7 @@ function listReferencedKeys(reference: JsonObject): readonly string[] {
 
 function buildReferencedObjectCheck({ kind, name, keys }: ReferencedObject, namespace: string): HostCheck {
   const isPasswordSecret =
-    kind === 'Secret' && keys.length > 0 && Object.values(passwordSecrets).includes(name)
+    kind === 'Secret' && keys.length > 0 && Object.values(passwordSecretNames).includes(name)
   if (!isPasswordSecret) return buildNamespacedObjectCheck(kind, name, namespace, keys)
   const placeholdersByKey = Object.fromEntries(keys.map((key) => [key, choosePlaceholder(name, key)]))
   return buildSecretCheck(name, namespace, placeholdersByKey)
@@ -131,7 +138,7 @@ function buildReferencedObjectCheck({ kind, name, keys }: ReferencedObject, name
 /** Returns the word that stands for the value of a key in the command that creates a password Secret. */
 function choosePlaceholder(secretName: string, key: string): string {
   // The login of the proxy becomes part of a URL.
-  if (secretName === passwordSecrets.proxy) {
+  if (secretName === passwordSecretNames.proxy) {
     return key === 'username' ? 'PERCENT_ENCODED_USER' : 'PERCENT_ENCODED_PASSWORD'
   }
   // Any other key is named after its variable, and holds that variable's whole value.
@@ -141,7 +148,7 @@ function choosePlaceholder(secretName: string, key: string): string {
 
 function listPullSecretChecks(
   podOrAccount: JsonObject,
-  input: ReferenceInput,
+  input: ReleaseAndRegistry,
   namespace: string,
 ): readonly HostCheck[] {
   return read
@@ -153,7 +160,7 @@ function listPullSecretChecks(
 
 function buildPullSecretCheck(
   name: string,
-  { release, registry = 'REGISTRY' }: ReferenceInput,
+  { release, registry = 'REGISTRY' }: ReleaseAndRegistry,
   namespace: string,
 ): HostCheck {
   const check = buildNamespacedObjectCheck('Secret', name, namespace)

@@ -17,8 +17,8 @@ const publicRegistries = ['docker.io', 'ghcr.io', 'quay.io', 'registry.k8s.io', 
 const registryPrefixPattern = /^(?<address>[^/]*[.:][^/]*|localhost)\//
 
 interface Registry {
-  readonly host: string
-  readonly image: string
+  readonly address: string
+  readonly sampleImage: string
 }
 
 /** Lists each private registry from which the workloads pull, with the first of its images as a sample. */
@@ -28,7 +28,7 @@ export function findPrivateRegistries(workloads: readonly Workload[]): readonly 
     const image = read.string(container, ['image'])
     const address = registryPrefixPattern.exec(image)?.groups?.['address']
     if (address === undefined || publicRegistries.includes(address)) continue
-    if (!registriesByAddress.has(address)) registriesByAddress.set(address, { host: address, image })
+    if (!registriesByAddress.has(address)) registriesByAddress.set(address, { address, sampleImage: image })
   }
   return [...registriesByAddress.values()]
 }
@@ -39,10 +39,10 @@ export function findPrivateRegistries(workloads: readonly Workload[]): readonly 
  */
 export function buildRegistryCheck(registry: Registry, imageCopyScript: string): HostCheck {
   const check: HostCheck = {
-    id: `registry/${registry.host}`,
-    requiredObject: { kind: 'Registry', namespace: null, name: registry.host },
-    title: t`${registry.host} contains the images of vCluster`,
-    command: formatCommandText('docker manifest inspect', registry.image),
+    id: `registry/${registry.address}`,
+    requiredObject: { kind: 'Registry', namespace: null, name: registry.address },
+    title: t`${registry.address} contains the images of vCluster`,
+    command: formatCommandText('docker manifest inspect', registry.sampleImage),
   }
   if (imageCopyScript === '') return check
   // The script is a preparation: the user always runs it before the installation, not only if the check

@@ -22,8 +22,8 @@ interface CloudStorage {
   /** It is empty if the user has not entered a URL yet. */
   readonly url: string
   /** Whether an S3 server other than Amazon's has the bucket. */
-  readonly hasOwnServer: boolean
-  readonly hasKey: boolean
+  readonly hasCustomS3Server: boolean
+  readonly hasCredentials: boolean
 }
 
 interface AmazonBucket {
@@ -39,14 +39,14 @@ const bucketUrlPattern = /^s3:\/\/(?<name>[a-z0-9][-.a-z0-9]+)(?<folder>\/[-\w./
  * Lists the checks for the bucket and, if there are no credentials, for the cloud identity of the control
  * plane.
  */
-export function listCloudStorageChecks(
+export function listBackupBucketChecks(
   values: JsonObject,
   storage: CloudStorage,
   { cluster, release }: Pick<Config, 'cluster' | 'release'>,
 ): readonly HostCheck[] {
-  const bucket = storage.hasOwnServer ? null : parseBucketUrl(storage.url)
+  const bucket = storage.hasCustomS3Server ? null : parseBucketUrl(storage.url)
   const bucketChecks = bucket ? [buildBucketCheck(bucket)] : []
-  const needsCloudIdentity = storage.url !== '' && !storage.hasKey
+  const needsCloudIdentity = storage.url !== '' && !storage.hasCredentials
   if (!needsCloudIdentity) return bucketChecks
   const serviceAccount = getControlPlaneAccountName(values, release.name)
   const usesPodIdentity = cluster.platform === 'eks' && findSettingNeedingPodIdentity(values) !== null

@@ -2,12 +2,12 @@ import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { hasSnapshotKey } from '../topology/cloud-use.ts'
-import { paths } from '../topology/paths.ts'
-import { findSnapshotSection } from '../topology/snapshots.ts'
+import { hasSnapshotCredentials } from '../topology/cloud-use.ts'
+import { valuePaths } from '../topology/paths.ts'
+import { findSnapshotSectionPath } from '../topology/snapshots.ts'
 import { type HostCheck, buildNamespacedObjectCheck, buildSecretCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
-import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts'
+import { awsKeyPlaceholders, listBackupBucketChecks } from './snapshot-bucket.ts'
 
 // Builds the checks that the host cluster has what vCluster's scheduled snapshots need.
 
@@ -30,22 +30,18 @@ const customServerParameterPattern = /[?&]url=/
 /** Lists the checks for the Secret, bucket or volume claim that scheduled snapshots need. */
 export const listSnapshotChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
-  const sectionPath = findSnapshotSection(values)
+  const sectionPath = findSnapshotSectionPath(values)
   if (!sectionPath) return []
   const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
   const storage = read.object(values, [...sectionPath, 'storage', storageType])
   if (storageType === 'container')
     return listClaimChecks(values, read.string(storage, ['volume', 'name']), release)
   const url = read.string(storage, ['url']) || read.string(storage, ['blobUrl'])
-  const hasCredentials = hasSnapshotKey(values, storageType)
+  const hasCredentials = hasSnapshotCredentials(values, storageType)
   const hasCustomS3Server = customServerParameterPattern.test(url)
   return [
     ...listCredentialChecks(storageType, storage, release),
-    ...listCloudStorageChecks(
-      values,
-      { url, hasOwnServer: hasCustomS3Server, hasKey: hasCredentials },
-      config,
-    ),
+    ...listBackupBucketChecks(values, { url, hasCustomS3Server, hasCredentials }, config),
   ]
 }
 
@@ -74,7 +70,7 @@ function listClaimChecks(
 ): readonly HostCheck[] {
   const isControlPlaneVolume =
     volumeName === dataVolumeName ||
-    read.objectList(values, paths.addVolumes).some((volume) => volume['name'] === volumeName)
+    read.objectList(values, valuePaths.addVolumes).some((volume) => volume['name'] === volumeName)
   if (isControlPlaneVolume) return []
   const canClaimExist = parseDnsSubdomain(volumeName).ok
   return canClaimExist ? [buildNamespacedObjectCheck('PersistentVolumeClaim', volumeName, namespace)] : []

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { readAsWorkload } from '../topology/workloads.ts'
-import { cloudDiskDrivers, hyperdiskClassName, guessDiskType } from '../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskTypeAndClassName, guessDiskType } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
   isBuiltInStorageClass,
@@ -11,7 +11,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
-import { detectEbsDriver, type KnownHost } from './fitting-class.ts'
+import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts'
 
 // Builds the checks that the host cluster has the storage classes and CSI drivers for the rendered volume
 // claims.
@@ -27,7 +27,7 @@ type DiskDriver = string | null
 /** Lists the checks for the storage classes of the claims among `objects`, and on EKS for the disk driver. */
 export function listStorageChecks(
   objects: readonly JsonObject[],
-  { cluster, host: hostFacts }: KnownHost,
+  { cluster, host: hostFacts }: StatedAndReadHostFacts,
 ): readonly HostCheck[] {
   const classNames = listClaimedClassNames(objects)
   if (classNames.length === 0) return []
@@ -58,13 +58,13 @@ function listClaimedClassNames(objects: readonly JsonObject[]): readonly string[
 /** Whether the platform already tells us if the class exists, so that the user need not look. */
 function doesPlatformDecideClass(
   className: string,
-  { platform, kubeVersion }: KnownHost['cluster'],
+  { platform, kubeVersion }: StatedAndReadHostFacts['cluster'],
 ): boolean {
   if (className === unsetClassName) {
     // New clusters on EKS never have a default class, which a rule reports.
-    return platform === 'eks' || Boolean(getPlatformFacts(platform).defaultClass)
+    return platform === 'eks' || Boolean(getPlatformFacts(platform).defaultStorageClass)
   }
-  const needsMinimumKubeVersion = Object.hasOwn(firstKubernetesVersions.classes, className)
+  const needsMinimumKubeVersion = Object.hasOwn(firstKubernetesVersions.withStorageClass, className)
   if (needsMinimumKubeVersion && kubeVersion === null) return false
   return isBuiltInStorageClass(className, platform, kubeVersion)
 }
@@ -137,7 +137,7 @@ function buildStorageClassCheck(className: string, platform: Platform | null, dr
   const check = { ...buildClusterObjectCheck('StorageClass', className), ruleId: 'storageclass-not-builtin' }
   const diskType = guessDiskType(className, platform)
   // Google's Hyperdisk class has the same name as its disk type.
-  if (diskType !== 'gp3' && diskType !== hyperdiskClassName) return check
+  if (diskType !== 'gp3' && diskType !== hyperdiskTypeAndClassName) return check
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
   const manifest = formatClassManifest(
     className,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { emptyHostFacts } from '../../checks/engine/example-config.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
@@ -11,10 +11,10 @@ import type { HostFacts } from '../host/host-facts.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 async function viewOf(places: JsonObject, facts: Partial<HostFacts> = {}, chart = '0.36') {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   const release = { name: 'team', namespace: 'tenants', isUpgrade: false }
-  const config = apply(defaultConfig, {
+  const config = applyPatch(defaultConfig, {
     chart,
     cluster: { platform: 'gke' },
     release,

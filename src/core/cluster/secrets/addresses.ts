@@ -1,7 +1,7 @@
-import { readUrlScheme, findSingleAddressSecrets, maskVariables } from './logins.ts'
+import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
 import { couldBeLiteralSecret } from './names.ts'
 import { findConnectionStringSecrets } from './parameters.ts'
-import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
+import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds passwords in the URLs and connection strings within a text, such as `postgres://app:hunter2@db/app`,
 // so that they can be redacted. It is often unclear where a URL begins and ends, so each possibility is
@@ -72,15 +72,13 @@ const unusualLoginPatterns = [
  * Finds the secrets of all URLs and connection strings in a text, whether they are a line, a quoted text or a
  * word.
  */
-export function findAddressSecretsInText(text: string): readonly SecretSpan[] {
+export function scanTextForUrlSecrets(text: string): readonly SecretSpan[] {
   if (!urlSeparatorPattern.test(text)) return []
   return [
-    ...searchEachMatch(text, trimmedLinePattern, findAddressSecretsInValue),
+    ...searchEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
     ...searchEachMatch(text, quotedTextPattern, searchBetweenQuotes),
     ...searchEachMatch(text, wordPattern, searchWord),
-    ...searchEachMatch(text, urlWithSpacesPattern, (urls) =>
-      searchEachListedUrl(urls, findSingleAddressSecrets),
-    ),
+    ...searchEachMatch(text, urlWithSpacesPattern, (urls) => searchEachListedUrl(urls, findUrlSecrets)),
   ]
 }
 
@@ -88,10 +86,10 @@ export function findAddressSecretsInText(text: string): readonly SecretSpan[] {
  * Finds the secrets of a value that is a URL or connection string as a whole, so its password may contain
  * spaces and quotes. The name of a flag or variable may come first, as in `export DB=postgres://…`.
  */
-export function findAddressSecretsInValue(value: string): SecretSpan[] {
+export function findSecretsInUrlValue(value: string): SecretSpan[] {
   const hasSeparator = /[:=]/.test(value)
   if (!hasSeparator) return []
-  if (value !== value.trim()) return shiftSpans(findAddressSecretsInValue(value.trim()), value.search(/\S/))
+  if (value !== value.trim()) return shiftSpans(findSecretsInUrlValue(value.trim()), value.search(/\S/))
   const prefix = assignmentPrefixPattern.exec(value)?.[0]
   // In `Pwd=a:b;Server=db`, the prefix is the key of a password, and must not be cut off.
   if (prefix !== undefined && !passwordKeyPattern.test(prefix)) {
@@ -116,8 +114,8 @@ export function searchEachListedUrl(list: string, findSecrets: FindSecrets): Sec
 export function parseUrlHostsAndPath(
   url: string,
 ): { readonly hosts: string; readonly hasPath: boolean } | null {
-  const hostsStart = Math.max(readUrlScheme(url).length, url.lastIndexOf('@') + 1)
-  const groups = hostsAndPathPattern.exec(maskVariables(url).slice(hostsStart))?.groups
+  const hostsStart = Math.max(readSchemeWithSlashes(url).length, url.lastIndexOf('@') + 1)
+  const groups = hostsAndPathPattern.exec(maskVariablesKeepingLength(url).slice(hostsStart))?.groups
   if (!groups) return null
   return { hosts: groups['hosts'] ?? '', hasPath: groups['path'] !== undefined }
 }
@@ -127,29 +125,27 @@ export function parseUrlHostsAndPath(
  * a match.
  */
 function searchEachMatch(text: string, pattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
-  return [...maskVariables(text).matchAll(pattern)].flatMap((match) => {
+  return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
     const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
     return shiftSpans(findSecrets(unmaskedMatch), match.index)
   })
 }
 
 function searchBetweenQuotes(quotedText: string): SecretSpan[] {
-  return shiftSpans(findAddressSecretsInValue(quotedText.slice(1, -1)), 1)
+  return shiftSpans(findSecretsInUrlValue(quotedText.slice(1, -1)), 1)
 }
 
 /** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
 function searchInAllFormats(text: string): SecretSpan[] {
   const urlSpans = leadingSchemeOrUserPattern.test(text)
-    ? searchEachListedUrl(text, (url) =>
-        hasLoginOrPasswordParameter(url) ? findSingleAddressSecrets(url) : [],
-      )
+    ? searchEachListedUrl(text, (url) => (hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []))
     : []
   return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
 }
 
 function hasLoginOrPasswordParameter(url: string): boolean {
   const hasLogin = url.includes('@') && parseUrlHostsAndPath(url) !== null
-  return hasLogin || (readUrlScheme(url) !== '' && passwordParameterPattern.test(url))
+  return hasLogin || (readSchemeWithSlashes(url) !== '' && passwordParameterPattern.test(url))
 }
 
 function findUnusualLoginSecrets(text: string): SecretSpan[] {
@@ -159,7 +155,7 @@ function findUnusualLoginSecrets(text: string): SecretSpan[] {
     if (!match) continue
     const { secret = '' } = match.groups ?? {}
     const end = match[0].length
-    if (couldBeLiteralSecret(secret)) spans.push(createPasswordSpan(end - secret.length, end))
+    if (couldBeLiteralSecret(secret)) spans.push(createUrlPasswordSpan(end - secret.length, end))
   }
   return spans
 }
@@ -170,9 +166,7 @@ function searchWord(word: string): SecretSpan[] {
   const mayHaveLogin = word.includes('@')
   const mayHaveUnusualLogin = /[:@%]/.test(word)
   const mayHaveConnectionString = word.includes(';')
-  const loginSpans = mayHaveLogin
-    ? searchFromFirstMatch(word, startPatterns.user, findSingleAddressSecrets)
-    : []
+  const loginSpans = mayHaveLogin ? searchFromFirstMatch(word, startPatterns.user, findUrlSecrets) : []
   const unusualLoginSpans = mayHaveUnusualLogin
     ? searchFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets)
     : []
@@ -184,7 +178,7 @@ function searchWord(word: string): SecretSpan[] {
 
 function searchFromScheme(text: string): SecretSpan[] {
   return searchFromFirstMatch(text, startPatterns.scheme, (url) => [
-    ...findSingleAddressSecrets(url),
+    ...findUrlSecrets(url),
     ...findConnectionStringSecrets(url),
   ])
 }
@@ -194,7 +188,7 @@ function searchFromScheme(text: string): SecretSpan[] {
  * at the last quote.
  */
 function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
-  const start = maskVariables(text).search(startPattern)
+  const start = maskVariablesKeepingLength(text).search(startPattern)
   if (start < 0) return []
   const lastQuoteIndex = text.lastIndexOf("'")
   const isWithinQuotes = text.slice(0, start).includes("'") && lastQuoteIndex > start

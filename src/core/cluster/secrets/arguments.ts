@@ -1,4 +1,4 @@
-import { isDataSource, findDataSourceSecrets } from './data-sources.ts'
+import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { isFilePath, isSmallNumberOrDuration, isSecretGivenItsName, couldBeLiteralSecret } from './names.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 
@@ -40,7 +40,7 @@ function findFlagValueSecrets(flag: string, value: string): readonly SecretSpan[
   const isWholeValueSecret =
     isSecretGivenItsName(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value)
   if (isWholeValueSecret) return [{ start: 0, end: value.length, reason: 'flag' }]
-  return isDataSource(flag, value) ? findDataSourceSecrets(value) : []
+  return isDatabaseConnectionString(flag, value) ? findDatabaseConnectionSecrets(value) : []
 }
 
 /** Finds the password in `user:password`. */

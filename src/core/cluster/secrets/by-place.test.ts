@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import lifetimes from '../../chart/catalog/lifetimes.json'
 import { type Config, defaultConfig, emptyStartingPoint } from '../../config.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { splitOffFreeText } from './by-place.ts'
+import { separatePossibleSecrets } from './by-place.ts'
 
 const nest = (inner: Json, key: string): Json =>
   key === '[]' ? [inner] : { [key === '*' ? 'own' : key]: inner }
@@ -14,12 +14,12 @@ function valuesAt(pattern: string, value: Json): JsonObject {
 }
 
 const split = (overrides: JsonObject, rest: Partial<Config> = {}) =>
-  splitOffFreeText({ ...defaultConfig, overrides, ...rest })
+  separatePossibleSecrets({ ...defaultConfig, overrides, ...rest })
 const paths = Object.keys(lifetimes)
 const placesThatKeep = (value: Json, word: string): readonly string[] =>
   paths.filter((path) => {
-    const { safe, missing } = split(valuesAt(path, value))
-    return JSON.stringify([safe, missing]).includes(word)
+    const { safeConfig, omittedSettings } = split(valuesAt(path, value))
+    return JSON.stringify([safeConfig, omittedSettings]).includes(word)
   })
 const labelFields = /(?:matchExpressions|nodeTypeSelector|requirements|taints)\[\]\.\w+$/
 const flags = 'controlPlane.distro.k8s.apiServer.extraArgs'
@@ -70,7 +70,7 @@ test.each([
     ...places.map((path) => valuesAt(path, text)),
     ...['oidc-issuer-url', 'oidc-groups-prefix'].map((flag) => valuesAt(flags, [`--${flag}=${text}`])),
   ])
-  expect(configs.filter((values) => /qz|73/.test(JSON.stringify(split(values).safe)))).toEqual([])
+  expect(configs.filter((values) => /qz|73/.test(JSON.stringify(split(values).safeConfig)))).toEqual([])
 })
 
 test('digits are kept only in settings for numbers, quantities and labels', () => {
@@ -108,9 +108,9 @@ test.each<[string, Json]>([
 ])('%s stays', (path, value) => {
   const overrides = valuesAt(path, value)
   const parts = split(overrides)
-  expect(parts.safe).toMatchObject({ overrides })
-  expect(parts.freeText).toEqual([])
-  expect(parts.missing).toEqual([])
+  expect(parts.safeConfig).toMatchObject({ overrides })
+  expect(parts.possibleSecrets).toEqual([])
+  expect(parts.omittedSettings).toEqual([])
 })
 
 test.each<[string, Json]>([
@@ -123,8 +123,12 @@ test.each<[string, Json]>([
   [`${pod}.labels`, { password: 'hunter2' }],
   [flags, ['--v=2', 'hunter2']],
 ])('%s is left out as a whole, and named', (path, value) => {
-  const { safe, freeText, missing } = split(valuesAt(path, value))
-  expect([safe.overrides, freeText.map(({ text }) => text), missing]).toEqual([{}, ['hunter2'], [path]])
+  const { safeConfig, possibleSecrets, omittedSettings } = split(valuesAt(path, value))
+  expect([safeConfig.overrides, possibleSecrets.map(({ text }) => text), omittedSettings]).toEqual([
+    {},
+    ['hunter2'],
+    [path],
+  ])
 })
 
 const env = (value: string) => valuesAt(`${pod}.env`, [{ name: 'GOGC', value }])
@@ -134,14 +138,14 @@ test('text of a starting point stays until the user changes it', () => {
     'controlPlane:\n  statefulSet:\n    env:\n      # Less garbage\n      - {name: GOGC, value: "200"}\n'
   const rest = { text, start: { presetId: 'large', presetOptions: [], text } }
   const parts = split(env('200'), rest)
-  expect(parts.safe).toMatchObject({ overrides: env('200') })
-  expect(parts.freeText).toEqual([])
-  expect(split(env('2001'), rest).safe.overrides).toEqual({})
+  expect(parts.safeConfig).toMatchObject({ overrides: env('200') })
+  expect(parts.possibleSecrets).toEqual([])
+  expect(split(env('2001'), rest).safeConfig.overrides).toEqual({})
 })
 
 test('comments, reasons, unreadable text and the running release are free text, too', () => {
   const values = valuesAt('controlPlane.backingStore.database.external.dataSource', 'Zq7 running')
-  const { safe, freeText } = split(
+  const { safeConfig, possibleSecrets } = split(
     {},
     {
       text: '# Zq7 comment\n',
@@ -154,8 +158,8 @@ test('comments, reasons, unreadable text and the running release are free text, 
       },
     },
   )
-  expect(JSON.stringify(safe)).not.toContain('Zq7')
-  expect(freeText.map(({ text }) => text)).toEqual([
+  expect(JSON.stringify(safeConfig)).not.toContain('Zq7')
+  expect(possibleSecrets.map(({ text }) => text)).toEqual([
     'Zq7',
     'Zq7 running',
     'Zq7 comment',
@@ -169,16 +173,16 @@ test('names outside the values stay if they are valid, and are listed as free te
   const previous = { chart: '0.36', values: {}, installer }
   const cluster = { ...defaultConfig.cluster, kubeVersion: '1.34', previous }
   const config = { ...defaultConfig, cluster, release: { name: 'shop', namespace: 'team', isUpgrade: true } }
-  const parts = splitOffFreeText(config)
-  expect(parts.safe).toEqual({ ...config, start: emptyStartingPoint })
-  expect(parts.freeText).toEqual([])
-  expect(parts.missing).toEqual([])
+  const parts = separatePossibleSecrets(config)
+  expect(parts.safeConfig).toEqual({ ...config, start: emptyStartingPoint })
+  expect(parts.possibleSecrets).toEqual([])
+  expect(parts.omittedSettings).toEqual([])
   expect(
-    splitOffFreeText({ ...config, cluster: { ...cluster, kubeVersion: 'v1.34.10-A:b' } }).safe.cluster
-      .kubeVersion,
+    separatePossibleSecrets({ ...config, cluster: { ...cluster, kubeVersion: 'v1.34.10-A:b' } }).safeConfig
+      .cluster.kubeVersion,
   ).toBe('v1.34.10')
   for (const key of ['name', 'namespace', 'storageNamespace', 'wrapper']) {
-    const { safe, freeText, missing } = splitOffFreeText({
+    const { safeConfig, possibleSecrets, omittedSettings } = separatePossibleSecrets({
       ...config,
       overrides: { sync: { unknown: 'A:b' } },
       text: '# A:b\n',
@@ -190,9 +194,9 @@ test('names outside the values stay if they are valid, and are listed as free te
         previous: { ...previous, values: { a: 'A:b' }, installer: { ...installer, [key]: 'A:b' } },
       },
     })
-    expect(JSON.stringify(safe)).not.toContain('A:b')
-    expect([safe.mutes, missing]).toEqual([{ rule: '' }, ['']])
-    expect(freeText.map(({ path }) => path.join('.')).join(' ')).toBe(
+    expect(JSON.stringify(safeConfig)).not.toContain('A:b')
+    expect([safeConfig.mutes, omittedSettings]).toEqual([{ rule: '' }, ['']])
+    expect(possibleSecrets.map(({ path }) => path.join('.')).join(' ')).toBe(
       'sync.unknown release.name cluster.kubeVersion cluster.previous.values.a cluster.previous.installer comments mutes.rule',
     )
   }
@@ -203,18 +207,18 @@ test('an installer stays only if the names of all its owners are valid', () => {
     const owners = [{ kind: 'ApplicationSet', name, namespace }] as const
     const installer = { tool: 'argo-cd', name: 'shop', namespace: 'argocd', owners } as const
     const cluster = { ...defaultConfig.cluster, previous: { chart: '0.36', values: {}, installer } }
-    return split({}, { cluster }).safe.cluster.previous?.installer !== undefined
+    return split({}, { cluster }).safeConfig.cluster.previous?.installer !== undefined
   }
   expect([kept('all', 'argocd'), kept('A:b', 'argocd'), kept('all', 'A:b')]).toEqual([true, false, false])
 })
 
 test('free text has its path, also in a list, a comment, the namespace and a text that cannot be read', () => {
-  const { freeText } = split(valuesAt(flags, ['--v=2', 'hunter2', { own: [] }]), {
+  const { possibleSecrets } = split(valuesAt(flags, ['--v=2', 'hunter2', { own: [] }]), {
     release: { ...defaultConfig.release, namespace: 'A:b' },
     text: 'sync: {} # ours\n',
     invalidText: '[',
   })
-  expect(freeText.map(({ path, text }) => `${path.join('.')} ${text}`)).toEqual([
+  expect(possibleSecrets.map(({ path, text }) => `${path.join('.')} ${text}`)).toEqual([
     `${flags}.1 hunter2`,
     `${flags}.2.own []`,
     'release.namespace A:b',
@@ -231,6 +235,6 @@ test.each([
   (presetOptions, isKept) => {
     const overrides = { global: { own: true, none: {} } }
     const start = { presetId: null, presetOptions, text: JSON.stringify(overrides) }
-    expect(split(overrides, { start }).safe.overrides).toEqual(isKept ? overrides : {})
+    expect(split(overrides, { start }).safeConfig.overrides).toEqual(isKept ? overrides : {})
   },
 )

@@ -2,7 +2,7 @@ import { type Config, defaultConfig, emptyStartingPoint, type RunningReleaseStat
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { findSettingComments } from '../../text/values/comments.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { hasNamedKeys, getItemPlace, getKeyPlace, type KnownPlace, getRootPlace } from './places.ts'
+import { areKeysFixedBySchema, getItemPlace, getKeyPlace, type KnownPlace, getRootPlace } from './places.ts'
 import { isSafeName, isValueSafeInPlace } from './safe-values.ts'
 
 // The wizard keeps the config in the browser's address bar, where no secret may appear. This file separates
@@ -10,7 +10,7 @@ import { isSafeName, isValueSafeInPlace } from './safe-values.ts'
 // holds a value (its "place" in the chart's schema), not by how the value looks.
 
 /** Text in a setting or field that could hold a secret. */
-export interface FreeText {
+export interface PossibleSecret {
   /**
    * A path in the values. Other text has a path that begins with `comments`, `mutes`, `unread`, `release` or
    * `cluster`.
@@ -21,20 +21,20 @@ export interface FreeText {
 
 export interface SplitConfig {
   /** The config reduced to the values that cannot be secrets. */
-  readonly safe: Config
-  readonly freeText: readonly FreeText[]
+  readonly safeConfig: Config
+  readonly possibleSecrets: readonly PossibleSecret[]
   /**
    * The settings that the safe config lacks in whole or in part, as dotted paths without user-chosen keys. An
    * unknown setting gives `''`.
    */
-  readonly missing: readonly string[]
+  readonly omittedSettings: readonly string[]
 }
 
 /** Each `filter…` function returns the safe part of its input, and records the rest here. */
 interface FilterState {
   /** The signatures of the keys and values in the wizard's starting point, which are safe. */
   readonly wizardSignatures: ReadonlySet<string>
-  readonly possibleSecrets: FreeText[]
+  readonly possibleSecrets: PossibleSecret[]
   readonly omittedSettings: Set<string>
 }
 
@@ -69,7 +69,7 @@ const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
  * so is text that the wizard wrote. A value that merely looks harmless, such as a number in an environment
  * variable, is not.
  */
-export function splitOffFreeText(config: Config): SplitConfig {
+export function separatePossibleSecrets(config: Config): SplitConfig {
   const startingPoint = config.start
   const isWrittenByWizard = startingPoint.presetId !== null || startingPoint.presetOptions.length > 0
   const wizardText = isWrittenByWizard ? startingPoint.text : ''
@@ -81,9 +81,9 @@ export function splitOffFreeText(config: Config): SplitConfig {
   }
   const safeConfig = filterConfig(config, state)
   return {
-    safe: safeConfig,
-    freeText: [...state.possibleSecrets, ...listTextsOutsideValues(config, wizardText)],
-    missing: [...state.omittedSettings],
+    safeConfig,
+    possibleSecrets: [...state.possibleSecrets, ...listTextsOutsideValues(config, wizardText)],
+    omittedSettings: [...state.omittedSettings],
   }
 }
 
@@ -116,7 +116,7 @@ function filterConfig(config: Config, state: FilterState): Config {
 }
 
 /** Lists the user's comments, the reasons for accepted findings, and the YAML that could not be parsed. */
-function listTextsOutsideValues(config: Config, wizardText: string): readonly FreeText[] {
+function listTextsOutsideValues(config: Config, wizardText: string): readonly PossibleSecret[] {
   const comments = findSettingComments(config.text, wizardText).map(({ path, text }) => ({
     path: ['comments', ...(path ?? [])],
     text,
@@ -224,9 +224,9 @@ function buildChildContext(parent: ValueContext, key: string): ValueContext {
     isInsideSetting: true,
   }
   if (parent.isInsideSetting || parent.place === null) return child
-  const isKeyInSchema = key !== wildcardKey && parent.place.node?.children.has(key) === true
+  const isKeyInSchema = key !== wildcardKey && parent.place.schemaNode?.children.has(key) === true
   if (isKeyInSchema) return { ...child, settingName: pathWithoutIndices.join('.'), isInsideSetting: false }
-  const isUnknownSetting = hasNamedKeys(parent.place)
+  const isUnknownSetting = areKeysFixedBySchema(parent.place)
   return isUnknownSetting ? { ...child, settingName: unknownSettingName } : child
 }
 

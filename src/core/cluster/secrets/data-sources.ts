@@ -1,8 +1,8 @@
 import { parseUrlHostsAndPath, searchEachListedUrl } from './addresses.ts'
-import { readUrlScheme, findSingleAddressSecrets } from './logins.ts'
+import { readSchemeWithSlashes, findUrlSecrets } from './logins.ts'
 import { couldBeLiteralSecret } from './names.ts'
 import { findParameterSecrets } from './parameters.ts'
-import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
+import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds the secrets in the connection string of a database, such as vCluster's setting `dataSource`. Such a
 // value usually contains a password, so all of it counts as a secret unless it can be parsed.
@@ -35,7 +35,7 @@ const certainHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
 const maxParsedLength = 10_000
 
 /** Whether the value of this setting, flag or variable is the connection string of a database. */
-export function isDataSource(name: string, value: string): boolean {
+export function isDatabaseConnectionString(name: string, value: string): boolean {
   if (name === 'dataSource') return true
   return connectionStringNamePattern.test(name) && /[:=]/.test(value)
 }
@@ -44,11 +44,11 @@ export function isDataSource(name: string, value: string): boolean {
  * Finds the secrets in a connection string. If it cannot be parsed, as while it is typed, all of it is a
  * secret.
  */
-export function findDataSourceSecrets(text: string): readonly SecretSpan[] {
+export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan[] {
   if (!couldBeLiteralSecret(text)) return []
   const value = text.trim()
   if (todoCommentPattern.test(value.replaceAll(/\s+/g, ' '))) return []
-  const spans = findSecretsByParsing(value) ?? [createPasswordSpan(0, value.length)]
+  const spans = findSecretsByParsing(value) ?? [createUrlPasswordSpan(0, value.length)]
   const leadingSpaceCount = text.length - text.trimStart().length
   return shiftSpans(spans, leadingSpaceCount)
 }
@@ -60,14 +60,14 @@ function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (!value.split(endpointSeparatorPattern).every(isCompleteUrl)) return null
   // Even with `https://`, this is no web address, so every query parameter counts unless it is known to be
   // harmless.
-  return searchEachListedUrl(value, (url) => findSingleAddressSecrets(url, { isWeb: false }))
+  return searchEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
 }
 
 /** Whether the text is a URL, or has Go's MySQL format, and does not stop in the middle of its login. */
 function isCompleteUrl(url: string): boolean {
   const hostsAndPath = parseUrlHostsAndPath(url)
   if (!hostsAndPath) return false
-  const scheme = readUrlScheme(url)
+  const scheme = readSchemeWithSlashes(url)
   const afterScheme = url.slice(scheme.length)
   const isUrlOrMysql = scheme !== '' || goMysqlPattern.test(afterScheme)
   if (!isUrlOrMysql || leadingParameterPattern.test(afterScheme)) return false

@@ -35,19 +35,19 @@ const taintEffect = '(?:NoSchedule|PreferNoSchedule|NoExecute)'
 export const safeValuePatterns = {
   objectName: /^[a-z0-9][a-z0-9.-]{0,252}$/,
   /** `namespace/name`, or one of the two, with wildcards. */
-  reference: matchWhole(`(?:${nameWithWildcards})?(?:/${nameWithWildcards})?`),
-  references: matchList(`${dnsName}(?:/${dnsName})?`),
+  namespacedName: matchWhole(`(?:${nameWithWildcards})?(?:/${nameWithWildcards})?`),
+  namespacedNames: matchList(`${dnsName}(?:/${dnsName})?`),
   quantity: /^\d{1,15}(?:\.\d{1,9})?(?:[mkMGTPE]|[KMGTPE]i)?$/,
   number: /^\d{1,10}$/,
   percent: /^\d{1,3}%$/,
   duration: /^(?:\d{1,6}(?:ms|[smh])){1,3}$/,
-  flag: /^(?:true|false)$/,
-  tag: matchWhole(latestOrVersion),
-  range: matchWhole(ipWithPrefixLength),
-  ranges: matchList(ipWithPrefixLength),
+  boolean: /^(?:true|false)$/,
+  imageTag: matchWhole(latestOrVersion),
+  cidr: matchWhole(ipWithPrefixLength),
+  cidrs: matchList(ipWithPrefixLength),
   ip: matchWhole(`${ip}|None`),
   /** `10.0.0.1`, `10.0.0.0/24` or `10.0.0.1-10.0.0.9`. */
-  pool: matchWhole(`${ip}|${ipWithPrefixLength}|${ip}-${ip}`),
+  ipPool: matchWhole(`${ip}|${ipWithPrefixLength}|${ip}-${ip}`),
   host: matchWhole(String.raw`(?:\*\.)?${dnsName}`),
   hosts: matchList(String.raw`(?:\*\.)?${dnsName}\.?`),
   /** A server has no path or query, because these often contain tokens. */
@@ -56,18 +56,18 @@ export const safeValuePatterns = {
   issuer: matchWhole(`${origin}${pathSegments}/?`),
   repository: matchWhole(`${repository}/?`),
   image: matchWhole(`${repository}(?::${latestOrVersion})?(?:@sha256:[0-9a-f]{64})?`),
-  file: matchWhole(`${pathSegments}/?`),
+  absolutePath: matchWhole(`${pathSegments}/?`),
   labelKey: matchWhole(`${labelKey}|CriticalAddonsOnly`),
   labelValue: matchWhole(`(?:${labelValue})?`),
   /** Azure's machine types have capitals. */
   machineType: matchWhole(String.raw`${labelValue}|Standard_\w{1,30}`),
   /** `key=value:effect`, as in the setting `enforceTolerations`. */
   toleration: matchWhole(String.raw`\*|${labelKey}(?:=${labelValue})?(?::${taintEffect})?`),
-  gates: matchList(String.raw`[\w./-]{1,80}=(?:true|false)`),
+  featureGates: matchList(String.raw`[\w./-]{1,80}=(?:true|false)`),
   /** Names of admission plugins, controllers, claims and the like. */
-  terms: matchList(String.raw`[\w*./-]{1,80}:?`),
+  identifiers: matchList(String.raw`[\w*./-]{1,80}:?`),
   /** An IAM role of AWS, or a service account of Google Cloud. */
-  role: matchWhole(
+  cloudIdentity: matchWhole(
     String.raw`arn:aws[a-z-]*:iam::\d{12}:role/[\w+=,.@/-]+|${dnsLabel}@${dnsLabel}\.iam\.gserviceaccount\.com`,
   ),
 } as const
@@ -79,7 +79,7 @@ type KeysByPatternName = { readonly [PatternName in keyof typeof safeValuePatter
  * Turns a table such as `{ ip: 'clusterIP hostIP' }` into a map from `clusterIP` and `hostIP` to the pattern
  * `ip`.
  */
-export function indexPatternsPerKey(keysByPatternName: KeysByPatternName): ReadonlyMap<string, RegExp> {
+export function assignPatternsToKeys(keysByPatternName: KeysByPatternName): ReadonlyMap<string, RegExp> {
   const patternsByKey = new Map<string, RegExp>()
   for (const [patternName, keys] of Object.entries(keysByPatternName)) {
     const pattern = safeValuePatterns[patternName as keyof typeof safeValuePatterns]

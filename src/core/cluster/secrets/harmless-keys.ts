@@ -1,4 +1,4 @@
-import { indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
+import { assignPatternsToKeys, splitOnWhitespace } from './forms.ts'
 
 // Lists the command-line flags and annotations whose values are never secrets, so that they may appear in the
 // browser's address bar. In each table, a line names one of the `safeValuePatterns`, and lists the flags or
@@ -8,22 +8,23 @@ import { indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
  * Flags of the Kubernetes components and of etcd that take no secret. Source: their command-line references.
  * @checked 2026-12-26
  */
-const valuePatternsByFlag = indexPatternsPerKey({
+const valuePatternsByFlag = assignPatternsToKeys({
   number: `v audit-log-maxage audit-log-maxbackup audit-log-maxsize default-not-ready-toleration-seconds
     default-unreachable-toleration-seconds election-timeout heartbeat-interval kube-api-burst kube-api-qps max-mutating-requests-inflight
     max-request-bytes max-requests-inflight min-request-timeout quota-backend-bytes snapshot-count terminated-pod-gc-threshold`,
   duration: `etcd-compaction-interval event-ttl leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
     node-monitor-grace-period node-monitor-period request-timeout shutdown-delay-duration`,
-  flag: 'allow-privileged anonymous-auth enable-aggregator-routing enable-priority-and-fairness leader-elect profiling watch-cache',
-  gates: 'feature-gates runtime-config',
-  terms: `audit-log-format authorization-mode auto-compaction-mode auto-compaction-retention controllers disable disable-admission-plugins
+  boolean:
+    'allow-privileged anonymous-auth enable-aggregator-routing enable-priority-and-fairness leader-elect profiling watch-cache',
+  featureGates: 'feature-gates runtime-config',
+  identifiers: `audit-log-format authorization-mode auto-compaction-mode auto-compaction-retention controllers disable disable-admission-plugins
     enable-admission-plugins log-level logging-format oidc-groups-claim oidc-groups-prefix oidc-signing-algs oidc-username-claim
     oidc-username-prefix service-node-port-range tls-cipher-suites tls-min-version`,
   objectName: 'oidc-client-id',
   issuer: 'oidc-issuer-url service-account-issuer',
   hosts: 'tls-san',
-  ranges: 'cluster-cidr service-cluster-ip-range',
-  file: `admission-control-config-file audit-log-path audit-policy-file authentication-config authorization-config
+  cidrs: 'cluster-cidr service-cluster-ip-range',
+  absolutePath: `admission-control-config-file audit-log-path audit-policy-file authentication-config authorization-config
     encryption-provider-config oidc-ca-file`,
 })
 
@@ -50,8 +51,8 @@ const matchAnyWord = (words: string): RegExp => new RegExp(`^(?:${splitOnWhitesp
  * @checked 2026-12-26
  */
 export const harmlessAnnotations: ReadonlyMap<string, RegExp> = new Map([
-  ...indexPatternsPerKey({
-    flag: `${nginx}/ssl-passthrough ${nginx}/ssl-redirect ${nginx}/force-ssl-redirect ${aws}-internal
+  ...assignPatternsToKeys({
+    boolean: `${nginx}/ssl-passthrough ${nginx}/ssl-redirect ${nginx}/force-ssl-redirect ${aws}-internal
       ${aws}-cross-zone-load-balancing-enabled ${azure}-load-balancer-internal kubernetes.io/tls-acme prometheus.io/scrape
       traefik.ingress.kubernetes.io/router.tls haproxy.org/ssl-passthrough sidecar.istio.io/inject karpenter.sh/do-not-disrupt
       cluster-autoscaler.kubernetes.io/safe-to-evict reloader.stakater.com/auto`,
@@ -60,12 +61,12 @@ export const harmlessAnnotations: ReadonlyMap<string, RegExp> = new Map([
     quantity: `${nginx}/proxy-body-size`,
     objectName: `cert-manager.io/cluster-issuer cert-manager.io/issuer kubernetes.io/ingress.class ${azure}-dns-label-name
       ${azure}-load-balancer-internal-subnet metallb.io/address-pool metallb.universe.tf/address-pool`,
-    references: `${aws}-subnets traefik.ingress.kubernetes.io/router.entrypoints`,
+    namespacedNames: `${aws}-subnets traefik.ingress.kubernetes.io/router.entrypoints`,
     hosts: `external-dns.alpha.kubernetes.io/hostname external-dns.alpha.kubernetes.io/target metallb.io/loadBalancerIPs
       metallb.universe.tf/loadBalancerIPs`,
-    ranges: `${nginx}/whitelist-source-range service.beta.kubernetes.io/load-balancer-source-ranges`,
-    file: 'prometheus.io/path',
-    role: 'eks.amazonaws.com/role-arn iam.gke.io/gcp-service-account',
+    cidrs: `${nginx}/whitelist-source-range service.beta.kubernetes.io/load-balancer-source-ranges`,
+    absolutePath: 'prometheus.io/path',
+    cloudIdentity: 'eks.amazonaws.com/role-arn iam.gke.io/gcp-service-account',
   }),
   [`${nginx}/backend-protocol`, matchAnyWord('HTTP HTTPS GRPC GRPCS')],
   [`${aws}-scheme`, matchAnyWord('internal internet-facing')],

@@ -1,7 +1,7 @@
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 import { couldBeLiteralSecret, looksLikeRandomPassword } from './names.ts'
 import { outlineStructure } from './outline-structure.ts'
-import { type SecretReason, type SecretSpan, searchParts } from './spans.ts'
+import { type SecretReason, type SecretSpan, findSecretsInJoinedParts } from './spans.ts'
 import { classifyScalars } from './walk.ts'
 
 // Finds the secrets in the comments of a YAML text, so that they can be redacted. Comments often keep an old
@@ -30,12 +30,12 @@ const maxTrailingCommentLength = 300
  */
 export function findSecretsInComments(
   text: string,
-  keysAndValues: readonly Extent[],
+  keysAndValues: readonly OffsetRange[],
   findSecrets: (blockText: string) => readonly SecretSpan[],
 ): readonly SecretSpan[] {
   const comments = findComments(text, keysAndValues)
   const blockSpans = groupCommentBlocks(text, comments).flatMap((lines) =>
-    searchParts(text, lines, findSecrets),
+    findSecretsInJoinedParts(text, lines, findSecrets),
   )
   return [...blockSpans, ...findCommentedOutSecrets(text, comments)]
 }
@@ -62,10 +62,10 @@ export function findTrailingCommentSecrets(
 }
 
 /** Each comment reaches from its `#` to the start of the next line. */
-function findComments(text: string, keysAndValues: readonly Extent[]): readonly Extent[] {
+function findComments(text: string, keysAndValues: readonly OffsetRange[]): readonly OffsetRange[] {
   if (!text.includes('#')) return []
   const scalars = keysAndValues.toSorted((a, b) => a.start - b.start)
-  const comments: Extent[] = []
+  const comments: OffsetRange[] = []
   let scalarIndex = 0
   for (const { index: start } of text.matchAll(commentStartPattern)) {
     scalarIndex = skipRangesBefore(start, scalars, scalarIndex)
@@ -83,15 +83,18 @@ function findComments(text: string, keysAndValues: readonly Extent[]): readonly 
  * Returns the index of the first range that ends after the offset. Starting at `startIndex` keeps repeated
  * calls linear.
  */
-function skipRangesBefore(offset: number, sortedRanges: readonly Extent[], startIndex: number): number {
+function skipRangesBefore(offset: number, sortedRanges: readonly OffsetRange[], startIndex: number): number {
   let index = startIndex
   while ((sortedRanges[index]?.end ?? Infinity) <= offset) index++
   return index
 }
 
 /** Groups the comments on consecutive lines into blocks, and leaves out their `#` marks. */
-function groupCommentBlocks(text: string, comments: readonly Extent[]): readonly (readonly Extent[])[] {
-  const blocks: Extent[][] = []
+function groupCommentBlocks(
+  text: string,
+  comments: readonly OffsetRange[],
+): readonly (readonly OffsetRange[])[] {
+  const blocks: OffsetRange[][] = []
   let previousEnd = 0
   let isPreviousAloneOnLine = false
   for (const { start, end } of comments) {
@@ -112,14 +115,14 @@ function groupCommentBlocks(text: string, comments: readonly Extent[]): readonly
  * Finds secrets in commented-out lines that only the surrounding lines reveal: `# value: abc` below
  * `name: DB_PASSWORD`. The whole text is searched as if these lines were not commented out.
  */
-function findCommentedOutSecrets(text: string, comments: readonly Extent[]): SecretSpan[] {
+function findCommentedOutSecrets(text: string, comments: readonly OffsetRange[]): SecretSpan[] {
   const yamlComments = comments.filter(({ start, end }) =>
     commentedOutYamlPattern.test(text.slice(start, end)),
   )
   if (yamlComments.length === 0 || !contextDependentValuePattern.test(text)) return []
   return commentMarks.flatMap((mark) => {
     const uncommentedParts = listPartsBetweenMarks(text, yamlComments, mark)
-    const spans = searchParts(text, uncommentedParts, findSecretsMarkedByContext)
+    const spans = findSecretsInJoinedParts(text, uncommentedParts, findSecretsMarkedByContext)
     return restrictSpansToComments(text, spans, yamlComments)
   })
 }
@@ -128,8 +131,12 @@ function findCommentedOutSecrets(text: string, comments: readonly Extent[]): Sec
  * Lists all of the text except the mark at the start of each comment. A comment that lacks `mark` only loses
  * its `#`.
  */
-function listPartsBetweenMarks(text: string, comments: readonly Extent[], mark: string): readonly Extent[] {
-  const parts: Extent[] = []
+function listPartsBetweenMarks(
+  text: string,
+  comments: readonly OffsetRange[],
+  mark: string,
+): readonly OffsetRange[] {
+  const parts: OffsetRange[] = []
   let partStart = 0
   for (const comment of comments) {
     parts.push({ start: partStart, end: comment.start })
@@ -144,9 +151,10 @@ function listPartsBetweenMarks(text: string, comments: readonly Extent[], mark: 
 function findSecretsMarkedByContext(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   for (const scalar of outlineStructure(text).flatMap((root) => classifyScalars(root))) {
-    const { node, reason } = scalar
-    if (reason === null || reason === 'name says secret') continue
-    if (couldBeLiteralSecret(scalar.text)) spans.push({ start: node.start, end: node.end, reason })
+    const { node, secretReason } = scalar
+    if (secretReason === null || secretReason === 'name says secret') continue
+    if (couldBeLiteralSecret(scalar.text))
+      spans.push({ start: node.start, end: node.end, reason: secretReason })
   }
   return spans
 }
@@ -158,7 +166,7 @@ function findSecretsMarkedByContext(text: string): SecretSpan[] {
 function restrictSpansToComments(
   text: string,
   spans: readonly SecretSpan[],
-  comments: readonly Extent[],
+  comments: readonly OffsetRange[],
 ): SecretSpan[] {
   const restrictedSpans: SecretSpan[] = []
   let firstIndex = 0
@@ -175,7 +183,7 @@ function restrictSpansToComments(
   return restrictedSpans
 }
 
-function clipSpanToComment(text: string, span: SecretSpan, comment: Extent): SecretSpan {
+function clipSpanToComment(text: string, span: SecretSpan, comment: OffsetRange): SecretSpan {
   const commentText = text.slice(comment.start, comment.end)
   const contentStart = comment.start + commentText.search(/[^#\s]/)
   const contentEnd = comment.start + commentText.trimEnd().length

@@ -1,6 +1,6 @@
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 import { findSecretsInDocument } from './in-text.ts'
-import { type SecretSpan, searchParts, shiftSpans } from './spans.ts'
+import { type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.ts'
 
 // Finds the secrets in a text that may contain diffs or Markdown quotes, such as a bug report. The `+`, `-`
 // or `>` before their lines hides the structure of the YAML, so these lines are also searched without that
@@ -27,10 +27,10 @@ const maxHeaderLength = 200
 interface MarkedLine {
   readonly mark: string
   /** The range of the line in the whole text, without the mark. */
-  readonly content: Extent
+  readonly content: OffsetRange
 }
 
-export function findReportSecrets(text: string): readonly SecretSpan[] {
+export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
   const spanLists: (readonly SecretSpan[])[] = []
   let unsearchedStart = 0
   for (const match of text.matchAll(markedBlockPattern)) {
@@ -69,9 +69,9 @@ function searchBothDiffSides(text: string, lines: readonly MarkedLine[]): readon
 /** Searches the lines as one document, without their marks. */
 function searchLines(text: string, lines: readonly MarkedLine[]): readonly SecretSpan[] {
   const contents = lines.map(({ content }) => content)
-  return searchParts(text, contents, findSecretsInDocument)
+  return findSecretsInJoinedParts(text, contents, findSecretsInDocument)
 }
 
-function searchRange(text: string, { start, end }: Extent): readonly SecretSpan[] {
+function searchRange(text: string, { start, end }: OffsetRange): readonly SecretSpan[] {
   return shiftSpans(findSecretsInDocument(text.slice(start, end)), start)
 }

@@ -1,7 +1,7 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
-import type { Extent } from '../../text/values/positions.ts'
-import { findAddressSecretsInText, findAddressSecretsInValue } from './addresses.ts'
-import { isDataSource, findDataSourceSecrets } from './data-sources.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
+import { scanTextForUrlSecrets, findSecretsInUrlValue } from './addresses.ts'
+import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
 import {
   isObjectNameField,
@@ -11,20 +11,20 @@ import {
 } from './names.ts'
 import { findSecretsInPlainText } from './patterns.ts'
 import { parseStructure } from './read-structure.ts'
-import { type SecretReason, type SecretSpan, searchParts, shiftSpans } from './spans.ts'
+import { type SecretReason, type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { searchQuoted } from './quoted.ts'
+import { findSecretsInQuotedString } from './quoted.ts'
 import { findOutermostBraces } from './outermost-braces.ts'
 import { outlineStructure } from './outline-structure.ts'
-import type { TextBranch } from './text-node.ts'
+import type { PositionedNode } from './text-node.ts'
 
 // Finds the secrets in a document, such as a values file or a log, so that they can be redacted. The document
 // is parsed as YAML or JSON where possible, because a key such as `password` reveals that its value is a
 // secret. A scalar may contain another document, which is searched in the same way.
 
 /** A scalar whose node knows its position in the document. */
-type DocumentScalar = ClassifiedScalar<TextBranch>
+type DocumentScalar = ClassifiedScalar<PositionedNode>
 
 /**
  * The deepest nesting of documents, such as JSON in YAML in a ConfigMap, that is parsed. Deeper ones are
@@ -82,19 +82,20 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
  * document embedded in it. The positions are relative to the scalar's text.
  */
 export function findScalarSecrets(
-  { text, name, reason }: ClassifiedScalar<unknown>,
+  { text, name, secretReason }: ClassifiedScalar<unknown>,
   depth = 0,
 ): readonly SecretSpan[] {
-  const isMarkedAsSecret = reason !== null
-  if (isMarkedAsSecret && couldBeLiteralSecret(text)) return [{ start: 0, end: text.length, reason }]
-  if (isMarkedAsSecret && text.includes('{{')) return findTemplateLiterals(text, reason)
-  if (isDataSource(name, text)) return findDataSourceSecrets(text)
+  const isMarkedAsSecret = secretReason !== null
+  if (isMarkedAsSecret && couldBeLiteralSecret(text))
+    return [{ start: 0, end: text.length, reason: secretReason }]
+  if (isMarkedAsSecret && text.includes('{{')) return findTemplateLiterals(text, secretReason)
+  if (isDatabaseConnectionString(name, text)) return findDatabaseConnectionSecrets(text)
   if (isObjectNameField(name, text)) return []
   // A single line is also searched as a whole, because parsing it as YAML would split a password that
   // contains ` #` or `: `.
   const isSingleLine = !text.includes('\n')
   const wholeLineSpans = isSingleLine
-    ? [...findAddressSecretsInValue(text), ...findArgumentSecrets(name, text)]
+    ? [...findSecretsInUrlValue(text), ...findArgumentSecrets(name, text)]
     : []
   return [...wholeLineSpans, ...findSecretsInDocument(text, depth + 1)]
 }
@@ -122,14 +123,16 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
 }
 
 /** Whether a search of the document as plain text could miss a secret in this scalar. */
-function needsMoreThanPlainSearch({ node, name, text, reason }: DocumentScalar): boolean {
-  const isMarkedAsSecret = reason !== null
-  return isMarkedAsSecret || !isPlainScalar(node) || text.includes('\n') || isDataSource(name, text)
+function needsMoreThanPlainSearch({ node, name, text, secretReason }: DocumentScalar): boolean {
+  const isMarkedAsSecret = secretReason !== null
+  return (
+    isMarkedAsSecret || !isPlainScalar(node) || text.includes('\n') || isDatabaseConnectionString(name, text)
+  )
 }
 
 /** Whether a scalar is neither quoted, nor a block after `|` or `>`. */
-function isPlainScalar(node: TextBranch): boolean {
-  return node.quote === '' && node.header === undefined
+function isPlainScalar(node: PositionedNode): boolean {
+  return node.quote === '' && node.blockIndicatorOffset === undefined
 }
 
 function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
@@ -141,7 +144,7 @@ function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
 }
 
 /** A log line may be valid YAML by chance. Its "key" is then a sentence, which can contain a secret too. */
-function searchKey(document: string, key: Extent): SecretSpan[] {
+function searchKey(document: string, key: OffsetRange): SecretSpan[] {
   let text = document.slice(key.start, key.end)
   // For a sentence or an HTTP header, the search must also see the rest of the line.
   if (unquotedKeyWithSpacePattern.test(text) || text.toLowerCase() === 'authorization') {
@@ -157,26 +160,30 @@ function searchScalarInDocument(
   scalar: DocumentScalar,
   depth: number,
 ): readonly SecretSpan[] {
-  const { node, reason } = scalar
+  const { node, secretReason } = scalar
   if (isProse(scalar)) return []
-  if (reason === null) return node.isAlias ? [] : searchInsideScalar(document, scalar, depth)
+  if (secretReason === null) return node.isAlias ? [] : searchInsideScalar(document, scalar, depth)
 
-  const commentSpans = findTrailingCommentSecrets(document, node.end + node.quote.length, reason)
+  const commentSpans = findTrailingCommentSecrets(document, node.end + node.quote.length, secretReason)
   if (!couldBeLiteralSecret(scalar.text))
     return [...searchInsideScalar(document, scalar, depth), ...commentSpans]
 
   // The whole value is a secret. In JSON, a number counts only as a password, and its replacement needs
   // quotes.
-  const isUnquotedJson = node.hasJsonKey === true && node.quote === ''
+  const isUnquotedJson = node.hasDoubleQuotedKey === true && node.quote === ''
   const isJsonNumber = isUnquotedJson && /^\d+$/.test(scalar.text)
   if (isJsonNumber && !doesNameSuggestPassword(scalar.name)) return []
   const replacement = isUnquotedJson ? `"${secretPlaceholder}"` : secretPlaceholder
-  return [{ start: node.header ?? node.start, end: node.end, reason, replacement }, ...commentSpans]
+  return [
+    { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason: secretReason, replacement },
+    ...commentSpans,
+  ]
 }
 
 /** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
-function isProse({ node, name, text, reason }: DocumentScalar): boolean {
-  if (reason !== 'name says secret' || !isPlainScalar(node) || doesNameSuggestPassword(name)) return false
+function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
+  if (secretReason !== 'name says secret' || !isPlainScalar(node) || doesNameSuggestPassword(name))
+    return false
   return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
 }
 
@@ -185,11 +192,13 @@ function searchInsideScalar(document: string, scalar: DocumentScalar, depth: num
   const { node } = scalar
   let spans: readonly SecretSpan[]
   if (node.quote !== '') {
-    spans = searchQuoted(scalar.text, node.quote, (text) => findScalarSecrets({ ...scalar, text }, depth))
-  } else if (node.header === undefined) {
+    spans = findSecretsInQuotedString(scalar.text, node.quote, (text) =>
+      findScalarSecrets({ ...scalar, text }, depth),
+    )
+  } else if (node.blockIndicatorOffset === undefined) {
     spans = searchPlainScalar(scalar, depth)
   } else {
-    spans = searchBlockScalar(scalar, depth, { isFolded: document[node.header] === '>' })
+    spans = searchBlockScalar(scalar, depth, { isFolded: document[node.blockIndicatorOffset] === '>' })
   }
   return shiftSpans(spans, node.start)
 }
@@ -199,7 +208,7 @@ function searchPlainScalar(scalar: DocumentScalar, depth: number): readonly Secr
   if (!scalar.text.includes('\n')) return spans
   // YAML joins the lines of a plain scalar, so a URL may continue on the next line.
   const joinedLines = scalar.text.replaceAll(/\s/g, ' ')
-  return [...spans, ...findAddressSecretsInValue(joinedLines)]
+  return [...spans, ...findSecretsInUrlValue(joinedLines)]
 }
 
 /** Searches a block scalar without its indentation, which would hide the `---` between documents. */
@@ -208,14 +217,14 @@ function searchBlockScalar(
   depth: number,
   { isFolded }: { readonly isFolded: boolean },
 ): readonly SecretSpan[] {
-  return searchParts(scalar.text, listUnindentedLines(scalar.text), (text) => {
+  return findSecretsInJoinedParts(scalar.text, listUnindentedLines(scalar.text), (text) => {
     const spans = findScalarSecrets({ ...scalar, text }, depth)
     if (!isFolded) return spans
-    return [...spans, ...findAddressSecretsInText(text.replaceAll(foldedLineBreakPattern, ' '))]
+    return [...spans, ...scanTextForUrlSecrets(text.replaceAll(foldedLineBreakPattern, ' '))]
   })
 }
 
-function listUnindentedLines(block: string): readonly Extent[] {
+function listUnindentedLines(block: string): readonly OffsetRange[] {
   const blockIndentWidth = firstIndentPattern.exec(block)?.[0].length ?? 0
   return [...block.matchAll(linePattern)].map((match) => {
     const { indent = '' } = match.groups ?? {}

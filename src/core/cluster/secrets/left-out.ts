@@ -47,8 +47,8 @@ export function listSettingsMissingFromUrl(
   overrides: JsonObject,
 ): readonly LeftOutSetting[] {
   const settings: LeftOutSetting[] = []
-  for (const { path, words } of findTodoComments(valuesText)) {
-    const isStillMissing = words === leftOutTodoText && getAtPath(overrides, path) === undefined
+  for (const { path, description } of findTodoComments(valuesText)) {
+    const isStillMissing = description === leftOutTodoText && getAtPath(overrides, path) === undefined
     if (isStillMissing) settings.push({ path, isPartial: false })
   }
   for (const match of valuesText.matchAll(incompleteCommentPattern)) {

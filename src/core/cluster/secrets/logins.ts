@@ -1,6 +1,6 @@
 import { couldBeLiteralSecret, unreadValuePlaceholderRegexSource } from './names.ts'
 import { isWebAddress, findParameterSecrets } from './parameters.ts'
-import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
+import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds the positions of passwords and tokens in one URL, such as `postgres://app:hunter2@db/app`, so that
 // they can be redacted. The scheme may be missing, as it is in many connection strings.
@@ -82,8 +82,8 @@ const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]
  * Finds the secrets in the login and in the query of one URL. With `isWeb`, a query parameter counts only if
  * its name or its shape marks it as a secret. Otherwise, it counts unless it is known to be harmless.
  */
-export function findSingleAddressSecrets(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
-  const scheme = readUrlScheme(url)
+export function findUrlSecrets(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
+  const scheme = readSchemeWithSlashes(url)
   const afterScheme = url.slice(scheme.length)
   if (scheme === '' && isMailAddressOrSubject(afterScheme)) return []
   if (azureCloneAddressPattern.test(afterScheme)) return []
@@ -98,12 +98,12 @@ export function findSingleAddressSecrets(url: string, { isWeb = isWebAddress(url
  * Replaces each character of a variable or template by a zero. Digits are valid in a host, a port and a path,
  * and all offsets stay the same.
  */
-export function maskVariables(text: string): string {
+export function maskVariablesKeepingLength(text: string): string {
   return text.replaceAll(variablePattern, (variable) => '0'.repeat(variable.length))
 }
 
 /** Returns a prefix such as `postgres://`, or '' if the URL has no scheme. */
-export function readUrlScheme(url: string): string {
+export function readSchemeWithSlashes(url: string): string {
   return schemePattern.exec(url)?.[0] ?? ''
 }
 
@@ -126,7 +126,7 @@ function readLogin(afterScheme: string): string | null {
  * Finds the secret in the text before the `@`. All of it counts, except for what is certainly a user name.
  */
 function findLoginSecret(scheme: string, login: string): SecretSpan[] {
-  const maskedLogin = maskVariables(login)
+  const maskedLogin = maskVariablesKeepingLength(login)
   if (isHostInsteadOfLogin(scheme, maskedLogin)) return []
 
   const colonIndex = maskedLogin.indexOf(':')
@@ -138,11 +138,11 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
   // In GitHub's `TOKEN:x-oauth-basic`, the secret comes first.
   const hasPassword = password !== '' && password !== 'x-oauth-basic'
   if (hasPassword && userNamePattern.test(maskedUser)) {
-    return couldBeLiteralSecret(password) ? [createPasswordSpan(passwordStart, login.length)] : []
+    return couldBeLiteralSecret(password) ? [createUrlPasswordSpan(passwordStart, login.length)] : []
   }
 
   const mayBeToken = !isCertainlyUserName(scheme, maskedUser) && couldBeLiteralSecret(login)
-  return mayBeToken ? [createPasswordSpan(0, login.length)] : []
+  return mayBeToken ? [createUrlPasswordSpan(0, login.length)] : []
 }
 
 function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
@@ -161,11 +161,11 @@ function isCertainlyUserName(scheme: string, name: string): boolean {
  */
 function findCutOffPassword(scheme: string, afterScheme: string): SecretSpan[] {
   if (scheme === '' || schemeWithoutLoginPattern.test(scheme)) return []
-  const maskedText = maskVariables(afterScheme)
+  const maskedText = maskVariablesKeepingLength(afterScheme)
   const passwordStart = nameAndColonPattern.exec(maskedText)?.[0].length
   if (passwordStart === undefined) return []
 
   const isPort = portPattern.test(maskedText.slice(passwordStart))
   if (isPort || !couldBeLiteralSecret(afterScheme.slice(passwordStart))) return []
-  return [createPasswordSpan(passwordStart, afterScheme.length)]
+  return [createUrlPasswordSpan(passwordStart, afterScheme.length)]
 }

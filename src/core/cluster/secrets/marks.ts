@@ -15,7 +15,9 @@ export function createNotSecretMark(values: JsonObject, path: Path): NotSecretMa
  * Lists the marks whose values are unchanged. A stale mark contains an earlier value, so it must not leave
  * the browser tab.
  */
-export function listCurrentMarks(config: Pick<Config, 'overrides' | 'notSecret'>): readonly NotSecretMark[] {
+export function listValidNotSecretMarks(
+  config: Pick<Config, 'overrides' | 'notSecret'>,
+): readonly NotSecretMark[] {
   const marks = config.notSecret ?? []
   return marks.filter((mark) => readMarkableValue(config.overrides, mark.path) === mark.value)
 }
@@ -24,7 +26,7 @@ export function listCurrentMarks(config: Pick<Config, 'overrides' | 'notSecret'>
  * Replaces the value in each mark by its redacted version. If the user has marked only `4096` in
  * `--max-tokens=4096 --password=abc`, the mark still stores the whole string, including the password.
  */
-export function redactMarks(
+export function redactNotSecretMarks(
   marks: readonly NotSecretMark[],
   redactedValues: JsonObject,
 ): readonly NotSecretMark[] {

@@ -13,7 +13,7 @@ import {
   looksLikeRandomPassword,
   mayNameHoldGeneratedKey,
 } from './names.ts'
-import { isDataSource } from './data-sources.ts'
+import { isDatabaseConnectionString } from './data-sources.ts'
 
 /** Words are separated by spaces; `␣` is a space within one. */
 const wordsOf = (text: string): readonly string[] =>
@@ -140,11 +140,11 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ['a token, and not its lifetime', under('token'), '12 abc', '1h 1h30m'],
   [
     'the name of a data source',
-    (name) => isDataSource(name, 'a:b'),
+    (name) => isDatabaseConnectionString(name, 'a:b'),
     'dataSource datasource DATA_SOURCE_NAME datasourcename dburl DATABASE_URI my_dsn datastore-endpoint',
     'dsnKind url',
   ],
-  ['the value of a data source', (value) => isDataSource('dsn', value), 'a:b a=b', 'main'],
+  ['the value of a data source', (value) => isDatabaseConnectionString('dsn', value), 'a:b a=b', 'main'],
 ])('%s is told from similar words', (_, isOne, yes, no) => {
   expect([...wordsOf(yes), ...wordsOf(no)].filter((word) => isOne(word))).toEqual(wordsOf(yes))
 })

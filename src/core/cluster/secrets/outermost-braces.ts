@@ -1,4 +1,4 @@
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 
 // Locates JSON or YAML in braces within another text, such as a log line, so that it can be searched for
 // secrets by its keys.
@@ -10,8 +10,8 @@ const braceOrStringPattern = /[{}]|(?<=[:,{[] ?)(?:"(?:[^"\\\n]|\\.){0,2000}"|'[
  * Returns the position of each pair of braces that no other pair encloses: `{a: {b: 1}}` in
  * `got {a: {b: 1}} back`.
  */
-export function findOutermostBraces(source: string): readonly Extent[] {
-  const pairs: Extent[] = []
+export function findOutermostBraces(source: string): readonly OffsetRange[] {
+  const pairs: OffsetRange[] = []
   const openingOffsets: number[] = []
   for (const match of source.matchAll(braceOrStringPattern)) {
     const [token] = match
@@ -26,7 +26,7 @@ export function findOutermostBraces(source: string): readonly Extent[] {
 }
 
 /** Inner pairs close first, so the enclosed ones are at the end of the list. */
-function removeEnclosedPairs(pairs: Extent[], outerStart: number): void {
+function removeEnclosedPairs(pairs: OffsetRange[], outerStart: number): void {
   let lastPair = pairs.at(-1)
   while (lastPair && lastPair.start > outerStart) {
     pairs.pop()

@@ -1,6 +1,6 @@
 import { inputLimits } from '../../text/values/limits.ts'
 import { findClosingQuote } from '../../text/values/scan-line.ts'
-import { copyNodeAsAlias, createCollectionNode, createScalarNode, type TextBranch } from './text-node.ts'
+import { copyNodeAsAlias, createCollectionNode, createScalarNode, type PositionedNode } from './text-node.ts'
 
 // Guesses a tree of keys and values from the indentation of a text that is not valid YAML, because it is half
 // typed, cut off, or mixed with prose. Secrets can then still be found by their keys.
@@ -8,9 +8,9 @@ import { copyNodeAsAlias, createCollectionNode, createScalarNode, type TextBranc
 /** The tree while it is being built. */
 interface Outline {
   readonly source: string
-  readonly roots: TextBranch[]
+  readonly roots: PositionedNode[]
   /** The keys include the `&`. */
-  readonly scalarsByAnchor: Map<string, TextBranch>
+  readonly scalarsByAnchor: Map<string, PositionedNode>
   /** The maps and lists that can still get children, from the outermost to the innermost. */
   openCollections: OpenCollection[]
 }
@@ -18,7 +18,7 @@ interface Outline {
 interface OpenCollection {
   /** Only lines that start to the right of this column belong to the collection. */
   readonly column: number
-  readonly children: TextBranch[]
+  readonly children: PositionedNode[]
 }
 
 /** The parts of a line such as `  - name: &db postgres`. */
@@ -69,7 +69,7 @@ const trailingCommentPattern = /\s#/
 const wordCharacterPattern = /\w/
 
 /** Returns one root for each document in the text. */
-export function outlineStructure(source: string): readonly TextBranch[] {
+export function outlineStructure(source: string): readonly PositionedNode[] {
   const outline: Outline = { source, roots: [], scalarsByAnchor: new Map(), openCollections: [] }
   let lineStart = 0
   while (lineStart < source.length) {
@@ -99,7 +99,7 @@ function parseLine(source: string, lineStart: number): Line {
 }
 
 /** Adds a line to the outline, and returns its scalar if it has one. */
-function addLine(outline: Outline, line: Line): TextBranch | null {
+function addLine(outline: Outline, line: Line): PositionedNode | null {
   const { key, keyColumn, itemColumn, valueText } = line
   if (key === '') {
     if (documentBoundaryPattern.test(valueText)) {
@@ -121,7 +121,7 @@ function addLine(outline: Outline, line: Line): TextBranch | null {
 /**
  * Adds the scalar of a line, or the anchored value if it is an alias. Returns the scalar as it is written.
  */
-function addScalar(outline: Outline, line: Line, column: number): TextBranch {
+function addScalar(outline: Outline, line: Line, column: number): PositionedNode {
   const scalar = readScalar(outline.source, line)
   // The alias `*db` refers to the anchor `&db`.
   const referencedAnchor = scalar.text?.replace(/^\*/, '&') ?? ''
@@ -138,18 +138,18 @@ function addScalar(outline: Outline, line: Line, column: number): TextBranch {
 }
 
 function openCollection(outline: Outline, key: string, column: number): void {
-  const children: TextBranch[] = []
+  const children: PositionedNode[] = []
   addNode(outline, createCollectionNode(key, children), column)
   if (outline.openCollections.length < inputLimits.depth) outline.openCollections.push({ column, children })
 }
 
 /** Adds a node to the innermost collection that starts to the left of it, and closes the deeper ones. */
-function addNode({ roots, openCollections }: Outline, node: TextBranch, column: number): void {
+function addNode({ roots, openCollections }: Outline, node: PositionedNode, column: number): void {
   while ((openCollections.at(-1)?.column ?? rootColumn) >= column) {
     openCollections.pop()
   }
   if (openCollections.length === 0) {
-    const rootChildren: TextBranch[] = []
+    const rootChildren: PositionedNode[] = []
     openCollections.push({ column: rootColumn, children: rootChildren })
     roots.push(createCollectionNode('', rootChildren))
   }
@@ -160,14 +160,17 @@ function addNode({ roots, openCollections }: Outline, node: TextBranch, column: 
  * Reads the value of a line. If it has a key, it includes the following lines that are indented more than the
  * key.
  */
-function readScalar(source: string, { key, keyColumn, valueStart: start }: Line): TextBranch {
+function readScalar(source: string, { key, keyColumn, valueStart: start }: Line): PositionedNode {
   const lineEnd = findLineEnd(source, start)
   const firstLine = source.slice(start, lineEnd)
   const blockEnd = key === '' ? lineEnd : findIndentedBlockEnd(source, lineEnd, keyColumn)
 
   if (blockIndicatorPattern.test(firstLine)) {
     const contentStart = Math.min(lineEnd + 1, blockEnd)
-    return { ...createScalarNode(source, key, { start: contentStart, end: blockEnd }), header: start }
+    return {
+      ...createScalarNode(source, key, { start: contentStart, end: blockEnd }),
+      blockIndicatorOffset: start,
+    }
   }
 
   const [firstCharacter] = firstLine

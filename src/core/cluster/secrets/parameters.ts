@@ -6,7 +6,7 @@ import {
   looksLikeSecretParameter,
 } from './judge-parameter.ts'
 import { doesNameSuggestPassword, doesNameSuggestSecret } from './names.ts'
-import { createPasswordSpan, type SecretSpan } from './spans.ts'
+import { createUrlPasswordSpan, type SecretSpan } from './spans.ts'
 
 // Finds the positions of secrets among the parameters of a URL (`?token=abc`) or of a connection string
 // (`Server=db;Pwd=abc`), so that they can be redacted.
@@ -93,7 +93,7 @@ export function findParameterSecrets(text: string, format: ParameterFormat): Sec
     if (index <= lastIndexInSecret || !isSecretParameter(text, parameter, format)) continue
     if (isValueFullyQuoted(parameter)) {
       // The quotes are not part of the secret.
-      spans.push(createPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
+      spans.push(createUrlPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
       continue
     }
     const mayContainSeparator = format !== 'web-query' || doesNameSuggestPassword(parameter.name)
@@ -175,8 +175,8 @@ function createUnquotedSecretSpan(
   continuation: readonly Parameter[],
 ): SecretSpan {
   const last = continuation.at(-1) ?? first
-  const span = createPasswordSpan(first.valueStart, last.valueEnd)
+  const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
   const isCertain = [first, ...continuation].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
-  return { ...span, guessedAfter: text.slice(first.start, first.valueStart) }
+  return { ...span, prefixOfGuessedSecret: text.slice(first.start, first.valueStart) }
 }

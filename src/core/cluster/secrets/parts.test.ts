@@ -1,24 +1,24 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { findAddressSecretsInText, findAddressSecretsInValue } from './addresses.ts'
+import { scanTextForUrlSecrets, findSecretsInUrlValue } from './addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { readUrlScheme, findSingleAddressSecrets, maskVariables } from './logins.ts'
+import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
 import { findSecretsInPlainText } from './patterns.ts'
-import { hideSpans, type SecretSpan } from './spans.ts'
-import { findDataSourceSecrets } from './data-sources.ts'
+import { redactSpans, type SecretSpan } from './spans.ts'
+import { findDatabaseConnectionSecrets } from './data-sources.ts'
 
 const marked = parse(readFileSync(new URL('marked-parts.yaml', import.meta.url), 'utf8'))
 
 const searches: Record<string, (text: string) => readonly SecretSpan[]> = {
-  address: (text) => findSingleAddressSecrets(text),
+  address: (text) => findUrlSecrets(text),
   query: (text) => findParameterSecrets(text, 'query'),
   web: (text) => findParameterSecrets(text, 'web-query'),
   keywords: findConnectionStringSecrets,
-  value: findAddressSecretsInValue,
-  'text with addresses': findAddressSecretsInText,
-  'data source': findDataSourceSecrets,
+  value: findSecretsInUrlValue,
+  'text with addresses': scanTextForUrlSecrets,
+  'data source': findDatabaseConnectionSecrets,
   argument: (text) => findArgumentSecrets('extraArgs', text),
   text: findSecretsInPlainText,
 }
@@ -30,7 +30,7 @@ describe.each(Object.entries(searches))('%s', (name, search) => {
       for (const text of texts) {
         const plain = text.replaceAll(/[«»]/g, '')
         expect
-          .soft(hideSpans(plain, search(plain))?.text ?? plain, text)
+          .soft(redactSpans(plain, search(plain))?.text ?? plain, text)
           .toBe(text.replaceAll(/«[^»]*»/g, 'REPLACE-ME'))
       }
     },
@@ -57,14 +57,14 @@ test('a variable becomes as many digits, so that it fits any part of an address'
     '<db-host>',
   ]
   const others = ['${A:-default}', '$A1', '{{ a:b }}', '<a b>']
-  expect(maskVariables([...variables, ...others].join('/'))).toBe(
+  expect(maskVariablesKeepingLength([...variables, ...others].join('/'))).toBe(
     [...variables.map(({ length }) => '0'.repeat(length)), ...others].join('/'),
   )
 })
 
 test('a scheme stands at the start, and may follow jdbc', () => {
   const schemes = ['jdbc:mysql://', 'git+ssh://', 'h://']
-  expect([...schemes, ' http://', '1://'].map((start) => readUrlScheme(`${start}db`))).toEqual([
+  expect([...schemes, ' http://', '1://'].map((start) => readSchemeWithSlashes(`${start}db`))).toEqual([
     ...schemes,
     '',
     '',
@@ -79,11 +79,12 @@ test.each([
   ['?password=b&user=bob&c=d', undefined],
   ['?key=b', undefined],
 ])('the first secret of %s is a guess after %s', (text, before) => {
-  expect(findParameterSecrets(text, 'query')[0]?.guessedAfter).toBe(before)
+  expect(findParameterSecrets(text, 'query')[0]?.prefixOfGuessedSecret).toBe(before)
 })
 
 test('a data source that is too long to parse is a secret as a whole', () => {
-  const ofLength = (start: string, length: number) => findDataSourceSecrets(start.padEnd(length, 'a')).length
+  const ofLength = (start: string, length: number) =>
+    findDatabaseConnectionSecrets(start.padEnd(length, 'a')).length
   expect(
     ['postgres://db/', 'host='].flatMap((start) => [ofLength(start, 10_000), ofLength(start, 10_001)]),
   ).toEqual([0, 1, 0, 1])

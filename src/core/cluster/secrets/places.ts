@@ -17,11 +17,11 @@ export interface KnownPlace {
   /** The nearest key that is not a list index. */
   readonly key: string
   /** This place in the merged schemas of all chart versions. It is unset if they do not reach this deep. */
-  readonly node?: PathTreeNode<unknown> | undefined
+  readonly schemaNode?: PathTreeNode<unknown> | undefined
   /** This is set within the settings that the chart passes to Kubernetes. */
-  readonly type?: KubernetesType | undefined
+  readonly kubernetesType?: KubernetesType | undefined
   /** The pattern that a safe value matches. It is unset if the key alone decides what is safe. */
-  readonly form?: RegExp | undefined
+  readonly safeValuePattern?: RegExp | undefined
   /**
    * Whether the user chose the key. Such a key is safe only with a safe value, because it could otherwise be
    * a secret that was typed on a line of its own.
@@ -84,7 +84,7 @@ let rootPlaceCache: KnownPlace | undefined
 export function getRootPlace(): KnownPlace {
   if (!rootPlaceCache) {
     const settingPaths = Object.keys(lifetimesBySettingPath)
-    rootPlaceCache = { key: '', node: buildPathTree(settingPaths.map((path) => [path, true])) }
+    rootPlaceCache = { key: '', schemaNode: buildPathTree(settingPaths.map((path) => [path, true])) }
   }
   return rootPlaceCache
 }
@@ -92,14 +92,14 @@ export function getRootPlace(): KnownPlace {
 /** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
 export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (freeTextKeys.has(key) || key === anyKey || key === listItemKey) return null
-  const schemaNode = parent.node?.children.get(key)
+  const schemaNode = parent.schemaNode?.children.get(key)
   const typeName = findKubernetesTypeName(parent, key)
   if (schemaNode || typeName) {
     return {
       key,
-      node: schemaNode,
-      type: typeName ? parseKubernetesType(typeName) : undefined,
-      form: findLabelFieldPattern(parent.key, key),
+      schemaNode,
+      kubernetesType: typeName ? parseKubernetesType(typeName) : undefined,
+      safeValuePattern: findLabelFieldPattern(parent.key, key),
     }
   }
   if (parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)) return { key }
@@ -108,17 +108,17 @@ export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null 
 
 /** Descends from a list to its items. */
 export function getItemPlace(list: KnownPlace): KnownPlace {
-  const listType = list.type
+  const listType = list.kubernetesType
   return {
     key: list.key,
-    form: list.form,
-    node: list.node?.children.get(listItemKey),
-    type: listType?.name === '[]' ? parseKubernetesType(listType.item) : undefined,
+    safeValuePattern: list.safeValuePattern,
+    schemaNode: list.schemaNode?.children.get(listItemKey),
+    kubernetesType: listType?.name === '[]' ? parseKubernetesType(listType.itemTypeText) : undefined,
   }
 }
 
-export function hasNamedKeys(place: KnownPlace): boolean {
-  const children = place.node?.children
+export function areKeysFixedBySchema(place: KnownPlace): boolean {
+  const children = place.schemaNode?.children
   if (!children || children.size === 0) return false
   return !children.has(anyKey) && !children.has(listItemKey)
 }
@@ -132,9 +132,9 @@ export function isKnownSetting(dottedPath: string): boolean {
  * Returns the type of a field within a Kubernetes type, or of a setting that the chart passes to Kubernetes.
  */
 function findKubernetesTypeName(parent: KnownPlace, key: string): string | undefined {
-  const typeNamesByField = parent.type?.fields ?? {}
+  const typeNamesByField = parent.kubernetesType?.fieldTypeTexts ?? {}
   if (Object.hasOwn(typeNamesByField, key)) return typeNamesByField[key]
-  const isChartSetting = parent.node?.children.has(key)
+  const isChartSetting = parent.schemaNode?.children.has(key)
   if (!isChartSetting) return undefined
   return kubernetesTypesByKey.get(`${parent.key}.${key}`) ?? kubernetesTypesByKey.get(key)
 }
@@ -156,34 +156,34 @@ function findLabelFieldPattern(parentKey: string, key: string): RegExp | undefin
  */
 function findPlaceOutsideSchema(parent: KnownPlace, key: string): KnownPlace | null {
   if (resourceMapKeys.has(parent.key)) {
-    return resourceNamePattern.test(key) ? { key, form: safeValuePatterns.quantity } : null
+    return resourceNamePattern.test(key) ? { key, safeValuePattern: safeValuePatterns.quantity } : null
   }
   if (parent.key === 'annotations') {
     const annotationPattern = harmlessAnnotations.get(key)
-    return annotationPattern ? { key, form: annotationPattern } : null
+    return annotationPattern ? { key, safeValuePattern: annotationPattern } : null
   }
   return doesNameSuggestSecret(key) ? null : findUserKeyPlace(parent, key)
 }
 
 function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (isLabelMap(parent) && safeValuePatterns.labelKey.test(key)) {
-    return { key, form: getLabelValuePattern(key), isUserKey: true }
+    return { key, safeValuePattern: getLabelValuePattern(key), isUserKey: true }
   }
-  const namespacedNamePattern = safeValuePatterns.reference
+  const namespacedNamePattern = safeValuePatterns.namespacedName
   // `byName` maps objects to each other, as in `team/config: apps/config`.
   if (parent.key === 'byName' && namespacedNamePattern.test(key)) {
-    return { key, form: namespacedNamePattern, isUserKey: true }
+    return { key, safeValuePattern: namespacedNamePattern, isUserKey: true }
   }
   // Below a custom resource, such as `certificates.cert-manager.io`, the schema continues.
   if (parent.key === 'customResources' && key.includes('.') && namespacedNamePattern.test(key)) {
-    return { key: anyKey, node: parent.node?.children.get(anyKey), isUserKey: true }
+    return { key: anyKey, schemaNode: parent.schemaNode?.children.get(anyKey), isUserKey: true }
   }
   return null
 }
 
 /** A `selector` can also be a structure with fixed keys, instead of a map of labels. */
 function isLabelMap(place: KnownPlace): boolean {
-  return labelMapKeys.has(place.key) && !hasNamedKeys(place) && !place.type?.fields
+  return labelMapKeys.has(place.key) && !areKeysFixedBySchema(place) && !place.kubernetesType?.fieldTypeTexts
 }
 
 function getLabelValuePattern(labelKey: string): RegExp {

@@ -27,7 +27,7 @@ const lineContinuationPattern = /^\\\r?\n *(?=[^])/
 const foldedLineBreakPattern = /^\r?\n +/
 
 /** `escapedText` is the string without its quotes. The returned spans are positions in it. */
-export function searchQuoted(
+export function findSecretsInQuotedString(
   escapedText: string,
   quote: string,
   findSecrets: (unescapedText: string) => readonly SecretSpan[],

@@ -3,10 +3,10 @@ import { inputLimits } from '../../text/values/limits.ts'
 import { parseStructure } from './read-structure.ts'
 import { findOutermostBraces } from './outermost-braces.ts'
 import { outlineStructure } from './outline-structure.ts'
-import type { TextBranch } from './text-node.ts'
+import type { PositionedNode } from './text-node.ts'
 
 /** A tree in short: `key=text` for a scalar, `key(…)` for a map or list, and `*` before an alias. */
-const shapeOf = (branches: readonly TextBranch[]): string =>
+const shapeOf = (branches: readonly PositionedNode[]): string =>
   branches
     .map(
       ({ key, text, children, isAlias }) =>
@@ -58,7 +58,7 @@ test.each([
 
 test('aliases stop repeating a long value, and a text above the limit is not parsed', () => {
   const text = `a: &x ${'b'.repeat(600)}\n${Array.from({ length: 9 }, (_, index) => `k${index}: *x`).join('\n')}`
-  const aliases = (roots: readonly TextBranch[] = []) => shapeOf(roots).match(/\*k/g)?.length ?? 0
+  const aliases = (roots: readonly PositionedNode[] = []) => shapeOf(roots).match(/\*k/g)?.length ?? 0
   expect([aliases(parseStructure(text)?.roots), aliases(outlineStructure(text))]).toEqual([4, 0])
   expect(parseStructure('a: '.padEnd(inputLimits.textCharacters + 1, 'b'))).toBeNull()
 })

@@ -1,21 +1,21 @@
 import { inputLimits } from '../../text/values/limits.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
-import { copyNodeAsAlias, createCollectionNode, createScalarNode, type TextBranch } from './text-node.ts'
+import { copyNodeAsAlias, createCollectionNode, createScalarNode, type PositionedNode } from './text-node.ts'
 
 // Reads valid YAML or JSON as a tree of keys and values with their offsets, so that secrets can be found by
 // their keys and replaced in place.
 
 interface ParsedStructure {
   /** There is one root for each document. */
-  readonly roots: readonly TextBranch[]
+  readonly roots: readonly PositionedNode[]
   /** The positions of all keys in the text. */
-  readonly keys: readonly Extent[]
+  readonly keys: readonly OffsetRange[]
 }
 
 interface AnchoredValue {
-  readonly node: TextBranch
+  readonly node: PositionedNode
   readonly characterCount: number
 }
 
@@ -23,7 +23,7 @@ interface AnchoredValue {
 interface Conversion {
   readonly source: string
   readonly valuesByAnchor: Map<string, AnchoredValue>
-  readonly keyPositions: Extent[]
+  readonly keyPositions: OffsetRange[]
   remainingAliasCharacters: number
 }
 
@@ -65,7 +65,7 @@ function maskTemplateActions(source: string): string {
   })
 }
 
-function convertNode(yamlNode: YamlNode, key: string, conversion: Conversion): TextBranch {
+function convertNode(yamlNode: YamlNode, key: string, conversion: Conversion): PositionedNode {
   if (yamlNode.kind === 'alias') return resolveAlias(yamlNode, key, conversion)
   const node = convertScalar(yamlNode, key, conversion.source) ?? convertCollection(yamlNode, key, conversion)
   if (yamlNode.anchor !== null) {
@@ -75,7 +75,7 @@ function convertNode(yamlNode: YamlNode, key: string, conversion: Conversion): T
 }
 
 /** An alias without an anchor, such as `*abc`, is read as a scalar. One beyond the limit is read as empty. */
-function resolveAlias(alias: YamlNode, key: string, conversion: Conversion): TextBranch {
+function resolveAlias(alias: YamlNode, key: string, conversion: Conversion): PositionedNode {
   const anchoredValue = conversion.valuesByAnchor.get(alias.anchor ?? '')
   if (!anchoredValue) return createScalarNode(conversion.source, key, alias)
   conversion.remainingAliasCharacters -= anchoredValue.characterCount
@@ -84,7 +84,7 @@ function resolveAlias(alias: YamlNode, key: string, conversion: Conversion): Tex
 }
 
 /** Converts a scalar, or a password that YAML mistakes for something else. Returns null for a map or list. */
-function convertScalar(yamlNode: YamlNode, key: string, source: string): TextBranch | null {
+function convertScalar(yamlNode: YamlNode, key: string, source: string): PositionedNode | null {
   const { kind, children, start, startAfterAnchorAndTag: valueStart, end, quote } = yamlNode
   // YAML reads the passwords `!abc` and `&abc` as an empty value with a tag or an anchor.
   if (kind === 'empty') return createScalarNode(source, key, { start, end })
@@ -100,19 +100,22 @@ function convertScalar(yamlNode: YamlNode, key: string, source: string): TextBra
   return kind === 'block-scalar' ? convertBlockScalar(yamlNode, key, source) : null
 }
 
-function convertBlockScalar(yamlNode: YamlNode, key: string, source: string): TextBranch {
+function convertBlockScalar(yamlNode: YamlNode, key: string, source: string): PositionedNode {
   const { startAfterAnchorAndTag: indicatorOffset, unquotedStart, end } = yamlNode
   // `unquotedStart` is -1 in an empty block, so it is clamped to the extent of the block.
   const contentStart = Math.min(Math.max(unquotedStart, indicatorOffset), end)
-  return { ...createScalarNode(source, key, { start: contentStart, end }), header: indicatorOffset }
+  return {
+    ...createScalarNode(source, key, { start: contentStart, end }),
+    blockIndicatorOffset: indicatorOffset,
+  }
 }
 
-function convertCollection(yamlNode: YamlNode, key: string, conversion: Conversion): TextBranch {
-  const children: TextBranch[] = []
+function convertCollection(yamlNode: YamlNode, key: string, conversion: Conversion): PositionedNode {
+  const children: PositionedNode[] = []
   for (const { keyNode, value, keyAsWritten } of yamlNode.children) {
     if (keyNode) conversion.keyPositions.push(keyNode)
     const child = convertNode(value, keyAsWritten, conversion)
-    children.push({ ...child, hasJsonKey: keyNode?.quote === '"' })
+    children.push({ ...child, hasDoubleQuotedKey: keyNode?.quote === '"' })
   }
   return createCollectionNode(key, children)
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
-import { readYamlNodes } from '../../text/values/read-nodes.ts'
+import { parseYamlSyntaxTree } from '../../text/values/read-nodes.ts'
 import { anyMarkedText, anyMarkedValues, anyMarkedYaml, secretMark } from './marked-secret.arbitrary.ts'
 import { redact, redactConfig, redactText } from './redact.ts'
 import { runsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
@@ -34,7 +34,7 @@ test('no secret survives in a text, and redacting again changes nothing', slow, 
 test('YAML stays valid', slow, () => {
   fc.assert(
     fc.property(anyMarkedYaml, (text) => {
-      expect(readYamlNodes(redactText(text)).roots).toHaveLength(readYamlNodes(text).roots.length)
+      expect(parseYamlSyntaxTree(redactText(text)).roots).toHaveLength(parseYamlSyntaxTree(text).roots.length)
     }),
     runs,
   )

@@ -3,17 +3,17 @@ import { isObject, type Json, type JsonArray, type JsonObject, type Path } from 
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import { findScalarSecrets } from './in-text.ts'
-import { listCurrentMarks, redactMarks } from './marks.ts'
+import { listValidNotSecretMarks, redactNotSecretMarks } from './marks.ts'
 import { isObjectNameField, doesNameSuggestPassword, looksLikeRandomPassword } from './names.ts'
 import {
-  createCopySearch,
+  createKnownSecretSearch,
   type RedactedText,
-  hideSpans,
+  redactSpans,
   type SecretReason,
   type SecretSpan,
 } from './spans.ts'
 import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
-import { findReportSecrets } from './in-diffs.ts'
+import { findSecretsInAnyText } from './in-diffs.ts'
 
 // Replaces secrets by a placeholder before they are shared, in Helm values, in any text, or in a whole
 // config. The user can exempt a value by marking it "Not a secret".
@@ -94,14 +94,14 @@ export const redactText = (text: string): string => redactTextAndCopies(text, []
  */
 export function redactConfig(config: Config): RedactedConfig {
   const { notSecret: _, ...configWithoutMarks } = config
-  const marks = listCurrentMarks(config)
+  const marks = listValidNotSecretMarks(config)
   const redaction = redact(config.overrides, marks)
   const { values, redactedSecrets } = redaction
   const findCopies = createValuesCopySearch(redactedSecrets.length > 0 ? [config.overrides] : [], marks)
   return {
     config: {
       ...configWithoutMarks,
-      ...(marks.length > 0 && { notSecret: redactMarks(marks, values) }),
+      ...(marks.length > 0 && { notSecret: redactNotSecretMarks(marks, values) }),
       cluster: redactPreviousRelease(config.cluster, marks),
       overrides: values,
       text: redactValuesFile(config.text, redaction, marks, findCopies),
@@ -178,14 +178,14 @@ export function createSecretsAtPathLookup(
 
 /** Lists the secrets of a text or of values, as they are written there. */
 export function listSecrets(input: string | JsonObject): readonly string[] {
-  if (typeof input === 'string') return extractSecretTexts(input, findReportSecrets(input))
+  if (typeof input === 'string') return extractSecretTexts(input, findSecretsInAnyText(input))
   const allSecrets = findSecretsInTree(toValueTree(input))
   return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans))
 }
 
 function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
-  const spans = [...findReportSecrets(text), ...findCopies(text)]
-  return redactInRounds(text, spans, findReportSecrets)?.text ?? text
+  const spans = [...findSecretsInAnyText(text), ...findCopies(text)]
+  return redactInRounds(text, spans, findSecretsInAnyText)?.text ?? text
 }
 
 function redactScalar({ scalar, spans, exemptParts }: ScalarSecrets): RedactedText | null {
@@ -203,11 +203,11 @@ function redactInRounds(
   firstSpans: readonly SecretSpan[],
   findMoreSecrets: SecretSearch,
 ): RedactedText | null {
-  const firstRound = hideSpans(text, firstSpans)
+  const firstRound = redactSpans(text, firstSpans)
   if (!firstRound) return null
   let redactedText = firstRound.text
   for (let round = 1; round < maxRedactionRounds; round++) {
-    const nextRound = hideSpans(redactedText, findMoreSecrets(redactedText))
+    const nextRound = redactSpans(redactedText, findMoreSecrets(redactedText))
     if (!nextRound) break
     redactedText = nextRound.text
   }
@@ -220,7 +220,7 @@ function findSecretsAndCopiesInTree(
   marks?: readonly NotSecretMark[],
 ): readonly ScalarSecrets[] {
   const allSecrets = findSecretsInTree(root, marks)
-  const findCopies = createCopySearch(listCertainSecrets(allSecrets).filter(isDistinctive))
+  const findCopies = createKnownSecretSearch(listCertainSecrets(allSecrets).filter(isDistinctive))
   return allSecrets.map((secrets) => {
     const { scalar, spans, exemptParts } = secrets
     // The name of an object stays, even if a password happens to equal it.
@@ -255,9 +255,9 @@ function groupMarksByNode(root: ValueNode, marks: readonly NotSecretMark[]) {
 }
 
 /** Whether a number is harmless despite its name, such as `maxTokens: 5`, but unlike `password: 1234`. */
-function isHarmlessNumber({ node, name, reason }: ClassifiedScalar<ValueNode>): boolean {
+function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNode>): boolean {
   if (typeof node.value === 'string') return false
-  const isSuspectedByName = reason === 'name says secret'
+  const isSuspectedByName = secretReason === 'name says secret'
   const isPasswordOrToken = doesNameSuggestPassword(name) || /token$/i.test(name)
   return isSuspectedByName && !isPasswordOrToken
 }
@@ -268,7 +268,7 @@ function createValuesCopySearch(
   marks?: readonly NotSecretMark[],
 ): SecretSearch {
   const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
-  return createCopySearch(listCertainSecrets(allSecrets))
+  return createKnownSecretSearch(listCertainSecrets(allSecrets))
 }
 
 /**
@@ -289,12 +289,14 @@ function listCertainSecrets(allSecrets: readonly ScalarSecrets[]): string[] {
 }
 
 function isCertain(span: SecretSpan): boolean {
-  return span.guessedAfter === undefined
+  return span.prefixOfGuessedSecret === undefined
 }
 
 /** Cuts the secrets out of a text. A guessed secret includes the text that led to the guess: `&magic=abc`. */
 function extractSecretTexts(text: string, spans: readonly SecretSpan[]): string[] {
-  return spans.map(({ start, end, guessedAfter = '' }) => guessedAfter + text.slice(start, end))
+  return spans.map(
+    ({ start, end, prefixOfGuessedSecret = '' }) => prefixOfGuessedSecret + text.slice(start, end),
+  )
 }
 
 function dropExemptSpans(

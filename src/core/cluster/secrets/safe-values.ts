@@ -1,4 +1,4 @@
-import { safeValuePatterns, indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
+import { safeValuePatterns, assignPatternsToKeys, splitOnWhitespace } from './forms.ts'
 import { isHarmlessFlag } from './harmless-keys.ts'
 import type { KnownPlace } from './places.ts'
 import { isWizardGeneratedText } from './wizard-texts.ts'
@@ -29,23 +29,23 @@ const knownEnumValues = new Set(
 )
 
 /** Each line names one of the `safeValuePatterns`, and lists the keys whose values must match it. */
-const safePatternsByKey = indexPatternsPerKey({
+const safePatternsByKey = assignPatternsToKeys({
   objectName: `name namespace apiGroups claimName clusterRole connector context hostNamespace hostSchedulers hostStorageClassName
     ingressClassName namespaces priorityClassName project resourceNames runtimeClassName secretName secretNamespace sectionName storageClass
     storageClassName targetNamespace`,
-  reference: 'from to hostService loadBalancerClass resources service vClusterService',
+  namespacedName: 'from to hostService loadBalancerClass resources service vClusterService',
   quantity: 'size sizeLimit',
   percent: 'maxUnavailable minAvailable',
   duration: 'afterInactivity defragTimeout interval scrapeTimeout timeout',
-  tag: 'tag version',
-  range: 'cidr except loadBalancerSourceRanges podCIDR serviceCIDR',
+  imageTag: 'tag version',
+  cidr: 'cidr except loadBalancerSourceRanges podCIDR serviceCIDR',
   ip: 'advertiseAddress bindAddress clusterIP externalIPs fallbackDns ip loadBalancerIP nameservers',
-  pool: 'addresses',
+  ipPool: 'addresses',
   host: 'allowedHostnames clusterDomain externalName extraSANs host hostname hostnames hosts searches',
   servers: 'endpoint server',
   repository: 'defaultImageRegistry registry repository',
   image: 'controllerImage image initImage pauseImage speakerImage',
-  file: 'caFile certFile dataDir keyFile mountPath workingDir',
+  absolutePath: 'caFile certFile dataDir keyFile mountPath workingDir',
   labelKey: 'topologyKey matchLabelKeys',
   toleration: 'enforceTolerations',
 })
@@ -54,7 +54,7 @@ const safePatternsByKey = indexPatternsPerKey({
 const integerTypePattern = /^int\d/
 
 export function isValueSafeInPlace(place: KnownPlace, value: string | number): boolean {
-  if (place.form) return place.form.test(String(value))
+  if (place.safeValuePattern) return place.safeValuePattern.test(String(value))
   return typeof value === 'number' ? isPlaceForNumbers(place) : isTextSafeInPlace(place, value)
 }
 
@@ -65,12 +65,12 @@ export function isSafeName(text: string): boolean {
 function isPlaceForNumbers(place: KnownPlace): boolean {
   if (numberKeys.has(place.key)) return true
   const isQuantityKey = safePatternsByKey.get(place.key) === safeValuePatterns.quantity
-  return isQuantityKey || integerTypePattern.test(place.type?.name ?? '')
+  return isQuantityKey || integerTypePattern.test(place.kubernetesType?.name ?? '')
 }
 
 function isTextSafeInPlace(place: KnownPlace, text: string): boolean {
   if (text === '' || isWizardGeneratedText(text)) return true
-  if (place.type?.enumValues?.includes(text)) return true
+  if (place.kubernetesType?.enumValues?.includes(text)) return true
   if (place.key === 'extraArgs') return isHarmlessFlag(text)
   if (enumKeys.has(place.key)) return knownEnumValues.has(text)
   return safePatternsByKey.get(place.key)?.test(text) ?? false

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { searchQuoted } from './quoted.ts'
-import { createCopySearch, hideSpans, type SecretSpan } from './spans.ts'
+import { findSecretsInQuotedString } from './quoted.ts'
+import { createKnownSecretSearch, redactSpans, type SecretSpan } from './spans.ts'
 
 const span = (start: number, end: number, replacement = '#'): SecretSpan => ({
   start,
@@ -15,15 +15,15 @@ test.each([
   ['that overlap', [span(0, 3), span(2, 4)], '#ef'],
   ['within a longer one', [span(0, 1, '?'), span(0, 4), span(1, 2, '?')], '#ef'],
   ['without text', [span(2, 2)], undefined],
-])('spans %s are hidden once', (_, spans, shown) => expect(hideSpans('abcdef', spans)?.text).toBe(shown))
+])('spans %s are hidden once', (_, spans, shown) => expect(redactSpans('abcdef', spans)?.text).toBe(shown))
 
 test('a text has the reason of its first secret', () => {
-  expect(hideSpans('abcdef', [span(4, 5), { ...span(0, 1), reason: 'flag' }])?.reason).toBe('flag')
+  expect(redactSpans('abcdef', [span(4, 5), { ...span(0, 1), reason: 'flag' }])?.reason).toBe('flag')
 })
 
 test('copies are found whole, the longest first, also next to each other', () => {
   const text = 'abcdefghabcdef abcdeX short aaaaaaa'
-  const found = createCopySearch(['abcdefgh', 'abcdef', 'short', 'aaaaaa'])(text)
+  const found = createKnownSecretSearch(['abcdefgh', 'abcdef', 'short', 'aaaaaa'])(text)
   expect(found.map(({ start, end }) => text.slice(start, end))).toEqual(['abcdefgh', 'abcdef', 'aaaaaa'])
 })
 
@@ -36,9 +36,9 @@ test.each([
   ["'", 'a\n\n b', 'a\n\n b'],
 ])('a text in %s is searched without its escapes: %j', (quote, written, meant) => {
   const content = `${written}SECRET.`
-  const found = searchQuoted(content, quote, (text) => {
+  const found = findSecretsInQuotedString(content, quote, (text) => {
     expect(text).toBe(`${meant}SECRET.`)
     return [span(meant.length, text.length - 1, '"#"')]
   })
-  expect(hideSpans(content, found)?.text).toBe(`${written}${quote === '"' ? '\\"#\\"' : '"#"'}.`)
+  expect(redactSpans(content, found)?.text).toBe(`${written}${quote === '"' ? '\\"#\\"' : '"#"'}.`)
 })

@@ -1,5 +1,5 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 
 // A span is the position of a secret in a text. This file has the helpers that move spans, search for them,
 // and replace them by the placeholder.
@@ -15,7 +15,7 @@ export type SecretReason =
   | 'data of a Secret'
 
 /** The offsets at which a secret starts and ends in a text. */
-export interface SecretSpan extends Extent {
+export interface SecretSpan extends OffsetRange {
   readonly reason: SecretReason
   /** The text to write instead of the usual placeholder. */
   readonly replacement?: string
@@ -23,7 +23,7 @@ export interface SecretSpan extends Extent {
    * This is set only if we merely guess that the value is a secret, as with `abc` in `&magic=abc`. Other
    * occurrences of `abc` are then redacted only if they also follow this prefix, `&magic=`.
    */
-  readonly guessedAfter?: string
+  readonly prefixOfGuessedSecret?: string
 }
 
 /** A text without its secrets, and the reason for the first one. */
@@ -38,7 +38,7 @@ export interface RedactedText {
  */
 const secretPrefixLength = 6
 
-export function createPasswordSpan(start: number, end: number): SecretSpan {
+export function createUrlPasswordSpan(start: number, end: number): SecretSpan {
   return { start, end, reason: 'password in an address' }
 }
 
@@ -50,7 +50,7 @@ export function shiftSpans(spans: readonly SecretSpan[], offset: number): Secret
  * Replaces each span, or each run of overlapping spans, by the placeholder. Returns null if that changes
  * nothing.
  */
-export function hideSpans(text: string, spans: readonly SecretSpan[]): RedactedText | null {
+export function redactSpans(text: string, spans: readonly SecretSpan[]): RedactedText | null {
   let redactedText = ''
   let processedEnd = 0
   let firstReason: SecretReason | null = null
@@ -76,9 +76,9 @@ function compareByStartThenLongest(a: SecretSpan, b: SecretSpan): number {
  * Joins some parts of a text, such as comment lines without their `#`, searches the result, and maps the
  * spans back to the whole text.
  */
-export function searchParts(
+export function findSecretsInJoinedParts(
   text: string,
-  parts: readonly Extent[],
+  parts: readonly OffsetRange[],
   findSecrets: (joinedText: string) => readonly SecretSpan[],
 ): SecretSpan[] {
   const joinedText = parts.map(({ start, end }) => text.slice(start, end)).join('')
@@ -95,7 +95,7 @@ export function searchParts(
 }
 
 /** For each character of the joined parts, returns its offset in the whole text. */
-function listCharacterOffsets(parts: readonly Extent[]): readonly number[] {
+function listCharacterOffsets(parts: readonly OffsetRange[]): readonly number[] {
   const offsets: number[] = []
   for (const { start, end } of parts) {
     for (let offset = start; offset < end; offset++) offsets.push(offset)
@@ -104,7 +104,7 @@ function listCharacterOffsets(parts: readonly Extent[]): readonly number[] {
 }
 
 /** Returns a function that finds all occurrences of the given secrets in one pass over a text. */
-export function createCopySearch(knownSecrets: Iterable<string>): (text: string) => SecretSpan[] {
+export function createKnownSecretSearch(knownSecrets: Iterable<string>): (text: string) => SecretSpan[] {
   const secrets = new Set(knownSecrets)
   const lengthsByPrefix = indexLengthsByPrefix(secrets)
   if (lengthsByPrefix.size === 0) return () => []

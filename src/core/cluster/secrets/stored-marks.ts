@@ -1,6 +1,6 @@
 import type { Config, NotSecretMark } from '../../config.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import { listCurrentMarks } from './marks.ts'
+import { listValidNotSecretMarks } from './marks.ts'
 import { createSecretsAtPathLookup } from './redact.ts'
 
 // The user can mark a value as "Not a secret", so that it is not redacted. If a value has several suspected
@@ -8,8 +8,8 @@ import { createSecretsAtPathLookup } from './redact.ts'
 // do not store that substring, so this file works it out after loading.
 
 /** Adds the missing substrings to the marks of a config, and drops the marks that are ambiguous. */
-export function restoreMarks(config: Config): Config {
-  const marks = listCurrentMarks(config)
+export function completeNotSecretMarks(config: Config): Config {
+  const marks = listValidNotSecretMarks(config)
   const incompleteMarks = marks.filter((mark) => mark.part === undefined)
   if (incompleteMarks.length === 0) return config
 

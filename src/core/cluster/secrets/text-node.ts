@@ -1,4 +1,4 @@
-import type { Extent } from '../../text/values/positions.ts'
+import type { OffsetRange } from '../../text/values/positions.ts'
 import type { KeyedNode } from './walk.ts'
 
 // Defines the tree into which a YAML or JSON text is read for redaction. Each scalar knows its offsets, so
@@ -8,34 +8,34 @@ import type { KeyedNode } from './walk.ts'
  * A map, list or scalar. The `start` and `end` of a scalar enclose its content, without quotes or the `|`
  * line of a block. Those of a map or list are 0.
  */
-export interface TextBranch extends KeyedNode<TextBranch>, Extent {
+export interface PositionedNode extends KeyedNode<PositionedNode>, OffsetRange {
   /** The quote character around a scalar, or '' if it has none. */
   readonly quote: string
   /** The offset of the `|` or `>` of a block scalar. */
-  readonly header?: number
+  readonly blockIndicatorOffset?: number
   /** Whether the node comes from an alias (`*name`). Its offsets are then those of the anchored value. */
   readonly isAlias?: boolean
   /** Whether the key is in double quotes, as in JSON. */
-  readonly hasJsonKey?: boolean
+  readonly hasDoubleQuotedKey?: boolean
 }
 
-export function createCollectionNode(key: string, children: readonly TextBranch[]): TextBranch {
+export function createCollectionNode(key: string, children: readonly PositionedNode[]): PositionedNode {
   return { key, text: null, children, start: 0, end: 0, quote: '' }
 }
 
 export function createScalarNode(
   source: string,
   key: string,
-  { start, end }: Extent,
+  { start, end }: OffsetRange,
   quote = '',
-): TextBranch {
+): PositionedNode {
   return { key, text: source.slice(start, end), children: [], start, end, quote }
 }
 
 /**
  * Copies an anchored node for an alias. Aliases within it are left out, so that nested ones cannot multiply.
  */
-export function copyNodeAsAlias(node: TextBranch): TextBranch {
+export function copyNodeAsAlias(node: PositionedNode): PositionedNode {
   const childrenWithoutAliases = node.children.filter((child) => !child.isAlias)
   return { ...node, isAlias: true, children: childrenWithoutAliases.map(copyNodeAsAlias) }
 }

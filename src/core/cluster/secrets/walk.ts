@@ -33,7 +33,7 @@ export interface ClassifiedScalar<Node> {
   /** The nearest key, flag or variable that names it. */
   readonly name: string
   /** Why its position marks it as a secret. It is null if only the content can tell. */
-  readonly reason: SecretReason | null
+  readonly secretReason: SecretReason | null
 }
 
 /** What the surroundings of a node say about it. */
@@ -76,7 +76,7 @@ export function classifyScalars<Node extends KeyedNode<Node>>(root: Node): reado
   function visit(node: Node, context: NodeContext): void {
     const { text, children } = node
     if (text !== null) {
-      scalars.push({ node, text, name: context.name, reason: findSecretReason(context, text) })
+      scalars.push({ node, text, name: context.name, secretReason: findSecretReason(context, text) })
     }
     if (children.length === 0) return
     const siblingFacts = collectSiblingFacts(children)

@@ -1,4 +1,4 @@
-import { readAlertRules } from '../../chart/generators/alert-rules.ts'
+import { readAlertSettings } from '../../chart/generators/alert-rules.ts'
 import { isBackupJob, readBackupJob } from '../../chart/generators/backup-settings.ts'
 import { isUneditedManifest } from '../../chart/generators/unedited.ts'
 import { explainInvalidCron } from '../../text/formats/cron.ts'
@@ -29,7 +29,7 @@ function hasValidSchedule(backupJobManifest: string): boolean {
 }
 
 function hasSecretLikeAlertLabel(manifest: string): boolean {
-  const alertSettings = readAlertRules(manifest)
+  const alertSettings = readAlertSettings(manifest)
   // The labels have the form `team=platform,env=prod`.
   const labelKeys = alertSettings.labels.split(',').map((label) => label.replace(/=.*/, ''))
   return labelKeys.some((labelKey) => doesNameSuggestSecret(labelKey))

@@ -1,7 +1,7 @@
 import type { JsonArray, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { readArgs } from './args.ts'
-import { paths } from './paths.ts'
+import { joinFlagsWithValues } from './args.ts'
+import { valuePaths } from './paths.ts'
 
 // Reads the flags that the values pass to the API server of the virtual cluster (`extraArgs`), and describes
 // the files that some flags need.
@@ -14,33 +14,37 @@ interface ParsedFlag {
 }
 
 /** A file that is mounted into the API server from a ConfigMap. */
-export interface ApiFile {
+export interface ApiServerFile {
   /** The flag that tells the API server where the file is. */
-  readonly flag: string
+  readonly flagName: string
   /** The volume and its folder in /etc have this name too. */
-  readonly name: string
+  readonly configMapName: string
   /** This is also the key in the ConfigMap. */
-  readonly key: string
+  readonly fileName: string
 }
 
-export const apiFiles: Readonly<Record<'auditPolicy' | 'issuerCa', ApiFile>> = {
-  auditPolicy: { flag: '--audit-policy-file', name: 'api-audit-policy', key: 'audit-policy.yaml' },
-  issuerCa: { flag: '--oidc-ca-file', name: 'api-oidc-ca', key: 'oidc-ca.crt' },
+export const apiServerMountedFiles: Readonly<Record<'auditPolicy' | 'issuerCa', ApiServerFile>> = {
+  auditPolicy: {
+    flagName: '--audit-policy-file',
+    configMapName: 'api-audit-policy',
+    fileName: 'audit-policy.yaml',
+  },
+  issuerCa: { flagName: '--oidc-ca-file', configMapName: 'api-oidc-ca', fileName: 'oidc-ca.crt' },
 }
 
 /**
  * Returns the value of a flag of the API server, or '' if it is not set. Of duplicates, the last one wins.
  */
 export function readApiServerFlag(values: JsonObject, flagName: string): string {
-  const extraArgs = read.list(values, [...paths.k8sDistro, 'apiServer', 'extraArgs'])
-  const lastFlag = parseNamedArgs(extraArgs).findLast((flag) => flag.name === flagName)
+  const extraArgs = read.list(values, [...valuePaths.k8sDistro, 'apiServer', 'extraArgs'])
+  const lastFlag = parseFlagList(extraArgs).findLast((flag) => flag.name === flagName)
   return lastFlag?.value ?? ''
 }
 
 /** Splits each flag of a list into its name and value. Kubernetes reads `_` in a name as `-`. */
-export function parseNamedArgs(list: JsonArray): ParsedFlag[] {
-  return readArgs(list).map((argument) => {
-    const flagText = typeof argument.flag === 'string' ? argument.flag : ''
+export function parseFlagList(list: JsonArray): ParsedFlag[] {
+  return joinFlagsWithValues(list).map((argument) => {
+    const flagText = typeof argument.joinedArgument === 'string' ? argument.joinedArgument : ''
     const [name = '', ...valueParts] = flagText.split('=')
     return { name: name.replaceAll('_', '-'), value: valueParts.join('='), items: argument.items }
   })

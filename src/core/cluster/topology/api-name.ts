@@ -1,4 +1,4 @@
-import { extractHost, isHostName } from '../../text/formats/host-name.ts'
+import { extractUncheckedHost, isHostName } from '../../text/formats/host-name.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { isEnabledWithExampleHostname } from './missing-values.ts'
@@ -7,9 +7,9 @@ import { isEnabledWithExampleHostname } from './missing-values.ts'
 // create a DNS record for it.
 
 /** A DNS name of the API server, and what it must point to. */
-export interface ApiName {
+export interface ApiDnsName {
   readonly name: string
-  readonly through: 'load-balancer' | 'ingress' | 'gateway'
+  readonly exposedBy: 'load-balancer' | 'ingress' | 'gateway'
 }
 
 /**
@@ -22,15 +22,15 @@ const localNamePattern = /^[^.]+$|\.(?:svc|local|localhost)$/
 const assignedNamePattern = /\.(?:amazonaws\.com|cloudapp\.azure\.com|nip\.io|sslip\.io)$/
 
 /** Returns the first name of the API server that needs a DNS record, or null if the values have none. */
-export function findApiDnsName(values: JsonObject): ApiName | null {
+export function findApiDnsName(values: JsonObject): ApiDnsName | null {
   const ingressHost = readRouteHost(values, ['controlPlane', 'ingress'])
-  if (needsDnsRecord(ingressHost)) return { through: 'ingress', name: ingressHost }
+  if (needsDnsRecord(ingressHost)) return { exposedBy: 'ingress', name: ingressHost }
 
   const tlsRouteHost = readRouteHost(values, ['controlPlane', 'tlsRoute'])
-  if (needsDnsRecord(tlsRouteHost)) return { through: 'gateway', name: tlsRouteHost }
+  if (needsDnsRecord(tlsRouteHost)) return { exposedBy: 'gateway', name: tlsRouteHost }
 
   const loadBalancerHost = listLoadBalancerHosts(values).find(needsDnsRecord)
-  return loadBalancerHost === undefined ? null : { through: 'load-balancer', name: loadBalancerHost }
+  return loadBalancerHost === undefined ? null : { exposedBy: 'load-balancer', name: loadBalancerHost }
 }
 
 /**
@@ -47,7 +47,7 @@ function listLoadBalancerHosts(values: JsonObject): readonly string[] {
   if (serviceType !== 'LoadBalancer') return []
   const kubeconfigServer = read.string(values, splitDottedPath('exportKubeConfig.server'))
   const firstCertificateName = read.string(values, splitDottedPath('controlPlane.proxy.extraSANs.0'))
-  return [extractHost(kubeconfigServer) ?? '', firstCertificateName]
+  return [extractUncheckedHost(kubeconfigServer) ?? '', firstCertificateName]
 }
 
 function needsDnsRecord(name: string): boolean {

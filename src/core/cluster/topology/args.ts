@@ -12,7 +12,7 @@ interface ProgramArgument {
    * The items as one string: `--v=2`, also for `--v` followed by `2`. An item that is no string stays as it
    * is.
    */
-  readonly flag: Json
+  readonly joinedArgument: Json
 }
 
 /**
@@ -32,14 +32,18 @@ const flagStartPattern = /^-\D/
 const shortVerbosityPattern = /^-v=?(?=\d)/
 
 /** Groups a list such as `extraArgs` into arguments, as Kubernetes, k3s and etcd do. */
-export function readArgs(list: JsonArray): readonly ProgramArgument[] {
+export function joinFlagsWithValues(list: JsonArray): readonly ProgramArgument[] {
   const args: ProgramArgument[] = []
   for (const [index, item] of list.entries()) {
     const isValueOfPreviousFlag = takesNextItemAsValue(list[index - 1], item)
     if (isValueOfPreviousFlag) continue
     const itemCount = takesNextItemAsValue(item, list[index + 1]) ? 2 : 1
     const items = list.slice(index, index + itemCount)
-    args.push({ index, items, flag: typeof item === 'string' ? joinItems(items as readonly string[]) : item })
+    args.push({
+      index,
+      items,
+      joinedArgument: typeof item === 'string' ? joinItems(items as readonly string[]) : item,
+    })
   }
   return args
 }

@@ -18,7 +18,7 @@ export function staysAvailable(
   workload: Workload,
   store: Store,
 ): boolean {
-  const neededPodCount = countPodsNeededForApi({
+  const neededPodCount = countPodsNeededToServe({
     replicaCount: workload.replicas,
     storesClusterData: component === 'etcd' || store === 'embedded-etcd',
   })
@@ -29,7 +29,7 @@ export function staysAvailable(
 /**
  * Pods that store the data of the cluster are etcd members, and need a quorum. Of other pods, one is enough.
  */
-export function countPodsNeededForApi({ replicaCount, storesClusterData }: ReplicatedWorkload): number {
+export function countPodsNeededToServe({ replicaCount, storesClusterData }: ReplicatedWorkload): number {
   return storesClusterData ? computeQuorum(replicaCount) : 1
 }
 

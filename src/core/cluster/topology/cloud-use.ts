@@ -1,9 +1,9 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { findBackupJob } from './host-manifests.ts'
-import { paths } from './paths.ts'
-import { listControlPlaneVariables } from './proxy.ts'
-import { findSnapshotSection } from './snapshots.ts'
+import { readBackupJobSettings } from './host-manifests.ts'
+import { valuePaths } from './paths.ts'
+import { listControlPlaneEnvVariables } from './proxy.ts'
+import { findSnapshotSectionPath } from './snapshots.ts'
 
 // Reads from the effective values which services of a cloud the virtual cluster uses: load balancers, node
 // ports and cloud identities.
@@ -26,7 +26,7 @@ const nodePortsPerTenantLoadBalancer = 2
 /** Matches the access key in an S3 URL, or the signature in an Azure URL. */
 const urlCredentialPattern = /[?&](?:access-key-id|sig)=/
 
-export function hasLoadBalancer(values: JsonObject): boolean {
+export function hasLoadBalancerService(values: JsonObject): boolean {
   return readServiceType(values) === 'LoadBalancer'
 }
 
@@ -38,7 +38,7 @@ function readServiceType(values: JsonObject): string {
  * For each port of the control plane's Service, returns the node port that the values set, or 0. Source:
  * chart/templates/service.yaml of loft-sh/vcluster v0.36.1.
  */
-export function listApiNodePorts(values: JsonObject): readonly number[] {
+export function listFixedNodePortsOrZero(values: JsonObject): readonly number[] {
   const customPorts = read.list(values, [...serviceSpecPath, 'ports'])
   if (customPorts.length > 0)
     return customPorts.map((port) => read.number(port, ['nodePort']) ?? unsetNodePort)
@@ -51,17 +51,17 @@ export function listApiNodePorts(values: JsonObject): readonly number[] {
 }
 
 function hasKubeletPort(values: JsonObject): boolean {
-  if (hasLoadBalancer(values)) return false
+  if (hasLoadBalancerService(values)) return false
   return (
     read.switchAsString(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) !== 'false'
   )
 }
 
 /** Counts the node ports of the control plane's Service, as a ResourceQuota does. */
-export function countApiNodePorts(values: JsonObject): number {
-  const nodePorts = listApiNodePorts(values)
+export function countControlPlaneNodePorts(values: JsonObject): number {
+  const nodePorts = listFixedNodePortsOrZero(values)
   if (readServiceType(values) === 'NodePort') return nodePorts.length
-  if (!hasLoadBalancer(values)) return 0
+  if (!hasLoadBalancerService(values)) return 0
   const allocatesNodePorts =
     read.switchAsString(values, [...serviceSpecPath, 'allocateLoadBalancerNodePorts']) !== 'false'
   if (allocatesNodePorts) return nodePorts.length
@@ -71,10 +71,10 @@ export function countApiNodePorts(values: JsonObject): number {
 /**
  * Returns enough node ports for the control plane, and for the load balancers that a quota leaves to tenants.
  */
-export function countNeededNodePorts(values: JsonObject, allowedLoadBalancers: number): number {
-  const controlPlaneLoadBalancers = hasLoadBalancer(values) ? 1 : 0
+export function suggestNodePortQuota(values: JsonObject, allowedLoadBalancers: number): number {
+  const controlPlaneLoadBalancers = hasLoadBalancerService(values) ? 1 : 0
   const tenantLoadBalancers = Math.max(0, allowedLoadBalancers - controlPlaneLoadBalancers)
-  return countApiNodePorts(values) + nodePortsPerTenantLoadBalancer * tenantLoadBalancers
+  return countControlPlaneNodePorts(values) + nodePortsPerTenantLoadBalancer * tenantLoadBalancers
 }
 
 /**
@@ -87,7 +87,7 @@ export function mayUseCloudIdentity(values: JsonObject): boolean {
 }
 
 /** Checks whether a service account of the chart is bound to one of Google Cloud. */
-export function hasGkeIdentity(values: JsonObject, accountKey: ServiceAccountKey): boolean {
+export function doesAccountHaveGkeIdentity(values: JsonObject, accountKey: ServiceAccountKey): boolean {
   return listAnnotationKeys(values, accountKey).includes('iam.gke.io/gcp-service-account')
 }
 
@@ -110,27 +110,27 @@ export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
 }
 
 function findS3BackupWithoutCredentials(values: JsonObject): Path | null {
-  const backupJob = findBackupJob(values)
+  const backupJob = readBackupJobSettings(values)
   if (backupJob?.storage !== 's3') return null
   const namesCredentialsSecret = backupJob.secret !== ''
-  return namesCredentialsSecret ? null : paths.hostManifestsTemplate
+  return namesCredentialsSecret ? null : valuePaths.hostManifestsTemplate
 }
 
 function findDatabaseLoginWithoutCredentials(values: JsonObject): Path | null {
-  const providerPath = [...paths.externalDatabase, 'identityProvider']
+  const providerPath = [...valuePaths.externalDatabase, 'identityProvider']
   const usesAwsLogin =
-    read.isTrue(values, paths.externalDatabaseEnabled) && read.string(values, providerPath) === 'aws'
+    read.isTrue(values, valuePaths.externalDatabaseEnabled) && read.string(values, providerPath) === 'aws'
   return usesAwsLogin && !hasControlPlaneEnvVariable(values, 'AWS_ACCESS_KEY_ID') ? providerPath : null
 }
 
 function findS3SnapshotsWithoutCredentials(values: JsonObject): Path | null {
   const storageTypePath = [...getSnapshotStoragePath(values), 'type']
   const usesS3 = read.string(values, storageTypePath) === 's3'
-  return usesS3 && !hasSnapshotKey(values, 's3') ? storageTypePath : null
+  return usesS3 && !hasSnapshotCredentials(values, 's3') ? storageTypePath : null
 }
 
 /** Checks whether scheduled snapshots have credentials in a Secret, in the URL, or in the environment. */
-export function hasSnapshotKey(values: JsonObject, storageType: string): boolean {
+export function hasSnapshotCredentials(values: JsonObject, storageType: string): boolean {
   const storageSettings = read.object(values, [...getSnapshotStoragePath(values), storageType])
   if (read.string(storageSettings, ['credential', 'secretName']) !== '') return true
   const urls = [read.string(storageSettings, ['url']), read.string(storageSettings, ['blobUrl'])]
@@ -139,12 +139,12 @@ export function hasSnapshotKey(values: JsonObject, storageType: string): boolean
 }
 
 function getSnapshotStoragePath(values: JsonObject): Path {
-  const sectionPath = findSnapshotSection(values) ?? []
+  const sectionPath = findSnapshotSectionPath(values) ?? []
   return [...sectionPath, 'storage']
 }
 
 function hasControlPlaneEnvVariable(values: JsonObject, variableName: string): boolean {
-  return listControlPlaneVariables(values).some(({ name }) => name === variableName)
+  return listControlPlaneEnvVariables(values).some(({ name }) => name === variableName)
 }
 
 /**

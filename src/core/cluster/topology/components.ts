@@ -3,7 +3,7 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { type DataLocation, findDataLocation } from './data-location.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import { type ValuesContext, deriveTopology } from './topology.ts'
 import {
   findControlPlaneWorkload,
@@ -38,7 +38,7 @@ export function findClusterComponents(
   if (controlPlane) return { controlPlane, etcd: findEtcdWorkload(manifests), coredns }
 
   // Nothing renders while Helm rejects the values, but findings and the step list still need the workloads.
-  const controlPlaneValues = read.object(values, paths.controlPlaneStatefulSet)
+  const controlPlaneValues = read.object(values, valuePaths.controlPlaneStatefulSet)
   return {
     controlPlane: approximateWorkload(controlPlaneValues, { hasClaim: topology.dataVolumeKind === 'claim' }),
     etcd: topology.hasEtcdStatefulSet ? approximateEtcdWorkload(values) : null,
@@ -50,18 +50,21 @@ export function findClusterComponents(
  * Does the same as `findClusterComponents`, but derives the topology itself. `chartVersion` is a text such as
  * `0.36`.
  */
-export function findViewComponents(
+export function findRenderedClusterWorkloads(
   chartVersion: string,
-  { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },
+  {
+    effectiveValues,
+    manifests,
+  }: { readonly effectiveValues: JsonObject; readonly manifests: readonly Manifest[] },
 ): ClusterComponents {
   const chartMinor = parseMinorNumber(chartVersion) ?? 0
-  const topology = deriveTopology(effective, chartVersion)
-  return findClusterComponents({ values: effective, chartMinor, topology }, manifests)
+  const topology = deriveTopology(effectiveValues, chartVersion)
+  return findClusterComponents({ values: effectiveValues, chartMinor, topology }, manifests)
 }
 
 function approximateEtcdWorkload(values: JsonObject): Workload {
-  const hasClaim = read.isTrue(values, paths.etcdVolumeClaimEnabled)
-  return approximateWorkload(read.object(values, paths.etcdStatefulSet), { hasClaim })
+  const hasClaim = read.isTrue(values, valuePaths.etcdVolumeClaimEnabled)
+  return approximateWorkload(read.object(values, valuePaths.etcdStatefulSet), { hasClaim })
 }
 
 /** Builds a workload from a `statefulSet` section of the values, without rendering the chart. */
@@ -105,7 +108,7 @@ export interface DataVolumes {
   readonly storageClass: string
 }
 
-export function describeDataVolumes({ controlPlane, etcd }: ClusterComponents): DataVolumes {
+export function getDataVolumeFacts({ controlPlane, etcd }: ClusterComponents): DataVolumes {
   const workload = etcd ?? controlPlane
   const location = findDataLocation(workload)
   const claim = workload.claimTemplates.find(

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { readArgs } from './args.ts'
+import { joinFlagsWithValues } from './args.ts'
 import { findPinnedNodeName } from './placement.ts'
 import type { Store } from './topology.ts'
 import { findVolumeStorage, type VolumeStorage, type Workload } from './workloads.ts'
@@ -18,7 +18,7 @@ export type DataLocation = VolumeStorage | HostPathLocation
 type HostPathLocation = {
   readonly kind: 'hostPath'
   readonly path: string
-  readonly node: string | null
+  readonly pinnedNodeName: string | null
 }
 
 const dataDirFlagPrefix = '--data-dir='
@@ -32,10 +32,10 @@ export function findDataLocation(workload: Workload | null): DataLocation {
   if (storage.kind !== 'other') return storage
   const hostDirectory = read.string(storage.volume, ['hostPath', 'path'])
   if (hostDirectory === '') return storage
-  return { kind: 'hostPath', path: hostDirectory, node: findPinnedNodeName(workload) }
+  return { kind: 'hostPath', path: hostDirectory, pinnedNodeName: findPinnedNodeName(workload) }
 }
 
-export function isInControlPlane(store: Store): boolean {
+export function isStoreInsideControlPlane(store: Store): boolean {
   return store === 'sqlite' || store === 'embedded-etcd'
 }
 
@@ -58,7 +58,7 @@ function findDataVolumeName(container: JsonObject): string {
 /** Returns the value of the last `--data-dir` in the container's command, or null if it has none. */
 function findCustomDataFolder(container: JsonObject): string | null {
   let dataFolder: string | null = null
-  for (const { flag: argument } of readArgs(read.list(container, ['command']))) {
+  for (const { joinedArgument: argument } of joinFlagsWithValues(read.list(container, ['command']))) {
     if (typeof argument === 'string' && argument.startsWith(dataDirFlagPrefix)) {
       dataFolder = argument.slice(dataDirFlagPrefix.length)
     }

@@ -9,15 +9,15 @@ test.each<[string, Partial<ReturnType<typeof parseDataSource>>]>([
   ],
   ['mysql://u:p@ss@tcp(db:3306)/team?tls=true', { isWellFormed: true, password: 'p@ss', query: 'tls=true' }],
   ['mysql://unix(/run/mysqld.sock)/team', { isWellFormed: true, host: null, database: 'team' }],
-  ['mysql://u:p@db:3306/team', { isWellFormed: false, repaired: 'mysql://u:p@tcp(db:3306)/team' }],
-  ['mysql://db', { isWellFormed: false, repaired: 'mysql://tcp(db:3306)/' }],
+  ['mysql://u:p@db:3306/team', { isWellFormed: false, correctedDataSource: 'mysql://u:p@tcp(db:3306)/team' }],
+  ['mysql://db', { isWellFormed: false, correctedDataSource: 'mysql://tcp(db:3306)/' }],
   [
     'postgres://u:p@db:5432/team?sslmode=disable',
     { isWellFormed: true, host: 'db', query: 'sslmode=disable' },
   ],
   ['postgresql://u@[::1]:5432/team', { scheme: 'postgresql', isWellFormed: true, host: '::1', password: '' }],
   ['postgres://u:p@ss@db/team', { isWellFormed: true, host: 'db', password: 'p@ss' }],
-  ['postgres://u:100%@db/team', { isWellFormed: false, repaired: 'postgres://u:100%25@db/team' }],
+  ['postgres://u:100%@db/team', { isWellFormed: false, correctedDataSource: 'postgres://u:100%25@db/team' }],
   ['sqlite:///data/state.db', { scheme: 'sqlite', isWellFormed: true, host: null }],
   ['db:3306', { scheme: '', isWellFormed: false }],
   ['', { scheme: '', isWellFormed: false }],
@@ -31,8 +31,8 @@ test('corrected data sources are valid', () => {
       fc.constantFrom('mysql', 'postgres'),
       fc.string({ unit: 'binary', maxLength: 30 }),
       (scheme, rest) => {
-        const { repaired } = parseDataSource(`${scheme}://${rest}@db.example.com:5432/team`)
-        expect(repaired === null || parseDataSource(repaired).isWellFormed).toBe(true)
+        const { correctedDataSource } = parseDataSource(`${scheme}://${rest}@db.example.com:5432/team`)
+        expect(correctedDataSource === null || parseDataSource(correctedDataSource).isWellFormed).toBe(true)
       },
     ),
   )

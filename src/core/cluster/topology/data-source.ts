@@ -14,9 +14,9 @@ interface DataSource {
   /** Everything after `?`. */
   readonly query: string
   /** This is null if the data source is well-formed, or if no correction can be derived. */
-  readonly repaired: string | null
+  readonly correctedDataSource: string | null
   /** Returns the whole data source with another database name. */
-  readonly withDatabase: (name: string) => string
+  readonly formatWithDatabaseName: (name: string) => string
 }
 
 /** The database that kine connects to, without user and password. */
@@ -84,8 +84,8 @@ function createMalformedDataSource(scheme: string, text: string): DataSource {
     password: '',
     database: '',
     query: '',
-    repaired: null,
-    withDatabase: () => text,
+    correctedDataSource: null,
+    formatWithDatabaseName: () => text,
   }
 }
 
@@ -94,7 +94,7 @@ function parseMysql(afterScheme: string): DataSource {
   const parts = goMysqlDriverPattern.exec(afterScheme)?.groups
   if (!parts) {
     const malformedSource = createMalformedDataSource(scheme, `mysql://${afterScheme}`)
-    return { ...malformedSource, repaired: convertMysqlUrlToDriverFormat(afterScheme) }
+    return { ...malformedSource, correctedDataSource: convertMysqlUrlToDriverFormat(afterScheme) }
   }
   const { address = '', password = '', database = '', query = '' } = parts
   const { host = null, port = '' } = tcpAddressPattern.exec(address)?.groups ?? {}
@@ -107,8 +107,8 @@ function parseMysql(afterScheme: string): DataSource {
     password,
     database,
     query,
-    repaired: null,
-    withDatabase: (name) => `mysql://${loginAndAddress}/${name}${formatQuerySuffix(query)}`,
+    correctedDataSource: null,
+    formatWithDatabaseName: (name) => `mysql://${loginAndAddress}/${name}${formatQuerySuffix(query)}`,
   }
 }
 
@@ -143,8 +143,8 @@ function parsePostgres(scheme: string, afterScheme: string): DataSource {
     password,
     database,
     query,
-    repaired: isLoginValid ? null : formatUrl(encodeLogin(writtenLogin), database),
-    withDatabase: (name) => formatUrl(writtenLogin, name),
+    correctedDataSource: isLoginValid ? null : formatUrl(encodeLogin(writtenLogin), database),
+    formatWithDatabaseName: (name) => formatUrl(writtenLogin, name),
   }
 }
 

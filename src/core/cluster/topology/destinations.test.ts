@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import { listEgressDestinations, listNoProxyEntries } from './destinations.ts'
+import { listEgressDestinations, listRequiredNoProxyEntries } from './destinations.ts'
 
 const release = { name: 'shop', namespace: 'team' }
 const toS3 = (url: string, more = {}) => ({
@@ -43,14 +43,16 @@ describe('what the network policy must open', () => {
       ['database 5432'],
     ],
   ])('%s', (_, values, expected) => {
-    const closed = listEgressDestinations(values, { release, platform: 'eks' }).filter(({ egress }) => egress)
+    const closed = listEgressDestinations(values, { release, platform: 'eks' }).filter(
+      ({ requiredEgressRule }) => requiredEgressRule,
+    )
     expect(closed.map(({ kind, port }) => `${kind} ${port}`)).toEqual(expected)
   })
 })
 
 test('NO_PROXY has a server that only the host cluster resolves', () => {
-  expect(listNoProxyEntries(atServer('http://minio:9000'), release)).toContain('minio')
-  expect(listNoProxyEntries(atServer('https://s3.corp.example'), release)).toEqual(
-    listNoProxyEntries({}, release),
+  expect(listRequiredNoProxyEntries(atServer('http://minio:9000'), release)).toContain('minio')
+  expect(listRequiredNoProxyEntries(atServer('https://s3.corp.example'), release)).toEqual(
+    listRequiredNoProxyEntries({}, release),
   )
 })

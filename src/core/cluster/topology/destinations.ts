@@ -1,11 +1,11 @@
-import { gkeIdentityEgress, podIdentityEgress } from '../../chart/facts/cloud-networks.ts'
+import { gkeIdentityEgress, eksPodIdentityEgress } from '../../chart/facts/cloud-networks.ts'
 import type { Platform } from '../../chart/facts/platform.ts'
 import type { Release } from '../../config.ts'
 import { extractValidHost } from '../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { hasGkeIdentity, findSettingNeedingPodIdentity } from './cloud-use.ts'
-import { hostApiEntry } from './proxy.ts'
+import { doesAccountHaveGkeIdentity, findSettingNeedingPodIdentity } from './cloud-use.ts'
+import { hostApiAddressVariable } from './proxy.ts'
 import { createNetworkEndpoint, type NetworkEndpoint } from './network-endpoint.ts'
 import { listExternalStoreDestinations, listInternalEtcdDestinations } from './store-destinations.ts'
 import { clusterDnsSuffixes, listProxyAndWebDestinations } from './web-destinations.ts'
@@ -28,9 +28,9 @@ export interface Destination extends NetworkEndpoint {
   /** The setting that causes the connection. */
   readonly path: Path
   /** The variable whose proxy the client uses. It is null if the client never uses a proxy. */
-  readonly variable: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
+  readonly proxyVariable: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
   /** The entry that NO_PROXY needs. It is null if a proxy can usually reach the server. */
-  readonly entry: string | null
+  readonly noProxyEntry: string | null
 }
 
 interface InstallationContext {
@@ -52,8 +52,8 @@ const hostApiServer: Destination = {
   ...createNetworkEndpoint('', 443),
   kind: 'host-api',
   path: [],
-  variable: 'HTTPS_PROXY',
-  entry: hostApiEntry,
+  proxyVariable: 'HTTPS_PROXY',
+  noProxyEntry: hostApiAddressVariable,
 }
 
 /** Lists everything that the control plane must reach. The values need not include the chart defaults. */
@@ -71,15 +71,15 @@ export function listEgressDestinations(
 }
 
 /** Lists the entries of NO_PROXY for everything that the control plane must reach directly. */
-export function listNoProxyEntries(
+export function listRequiredNoProxyEntries(
   values: JsonObject,
   release: InstallationContext['release'],
 ): readonly string[] {
   const generalEntries = listGeneralNoProxyEntries(values)
   const specificEntries: string[] = []
   for (const destination of listEgressDestinations(values, { release, platform: null })) {
-    if (destination.entry !== null && !generalEntries.includes(destination.entry)) {
-      specificEntries.push(destination.entry)
+    if (destination.noProxyEntry !== null && !generalEntries.includes(destination.noProxyEntry)) {
+      specificEntries.push(destination.noProxyEntry)
     }
   }
   return [...new Set([...specificEntries, ...generalEntries])]
@@ -93,7 +93,7 @@ function listGeneralNoProxyEntries(values: JsonObject): readonly string[] {
 
 /** Lists the agent from which the control plane gets its cloud identity on GKE or EKS, if it uses one. */
 function listIdentityDestinations(values: JsonObject, platform: Platform | null): readonly Destination[] {
-  const isControlPlaneBoundToGke = hasGkeIdentity(values, 'serviceAccount')
+  const isControlPlaneBoundToGke = doesAccountHaveGkeIdentity(values, 'serviceAccount')
   if (isControlPlaneBoundToGke) return [buildGkeIdentityDestination()]
   const settingPath = platform === 'eks' ? findSettingNeedingPodIdentity(values) : null
   return settingPath ? [buildEksIdentityDestination(settingPath)] : []
@@ -106,9 +106,9 @@ function buildGkeIdentityDestination(): Destination {
     host: gkeMetadataServerAddress,
     port: identityAgentPort,
     // Google's client libraries never use a proxy for this server.
-    variable: null,
-    entry: linkLocalRange,
-    egress: gkeIdentityEgress,
+    proxyVariable: null,
+    noProxyEntry: linkLocalRange,
+    requiredEgressRule: gkeIdentityEgress,
   }
 }
 
@@ -118,8 +118,8 @@ function buildEksIdentityDestination(settingPath: Path): Destination {
     path: settingPath,
     host: eksPodIdentityAgentAddress,
     port: identityAgentPort,
-    variable: 'HTTP_PROXY',
-    entry: linkLocalRange,
-    egress: podIdentityEgress,
+    proxyVariable: 'HTTP_PROXY',
+    noProxyEntry: linkLocalRange,
+    requiredEgressRule: eksPodIdentityEgress,
   }
 }

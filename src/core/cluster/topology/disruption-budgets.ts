@@ -5,7 +5,7 @@ import { matchesLabelSelector } from './selector.ts'
 import type { Workload } from './workloads.ts'
 
 /** A disruption budget, and the number of pods that must stay healthy during evictions. */
-export interface PodBudget {
+export interface DisruptionBudgetSummary {
   readonly name: string
   readonly minHealthyPods: number
 }
@@ -14,7 +14,10 @@ export interface PodBudget {
  * Finds the PodDisruptionBudget that selects the pods of a workload, or returns null. It comes from the
  * chart, or from the user's own manifests in the values.
  */
-export function findDisruptionBudget(workload: Workload, manifests: readonly Manifest[]): PodBudget | null {
+export function findDisruptionBudget(
+  workload: Workload,
+  manifests: readonly Manifest[],
+): DisruptionBudgetSummary | null {
   for (const { object } of manifests) {
     if (object?.['kind'] !== 'PodDisruptionBudget') continue
     const { selector } = read.object(object, ['spec'])

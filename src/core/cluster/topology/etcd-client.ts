@@ -1,15 +1,15 @@
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 
 // An external etcd needs a client certificate, which the control plane mounts from a Secret. These helpers
 // choose the folder for that mount, and edit the list of mounts in the values.
 
-export const etcdClientVolume = 'etcd-client'
+export const etcdClientVolumeName = 'etcd-client'
 
 /** The settings that say where the files of the client certificate are. */
-export const etcdClientFilePaths = ['caFile', 'certFile', 'keyFile'].map((key) => [
-  ...paths.externalEtcd,
+export const etcdTlsSettingPaths = ['caFile', 'certFile', 'keyFile'].map((key) => [
+  ...valuePaths.externalEtcd,
   'tls',
   key,
 ])
@@ -53,8 +53,8 @@ export function findMountFolder(filePath: string): string | null {
  * Returns the control plane's mounts with the client certificate at `mountPath`. Returns null if another
  * mount covers that folder, or if the user has customised the volume.
  */
-export function setEtcdClientMount(values: JsonObject, mountPath: string): JsonArray | null {
-  const mounts = read.list(values, paths.addVolumeMounts)
+export function planMountsWithEtcdCertificate(values: JsonObject, mountPath: string): JsonArray | null {
+  const mounts = read.list(values, valuePaths.addVolumeMounts)
   const clientMount = mounts.find(hasClientVolumeName)
   const otherMounts = mounts.filter((mount) => mount !== clientMount)
   const isFolderCovered = otherMounts.some((mount) =>
@@ -62,16 +62,16 @@ export function setEtcdClientMount(values: JsonObject, mountPath: string): JsonA
   )
   if (isFolderCovered || isClientVolumeCustomised(values)) return null
 
-  if (!isObject(clientMount)) return [...mounts, { name: etcdClientVolume, mountPath, readOnly: true }]
+  if (!isObject(clientMount)) return [...mounts, { name: etcdClientVolumeName, mountPath, readOnly: true }]
   return mounts.map((mount) => (mount === clientMount ? { ...clientMount, mountPath } : mount))
 }
 
 /** The wizard mounts the whole Secret once. Anything else is the user's work. */
 function isClientVolumeCustomised(values: JsonObject): boolean {
-  const clientMounts = read.list(values, paths.addVolumeMounts).filter(hasClientVolumeName)
+  const clientMounts = read.list(values, valuePaths.addVolumeMounts).filter(hasClientVolumeName)
   if (clientMounts.length > 1 || read.string(clientMounts[0], ['subPath']) !== '') return true
 
-  const volume = read.list(values, paths.addVolumes).find(hasClientVolumeName)
+  const volume = read.list(values, valuePaths.addVolumes).find(hasClientVolumeName)
   if (!volume) return false
   const secretFields = Object.keys(read.object(volume, ['secret']))
   const hasOnlySecretName = secretFields.length === 1 && secretFields[0] === 'secretName'
@@ -79,7 +79,7 @@ function isClientVolumeCustomised(values: JsonObject): boolean {
 }
 
 function hasClientVolumeName(volumeOrMount: Json): boolean {
-  return read.string(volumeOrMount, ['name']) === etcdClientVolume
+  return read.string(volumeOrMount, ['name']) === etcdClientVolumeName
 }
 
 function isSameOrSubfolder(folder: string, outerFolder: string): boolean {

@@ -1,8 +1,8 @@
 import { bytesPerGibibyte } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { readArgs } from './args.ts'
-import { paths } from './paths.ts'
+import { joinFlagsWithValues } from './args.ts'
+import { valuePaths } from './paths.ts'
 
 const quotaFlagPattern = /^--quota-backend-bytes=(?<bytes>-?\d+)$/
 
@@ -17,9 +17,9 @@ export function readEtcdQuotaBytes(values: JsonObject): number {
 }
 
 function findLastQuotaFlagValue(values: JsonObject): number | null {
-  const extraArgs = read.list(values, [...paths.etcdStatefulSet, 'extraArgs'])
+  const extraArgs = read.list(values, [...valuePaths.etcdStatefulSet, 'extraArgs'])
   let quotaBytes: number | null = null
-  for (const { flag: argument } of readArgs(extraArgs)) {
+  for (const { joinedArgument: argument } of joinFlagsWithValues(extraArgs)) {
     if (typeof argument !== 'string') continue
     const writtenBytes = quotaFlagPattern.exec(argument)?.groups?.['bytes']
     if (writtenBytes !== undefined) quotaBytes = Number(writtenBytes)

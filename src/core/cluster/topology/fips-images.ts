@@ -18,7 +18,7 @@ type SettingReader = (key: string) => string
  * Older charts get FIPS images from another repository, and newer ones by another tag. FIPS builds for
  * private nodes and Standalone came with the same version.
  */
-export const fipsTagsSince = 31
+export const firstChartMinorWithFipsTags = 31
 
 /** In older charts, each Kubernetes component has an image of its own. */
 const firstChartMinorWithSingleImage = 25
@@ -35,7 +35,7 @@ const plainTagPattern = /^(?<version>v\d+\.\d+\.\d+)(?<variant>-full)?$/
  * security/fips.mdx of 0.25 to 0.37, and _partials/deploy/fips-config.mdx.
  * @checked 2026-12-27
  */
-export function listMissingFipsSettings(
+export function listEditsToUseFipsImages(
   overrides: JsonObject,
   defaults: JsonObject,
   chartMinor: number,
@@ -48,7 +48,7 @@ export function listMissingFipsSettings(
     (imageKey) => !readSetting(`${imageKey}.repository`).includes('fips'),
   )
   if (nonFipsImageKeys.length === 0) return []
-  if (chartMinor < fipsTagsSince) {
+  if (chartMinor < firstChartMinorWithFipsTags) {
     return nonFipsImageKeys.flatMap((imageKey) => listFipsRepositoryEdits(imageKey, readSetting))
   }
   return listFipsTagEdits(readSetting)
@@ -57,7 +57,10 @@ export function listMissingFipsSettings(
 /**
  * Lists the edits that switch from FIPS images of Kubernetes back to the usual ones, for any chart version.
  */
-export function listNonFipsSettings(overrides: JsonObject, defaults: JsonObject): readonly ImageEdit[] {
+export function listEditsToLeaveFipsImages(
+  overrides: JsonObject,
+  defaults: JsonObject,
+): readonly ImageEdit[] {
   const imageKeys = ['image', ...componentImageKeys]
   const tagKeys = ['version', ...imageKeys.map((imageKey) => `${imageKey}.tag`)]
   const repositoryEdits = imageKeys.flatMap((imageKey) => listFipsRepositoryRemovals(imageKey, overrides))

@@ -4,7 +4,7 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 // The FIPS build of vCluster, which uses certified cryptography, is selected by the image repository of the
 // control plane.
 
-export const fipsImagePath = splitDottedPath('controlPlane.statefulSet.image.repository')
+export const controlPlaneImageRepositoryPath = splitDottedPath('controlPlane.statefulSet.image.repository')
 const fipsImageName = 'vcluster-pro-fips'
 export const fipsRepository = `loft-sh/${fipsImageName}`
 
@@ -13,5 +13,5 @@ export const fipsRepository = `loft-sh/${fipsImageName}`
  * there this setting stands for the option `--fips`.
  */
 export function usesFips(values: JsonObject): boolean {
-  return read.string(values, fipsImagePath).endsWith(fipsImageName)
+  return read.string(values, controlPlaneImageRepositoryPath).endsWith(fipsImageName)
 }

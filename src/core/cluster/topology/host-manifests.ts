@@ -3,15 +3,19 @@ import {
   type BackupJob,
   backupSettingPatterns,
   defaultBackupJob,
-  type BackupSetting,
+  type BackupSettingName,
 } from '../../chart/generators/backup-job.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, getAtPath } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import { readEtcdQuotaBytes } from './etcd-quota.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../text/formats/quantity.ts'
-import { isOldBackupJob } from '../../chart/generators/unedited.ts'
-import { isBackupJob, isBackupSettingLocked, readBackupJob } from '../../chart/generators/backup-settings.ts'
+import { isBackupJobWithTrialRestore } from '../../chart/generators/unedited.ts'
+import {
+  isBackupJob,
+  isBackupSettingUnreadable,
+  readBackupJob,
+} from '../../chart/generators/backup-settings.ts'
 import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/manifest-text.ts'
 import { matchesLabelSelector } from './selector.ts'
 
@@ -24,7 +28,7 @@ const quotedSuffixPattern = /"(?:%s)?(?<suffix>-[-\w]+)"/
 
 /** Lists the documents as unrendered text, because rules do not render templates. */
 export function listHostManifestTexts(values: JsonObject): readonly string[] {
-  return [paths.hostManifests, paths.hostManifestsTemplate].flatMap((path) =>
+  return [valuePaths.hostManifests, valuePaths.hostManifestsTemplate].flatMap((path) =>
     splitManifestTexts(read.string(values, path)),
   )
 }
@@ -40,7 +44,7 @@ export function listHostManifestObjects(values: JsonObject, kind: string): reado
 }
 
 /** Lists the names of the disruption budgets in the host manifests, even if the values do not render. */
-export function listHostBudgetNames(values: JsonObject, releaseName: string): readonly string[] {
+export function listHostDisruptionBudgetNames(values: JsonObject, releaseName: string): readonly string[] {
   return listHostManifestObjects(values, 'PodDisruptionBudget').map((budget) => {
     const nameTemplate = read.scalarAsString(budget, ['metadata', 'name'])
     return nameTemplate.replaceAll(templateActionPattern, (action) =>
@@ -59,7 +63,10 @@ function resolveReleaseNameAction(action: string, releaseName: string): string {
 }
 
 /** Checks whether the host manifests contain a disruption budget for the pods with this `app` label. */
-export function hasHostBudget(values: JsonObject, appLabel: 'vcluster' | 'vcluster-etcd'): boolean {
+export function hasDisruptionBudgetForApp(
+  values: JsonObject,
+  appLabel: 'vcluster' | 'vcluster-etcd',
+): boolean {
   const budgets = listHostManifestObjects(values, 'PodDisruptionBudget')
   return budgets.some((budget) => doesSelectApp(read.object(budget, ['spec', 'selector']), appLabel))
 }
@@ -82,7 +89,7 @@ const defaultEtcdVolumeBytes = 5 * bytesPerGibibyte
 const fileSystemOverheadFactor = 1.05
 
 /** Returns the settings of the backup job, or null if the host manifests have none. */
-export function findBackupJob(values: JsonObject): BackupJob | null {
+export function readBackupJobSettings(values: JsonObject): BackupJob | null {
   const manifest = listHostManifestTexts(values).find(isBackupJob)
   return manifest === undefined ? null : readBackupJob(manifest)
 }
@@ -91,18 +98,18 @@ export function findBackupJob(values: JsonObject): BackupJob | null {
  * Returns one setting of the backup job. Returns null without a job, or if the manifest does not spell the
  * setting out.
  */
-export function readKnownBackupSetting(values: JsonObject, setting: BackupSetting): string | null {
+export function readLiteralBackupSetting(values: JsonObject, setting: BackupSettingName): string | null {
   const manifest = listHostManifestTexts(values).find(isBackupJob)
   if (!manifest) return null
-  const comesFromTemplateOrOtherObject = isBackupSettingLocked(manifest, setting)
+  const comesFromTemplateOrOtherObject = isBackupSettingUnreadable(manifest, setting)
   return comesFromTemplateOrOtherObject ? null : readBackupJob(manifest)[setting]
 }
 
 /** Computes a volume size, such as `17Gi`, that is enough for all backups even if etcd is full. */
 export function computeBackupVolumeSize(values: JsonObject): string {
   // Jobs from version 1.1.0 of the wizard always asked for this size.
-  if (listHostManifestTexts(values).some(isOldBackupJob)) return '10Gi'
-  const etcdVolumeSize = getAtPath(values, [...paths.etcdVolumeClaim, 'size'])
+  if (listHostManifestTexts(values).some(isBackupJobWithTrialRestore)) return '10Gi'
+  const etcdVolumeSize = getAtPath(values, [...valuePaths.etcdVolumeClaim, 'size'])
   const etcdVolumeBytes = quantityToNumber(etcdVolumeSize) ?? defaultEtcdVolumeBytes
   const maxBytesPerBackup = Math.min(readEtcdQuotaBytes(values), etcdVolumeBytes)
   // The next backup is written before the oldest one is deleted.
@@ -112,7 +119,7 @@ export function computeBackupVolumeSize(values: JsonObject): string {
 }
 
 function countKeptBackups(values: JsonObject): number {
-  const { keep: writtenCount } = findBackupJob(values) ?? defaultBackupJob
+  const { keep: writtenCount } = readBackupJobSettings(values) ?? defaultBackupJob
   const isValidCount = backupSettingPatterns.keep.test(writtenCount)
   return Number(isValidCount ? writtenCount : defaultBackupJob.keep)
 }
@@ -121,15 +128,15 @@ function countKeptBackups(values: JsonObject): number {
  * Lists the volume claims that the backup job needs besides the rendered objects: one if it backs up to a
  * volume, and otherwise none.
  */
-export function buildBackupClaims(values: JsonObject, releaseName: string): readonly JsonObject[] {
-  const job = findBackupJob(values)
+export function listBackupVolumeClaims(values: JsonObject, releaseName: string): readonly JsonObject[] {
+  const job = readBackupJobSettings(values)
   if (job?.storage !== 'volume') return []
   const spec = {
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: job.size || computeBackupVolumeSize(values) } },
   }
   // The claim gets the storage class of etcd, because that one is known to exist.
-  const storageClassName = read.string(values, [...paths.etcdVolumeClaim, 'storageClass'])
+  const storageClassName = read.string(values, [...valuePaths.etcdVolumeClaim, 'storageClass'])
   const claim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -140,10 +147,10 @@ export function buildBackupClaims(values: JsonObject, releaseName: string): read
 }
 
 /** Lists the path of the bucket if the job backs up to S3 and has no bucket yet. */
-export function findMissingBackupBucket(values: JsonObject): readonly Path[] {
-  if (findBackupJob(values)?.storage !== 's3') return []
-  if (readKnownBackupSetting(values, 'bucket') !== '') return []
+export function listMissingBackupBucketPaths(values: JsonObject): readonly Path[] {
+  if (readBackupJobSettings(values)?.storage !== 's3') return []
+  if (readLiteralBackupSetting(values, 'bucket') !== '') return []
   // The bucket is not a setting of its own, but the environment variable `BUCKET` within the manifest.
-  const bucketPath = [...paths.hostManifestsTemplate, 'BUCKET']
+  const bucketPath = [...valuePaths.hostManifestsTemplate, 'BUCKET']
   return [bucketPath]
 }

@@ -5,22 +5,22 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { resolveTenantKubernetesVersion } from './kubernetes-version.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import { getDnsLocation, readAsWorkload } from './workloads.ts'
 
 // Lists the container images of a virtual cluster that must be copied ("mirrored") into a private registry,
 // for example in an air-gapped cluster.
 
 /** If this is set, all images of vCluster come from this registry instead of their own. */
-export const registryPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
+export const privateImageRegistryPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
 
 /** Settings with registry, repository and tag that the chart renders. Not every version has all of them. */
 export const imagePaths: readonly Path[] = [
-  [...paths.controlPlaneStatefulSet, 'image'],
-  [...paths.etcdStatefulSet, 'image'],
-  [...paths.k8sDistro, 'image'],
+  [...valuePaths.controlPlaneStatefulSet, 'image'],
+  [...valuePaths.etcdStatefulSet, 'image'],
+  [...valuePaths.k8sDistro, 'image'],
   ...['apiServer', 'controllerManager', 'scheduler'].map((component) => [
-    ...paths.k8sDistro,
+    ...valuePaths.k8sDistro,
     component,
     'image',
   ]),
@@ -71,7 +71,7 @@ interface RenderedInstallation {
  */
 export function listMirroredImages(installation: RenderedInstallation): readonly MirroredImage[] {
   const { values, catalog, manifests } = installation
-  const privateRegistry = read.string(values, registryPath)
+  const privateRegistry = read.string(values, privateImageRegistryPath)
   if (privateRegistry === '' || manifests.length === 0) return []
 
   const registryPrefix = `${privateRegistry}/`
@@ -109,11 +109,11 @@ function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly 
 }
 
 function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstallation): string {
-  const customImage = read.string(values, [...paths.coredns, 'deployment', 'image'])
+  const customImage = read.string(values, [...valuePaths.coredns, 'deployment', 'image'])
   if (customImage) return customImage
   // A chart version that cannot be parsed counts as the newest one.
   const chartMinor = parseMinorNumber(catalog.minor) ?? Infinity
-  const kubeMinor = resolveTenantKubernetesVersion({ values, chartMinor, catalog, cluster }).minor
+  const kubeMinor = resolveTenantKubernetesVersion({ values, chartMinor, catalog, cluster }).kubeMinor
   const knownVersion = kubeMinor === null ? undefined : coreDnsVersions[kubeMinor]
   return `coredns/coredns:${knownVersion ?? newestCoreDnsVersion}`
 }

@@ -3,7 +3,7 @@ import type { StatedClusterFacts } from '../../config.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 
 // Works out which Kubernetes version runs inside the virtual cluster. The setting that decides it depends on
@@ -14,14 +14,14 @@ interface KubernetesVersion {
   /** `v1.34.0`; empty if it follows the host cluster (0.21 to 0.24). */
   readonly tag: string
   /** 34 for `v1.34.0`; null if it follows a host cluster of unknown version. */
-  readonly minor: number | null
+  readonly kubeMinor: number | null
   /** The setting that determines it. */
   readonly path: Path
 }
 
-const versionKeyPath = [...paths.k8sDistro, 'version']
-const imageTagPath = [...paths.k8sDistro, 'image', 'tag']
-const apiServerTagPath = [...paths.k8sDistro, 'apiServer', 'image', 'tag']
+const versionKeyPath = [...valuePaths.k8sDistro, 'version']
+const imageTagPath = [...valuePaths.k8sDistro, 'image', 'tag']
+const apiServerTagPath = [...valuePaths.k8sDistro, 'apiServer', 'image', 'tag']
 
 /** The setting to use in fixes: the image tag since 0.25, `version` before. */
 export const getKubernetesVersionPath = (chartMinor: number): Path =>
@@ -29,7 +29,7 @@ export const getKubernetesVersionPath = (chartMinor: number): Path =>
 
 const toKubernetesVersion = (tag: string, path: Path): KubernetesVersion => ({
   tag,
-  minor: parseMinorNumber(tag),
+  kubeMinor: parseMinorNumber(tag),
   path,
 })
 
@@ -52,5 +52,5 @@ export function resolveTenantKubernetesVersion(
   if (tag !== getAtPath(catalog.defaults, apiServerTagPath)) return toKubernetesVersion(tag, apiServerTagPath)
   if (configuredVersion !== '') return toKubernetesVersion(configuredVersion, versionKeyPath)
   if (chartMinor === 20) return toKubernetesVersion(tag, apiServerTagPath)
-  return { tag: '', minor: parseMinorNumber(cluster.kubeVersion), path: versionKeyPath }
+  return { tag: '', kubeMinor: parseMinorNumber(cluster.kubeVersion), path: versionKeyPath }
 }

@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import { placeholderPoolLabel, poolLabels } from '../../chart/facts/node-labels.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { findMissingBackupBucket } from './host-manifests.ts'
-import { paths } from './paths.ts'
-import { findMissingSnapshotTarget } from './snapshots.ts'
+import { listMissingBackupBucketPaths } from './host-manifests.ts'
+import { valuePaths } from './paths.ts'
+import { listMissingSnapshotLocationPaths } from './snapshots.ts'
 
 // Some settings need a value that only the user knows, such as the host name of an Ingress or the address of
 // a database. This file finds those that are still missing, so that the wizard can ask for them.
@@ -42,29 +42,29 @@ const lacksGateway = (values: JsonObject): boolean =>
   read.list(values, [...tlsRoutePath, 'spec', 'parentRefs']).length === 0
 
 const lacksDatabase = (values: JsonObject): boolean =>
-  read.isTrue(values, paths.externalDatabaseEnabled) &&
-  [paths.externalDataSource, [...paths.externalDatabase, 'connector']].every(
+  read.isTrue(values, valuePaths.externalDatabaseEnabled) &&
+  [valuePaths.externalDataSource, [...valuePaths.externalDatabase, 'connector']].every(
     (path) => read.string(values, path).trim() === '',
   )
 
-const etcdEndpointPath = [...paths.externalEtcd, 'endpoint']
+const etcdEndpointPath = [...valuePaths.externalEtcd, 'endpoint']
 
 const lacksEtcd = (values: JsonObject): boolean =>
-  read.isTrue(values, paths.externalEtcdEnabled) && read.string(values, etcdEndpointPath).trim() === ''
+  read.isTrue(values, valuePaths.externalEtcdEnabled) && read.string(values, etcdEndpointPath).trim() === ''
 
 /** The `claimName` paths of the `dataVolume` entries that refer to a volume claim without naming one. */
 export function findUnnamedClaimPaths(values: JsonObject): readonly Path[] {
   const claimNamePaths: Path[] = []
-  for (const [index, volume] of read.list(values, paths.dataVolume).entries()) {
+  for (const [index, volume] of read.list(values, valuePaths.dataVolume).entries()) {
     const claim = isObject(volume) ? volume['persistentVolumeClaim'] : undefined
     const isUnnamed = isObject(claim) && read.string(claim, ['claimName']) === ''
     if (isUnnamed)
-      claimNamePaths.push([...paths.dataVolume, String(index), 'persistentVolumeClaim', 'claimName'])
+      claimNamePaths.push([...valuePaths.dataVolume, String(index), 'persistentVolumeClaim', 'claimName'])
   }
   return claimNamePaths
 }
 
-const apiServerArgsPath = [...paths.k8sDistro, 'apiServer', 'extraArgs']
+const apiServerArgsPath = [...valuePaths.k8sDistro, 'apiServer', 'extraArgs']
 
 /**
  * The required OIDC flags that are missing although another OIDC flag is set. A missing flag has no list
@@ -126,7 +126,7 @@ const requiredInputs: readonly UserInput[] = [
     title: () => t`Connection string`,
     help: () => t`Address, user and password of your database`,
     todoCommentText: 'the connection string of your database',
-    findMissingPaths: (values) => (lacksDatabase(values) ? [paths.externalDataSource] : []),
+    findMissingPaths: (values) => (lacksDatabase(values) ? [valuePaths.externalDataSource] : []),
   },
   {
     title: () => t`Address of your etcd`,
@@ -158,14 +158,14 @@ const requiredInputs: readonly UserInput[] = [
     title: () => t`Snapshot location`,
     help: () => t`Your bucket, repository or volume claim`,
     todoCommentText: 'where to store snapshots',
-    findMissingPaths: findMissingSnapshotTarget,
+    findMissingPaths: listMissingSnapshotLocationPaths,
   },
   {
     title: () => t`Bucket URL`,
     help: () => t`Where the backups of etcd are stored`,
     todoCommentText: 'the S3 bucket for backups, as BUCKET in the CronJob',
     isPlaceholderInSetting: true,
-    findMissingPaths: findMissingBackupBucket,
+    findMissingPaths: listMissingBackupBucketPaths,
   },
   {
     title: () => t`Issuer URL`,

@@ -10,7 +10,7 @@ export interface NetworkEndpoint {
   readonly host: string
   readonly port: number
   /** The egress rule to add. It is null if the network policy of the chart already allows the connection. */
-  readonly egress: JsonObject | null
+  readonly requiredEgressRule: JsonObject | null
 }
 
 /** The network policy of the chart lets the control plane connect to these ports everywhere. */
@@ -24,7 +24,7 @@ const portPattern = /:(?<port>\d{1,5})$/
 
 export function createNetworkEndpoint(host: string, port: number): NetworkEndpoint {
   const isAlreadyAllowed = openPorts.has(port) || isLoopback(host)
-  return { host, port, egress: isAlreadyAllowed ? null : { ports: [{ port, protocol: 'TCP' }] } }
+  return { host, port, requiredEgressRule: isAlreadyAllowed ? null : { ports: [{ port, protocol: 'TCP' }] } }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { parseIpAddress, containsIpRange } from '../../text/formats/ip.ts'
-import { hostApiEntry } from './proxy.ts'
+import { hostApiAddressVariable } from './proxy.ts'
 
 // Decides whether a connection bypasses the HTTP proxy, by matching the entries of NO_PROXY as Go does.
 // Source: golang.org/x/net/http/httpproxy.
@@ -38,12 +38,13 @@ export function isLoopback(hostname: string): boolean {
  * Checks whether an entry could match the API server of the host cluster, whose IP address is not in the
  * values.
  */
-export function mayExemptHostApi(entry: string, platform: string | null = null): boolean {
+export function couldEntryMatchHostApi(entry: string, platform: string | null = null): boolean {
   const { pattern, port } = parseEntry(entry)
   const isForAnotherPort = /^\d+$/.test(port) && port !== '443'
   if (isForAnotherPort) return false
   // Kubernetes replaces both variables with the address of the API server.
-  const isApiAddressVariable = pattern === hostApiEntry || pattern === '$(KUBERNETES_PORT_443_TCP_ADDR)'
+  const isApiAddressVariable =
+    pattern === hostApiAddressVariable || pattern === '$(KUBERNETES_PORT_443_TCP_ADDR)'
   if (pattern === '*' || isApiAddressVariable) return true
   if (platform === 'gke') return containsIpRange(pattern, gkeApiAddress)
 

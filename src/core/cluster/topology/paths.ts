@@ -8,7 +8,7 @@ const etcdStatefulSet = `${backingStore}.etcd.deploy.statefulSet`
  * The paths of frequently used settings in vCluster's Helm values, as lists of keys: `settingPaths.coredns`
  * is `['controlPlane', 'coredns']`.
  */
-export const paths = {
+export const valuePaths = {
   controlPlaneStatefulSet: splitDottedPath(statefulSet),
   controlPlaneReplicas: splitDottedPath(`${statefulSet}.highAvailability.replicas`),
   leaseDuration: splitDottedPath(`${statefulSet}.highAvailability.leaseDuration`),

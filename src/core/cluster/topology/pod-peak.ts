@@ -16,13 +16,16 @@ export function getContainerRole(container: Json, { isInit }: { readonly isInit:
 /**
  * Returns the effective request or limit of one pod of a workload. `getAmount` reads that of one container.
  */
-export function computePodPeak(workload: Workload, getAmount: (container: JsonObject) => number): number {
+export function computeEffectivePodAmount(
+  workload: Workload,
+  getAmount: (container: JsonObject) => number,
+): number {
   const containers = [
     ...workload.initContainers.map((spec) => ({ spec, role: getContainerRole(spec, { isInit: true }) })),
     ...workload.containers.map((spec) => ({ spec, role: getContainerRole(spec, { isInit: false }) })),
   ]
   // The result is never null here, because each container has an amount.
-  return computeContainerPeak(containers, ({ spec }) => getAmount(spec)) ?? 0
+  return computePeakTotalOfContainers(containers, ({ spec }) => getAmount(spec)) ?? 0
 }
 
 /**
@@ -30,7 +33,7 @@ export function computePodPeak(workload: Workload, getAmount: (container: JsonOb
  * amount. An init container with 3 CPUs and two main ones with 1 CPU each give 3. Source:
  * kubernetes.io/docs/concepts/workloads/pods/init-containers, "Resource sharing within containers".
  */
-export function computeContainerPeak<Container extends { readonly role: ContainerRole }>(
+export function computePeakTotalOfContainers<Container extends { readonly role: ContainerRole }>(
   containersInStartOrder: readonly Container[],
   getAmount: (container: Container) => number | null,
 ): number | null {

@@ -23,7 +23,7 @@ export function listEnabledProFeatures(context: VersionedValues): readonly Featu
   const { values, chartMinor } = context
   const enabledFeatures: FeatureInUse[] = []
   for (const feature of proFeatures) {
-    const appliesToChart = feature.since <= chartMinor && chartMinor <= feature.until
+    const appliesToChart = feature.firstChartMinor <= chartMinor && chartMinor <= feature.lastChartMinor
     if (!appliesToChart) continue
     // The path of a feature is a pattern, which can match several settings.
     const pathPattern = feature.path

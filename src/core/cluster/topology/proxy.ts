@@ -1,6 +1,6 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 
 // Reads the environment variables that the values give to the control plane, especially those for an HTTP
 // proxy.
@@ -14,19 +14,19 @@ export interface EnvVariable {
   readonly value: string | null
 }
 
-export const controlPlaneEnvPath: Path = [...paths.controlPlaneStatefulSet, 'env']
+export const controlPlaneEnvPath: Path = [...valuePaths.controlPlaneStatefulSet, 'env']
 
 /**
  * As an entry of NO_PROXY, the kubelet replaces this with the address at which pods reach the API server of
  * the host cluster.
  */
-export const hostApiEntry = '$(KUBERNETES_SERVICE_HOST)'
+export const hostApiAddressVariable = '$(KUBERNETES_SERVICE_HOST)'
 
 /**
  * Lists the variables that the values set, in the order of the container: those of the distribution come
  * last.
  */
-export function listControlPlaneVariables(values: JsonObject): readonly EnvVariable[] {
+export function listControlPlaneEnvVariables(values: JsonObject): readonly EnvVariable[] {
   const distrosPath = ['controlPlane', 'distro']
   const distro =
     ['k3s', 'k0s'].find((name) => read.isTrue(values, [...distrosPath, name, 'enabled'])) ?? 'k8s'
@@ -62,7 +62,7 @@ export function findProxyVariable(
 }
 
 /** Splits a text such as the value of NO_PROXY into its trimmed, non-empty entries. */
-export function splitNoProxyEntries(text: string): readonly string[] {
+export function splitCommaSeparatedList(text: string): readonly string[] {
   return text
     .split(',')
     .map((entry) => entry.trim())

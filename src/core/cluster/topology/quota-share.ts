@@ -3,8 +3,8 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { isPolicyRendered, policyEnabledPaths, computeResourceNames } from './resources.ts'
 import { findCorednsSyncedToHost, readAsWorkload, type Workload } from './workloads.ts'
-import { buildBackupClaims } from './host-manifests.ts'
-import { computePodPeak } from './pod-peak.ts'
+import { listBackupVolumeClaims } from './host-manifests.ts'
+import { computeEffectivePodAmount } from './pod-peak.ts'
 
 // The pods and volume claims of the virtual cluster itself count against the ResourceQuota of its namespace.
 // This file computes how much of the quota they use.
@@ -58,7 +58,7 @@ export function computeQuotaUsage(
   const renderedClaims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
   // The name of the backup claim does not matter here.
   const anyReleaseName = ''
-  const claims = [...renderedClaims, ...buildBackupClaims(values, anyReleaseName)]
+  const claims = [...renderedClaims, ...listBackupVolumeClaims(values, anyReleaseName)]
 
   return sumByQuotaKey([
     ...workloads.flatMap((workload) => listWorkloadCharges(workload, values)),
@@ -105,7 +105,7 @@ function listWorkloadCharges(workload: Workload, values: JsonObject): readonly Q
   }
   for (const field of ['requests', 'limits'] as const) {
     for (const resource of computeResourceNames) {
-      const amountPerPod = computePodPeak(workload, (container) =>
+      const amountPerPod = computeEffectivePodAmount(workload, (container) =>
         computeContainerQuotaUsage(values, container, field, resource),
       )
       charges.push({ quotaKey: `${field}.${resource}`, amount: workload.replicas * amountPerPod })

@@ -1,7 +1,7 @@
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 import { hasSeparateCorednsPods } from './workloads.ts'
 
@@ -38,11 +38,11 @@ export function listContainersWithResources({
   topology,
 }: ValuesContext): readonly ContainerWithResources[] {
   const containers: ContainerWithResources[] = [
-    { componentName: 'control plane', path: [...paths.controlPlaneStatefulSet, 'resources'] },
-    { componentName: 'init container', path: [...paths.k8sDistro, 'resources'] },
+    { componentName: 'control plane', path: [...valuePaths.controlPlaneStatefulSet, 'resources'] },
+    { componentName: 'init container', path: [...valuePaths.k8sDistro, 'resources'] },
   ]
   if (topology.hasEtcdStatefulSet)
-    containers.push({ componentName: 'etcd', path: [...paths.etcdStatefulSet, 'resources'] })
+    containers.push({ componentName: 'etcd', path: [...valuePaths.etcdStatefulSet, 'resources'] })
   if (hasSeparateCorednsPods(values)) {
     containers.push({
       componentName: 'CoreDNS',

@@ -3,7 +3,7 @@ import type { Json, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { affinityListKeys } from './anti-affinity.ts'
 import { findClusterComponents } from './components.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 import { getCorednsLabels, type Labels, type Workload } from './workloads.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
@@ -35,23 +35,23 @@ function buildWorkloadsWithPaths(context: ValuesContext): readonly WorkloadWithP
     ...attachSettings(controlPlane, {
       name: 'control plane',
       podsDisplayName: t`control-plane pods`,
-      schedulingPath: [...paths.controlPlaneStatefulSet, 'scheduling'],
+      schedulingPath: [...valuePaths.controlPlaneStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster', release: release.name },
-      replicasPath: paths.controlPlaneReplicas,
+      replicasPath: valuePaths.controlPlaneReplicas,
     }),
     ...attachSettings(etcd, {
       name: 'etcd',
       podsDisplayName: t`etcd members`,
-      schedulingPath: [...paths.etcdStatefulSet, 'scheduling'],
+      schedulingPath: [...valuePaths.etcdStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster-etcd', release: release.name },
-      replicasPath: paths.etcdReplicas,
+      replicasPath: valuePaths.etcdReplicas,
     }),
     ...attachSettings(coredns, {
       name: 'CoreDNS',
       podsDisplayName: t`CoreDNS pods`,
-      schedulingPath: [...paths.coredns, 'deployment'],
+      schedulingPath: [...valuePaths.coredns, 'deployment'],
       chartPodLabels: getCorednsLabels(chartMinor),
-      replicasPath: paths.corednsReplicas,
+      replicasPath: valuePaths.corednsReplicas,
     }),
   ]
 }

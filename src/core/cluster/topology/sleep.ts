@@ -8,7 +8,7 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 const sleepSections = ['sleep', 'sleepMode', 'experimental.sleepMode'] as const
 
 /** Returns the dotted path of the section that turns automatic sleep on, or undefined if it is off. */
-export function findSleepSection(values: JsonObject): string | undefined {
+export function findEnabledSleepSection(values: JsonObject): string | undefined {
   return sleepSections.find((section) => isSectionEnabled(values, section))
 }
 

@@ -7,7 +7,7 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
  * Returns the path of the section that schedules snapshots, or undefined if there is none. The section before
  * 0.32 must also be enabled.
  */
-export function findSnapshotSection(values: JsonObject): Path | undefined {
+export function findSnapshotSectionPath(values: JsonObject): Path | undefined {
   const sectionPath = splitDottedPath('snapshots.auto')
   if (Object.keys(read.object(values, sectionPath)).length > 0) return sectionPath
   const legacySectionPath = splitDottedPath('external.platform.autoSnapshot')
@@ -15,7 +15,7 @@ export function findSnapshotSection(values: JsonObject): Path | undefined {
 }
 
 /** For each type of storage, the key that says where snapshots go. Only the user knows its value. */
-export const snapshotTargets: ReadonlyMap<string, string> = new Map([
+export const snapshotLocationKeysByStorageType: ReadonlyMap<string, string> = new Map([
   ['s3', 'url'],
   ['oci', 'repository'],
   ['azure', 'blobUrl'],
@@ -23,11 +23,11 @@ export const snapshotTargets: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Lists the settings that must still say where snapshots go, such as `snapshots.auto.storage.s3.url`. */
-export function findMissingSnapshotTarget(values: JsonObject): readonly Path[] {
-  const sectionPath = findSnapshotSection(values)
+export function listMissingSnapshotLocationPaths(values: JsonObject): readonly Path[] {
+  const sectionPath = findSnapshotSectionPath(values)
   if (!sectionPath) return []
   const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
-  const locationKey = snapshotTargets.get(storageType)
+  const locationKey = snapshotLocationKeysByStorageType.get(storageType)
   if (!locationKey) return []
   const locationPath = [...sectionPath, 'storage', storageType, ...splitDottedPath(locationKey)]
   const isLocationEmpty = read.scalarAsString(values, locationPath).trim() === ''

@@ -5,8 +5,8 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseDatabaseAddress } from './data-source.ts'
 import type { Destination } from './destinations.ts'
 import { createNetworkEndpoint, parseNetworkEndpoint } from './network-endpoint.ts'
-import { paths } from './paths.ts'
-import { splitNoProxyEntries } from './proxy.ts'
+import { valuePaths } from './paths.ts'
+import { splitCommaSeparatedList } from './proxy.ts'
 
 // Lists the etcd servers or the database in which the control plane keeps its state, each with the egress
 // rule and the NO_PROXY entry that the connection needs.
@@ -31,9 +31,11 @@ export function listInternalEtcdDestinations(
   release: ReleaseNames,
 ): readonly Destination[] {
   const destinations: Destination[] = []
-  const isEmbedded = read.isTrue(values, paths.embeddedEtcdEnabled)
+  const isEmbedded = read.isTrue(values, valuePaths.embeddedEtcdEnabled)
   // Embedded etcd connects to deployed etcd only while it migrates from it.
-  const deployedEtcdSwitchPath = isEmbedded ? paths.migrateFromDeployedEtcd : paths.deployedEtcdEnabled
+  const deployedEtcdSwitchPath = isEmbedded
+    ? valuePaths.migrateFromDeployedEtcd
+    : valuePaths.deployedEtcdEnabled
   if (read.isTrue(values, deployedEtcdSwitchPath)) {
     const serviceName = getEtcdServiceName(values, release.name)
     destinations.push({
@@ -41,9 +43,9 @@ export function listInternalEtcdDestinations(
       path: deployedEtcdSwitchPath,
       host: serviceName,
       port: etcdClientPort,
-      variable: 'HTTPS_PROXY',
-      entry: serviceName,
-      egress: null,
+      proxyVariable: 'HTTPS_PROXY',
+      noProxyEntry: serviceName,
+      requiredEgressRule: null,
     })
   }
   if (isEmbedded) destinations.push(buildEmbeddedEtcdDestination(release))
@@ -55,8 +57,8 @@ export function listInternalEtcdDestinations(
  * assumed to have the standard port.
  */
 export function listExternalStoreDestinations(values: JsonObject): readonly Destination[] {
-  if (read.isTrue(values, paths.externalEtcdEnabled)) return listExternalEtcdDestinations(values)
-  if (read.isTrue(values, paths.externalDatabaseEnabled)) return [buildDatabaseDestination(values)]
+  if (read.isTrue(values, valuePaths.externalEtcdEnabled)) return listExternalEtcdDestinations(values)
+  if (read.isTrue(values, valuePaths.externalDatabaseEnabled)) return [buildDatabaseDestination(values)]
   return []
 }
 
@@ -71,18 +73,18 @@ function buildEmbeddedEtcdDestination({ name, namespace }: ReleaseNames): Destin
   const memberDnsSuffix = `.${name}-headless.${namespace}`
   return {
     kind: 'embedded-etcd',
-    path: paths.embeddedEtcdEnabled,
+    path: valuePaths.embeddedEtcdEnabled,
     host: `${name}-0${memberDnsSuffix}`,
     port: etcdPeerPort,
-    variable: 'HTTPS_PROXY',
-    entry: memberDnsSuffix,
-    egress: null,
+    proxyVariable: 'HTTPS_PROXY',
+    noProxyEntry: memberDnsSuffix,
+    requiredEgressRule: null,
   }
 }
 
 function listExternalEtcdDestinations(values: JsonObject): readonly Destination[] {
-  const path = [...paths.externalEtcd, 'endpoint']
-  const urls = splitNoProxyEntries(read.string(values, path))
+  const path = [...valuePaths.externalEtcd, 'endpoint']
+  const urls = splitCommaSeparatedList(read.string(values, path))
   const endpoints = urls
     .map((url) => parseNetworkEndpoint(url, etcdClientPort))
     .filter((endpoint) => endpoint !== null)
@@ -91,16 +93,22 @@ function listExternalEtcdDestinations(values: JsonObject): readonly Destination[
     ...endpoint,
     kind: 'external-etcd',
     path,
-    variable: 'HTTPS_PROXY',
-    entry: endpoint.host || null,
+    proxyVariable: 'HTTPS_PROXY',
+    noProxyEntry: endpoint.host || null,
   }))
 }
 
 function buildDatabaseDestination(values: JsonObject): Destination {
-  const dataSource = read.string(values, paths.externalDataSource)
+  const dataSource = read.string(values, valuePaths.externalDataSource)
   const host = extractValidHost(parseDatabaseAddress(dataSource)?.host ?? '')
   const endpoint = createNetworkEndpoint(host ?? '', readDatabasePort(dataSource))
-  return { ...endpoint, kind: 'database', path: paths.externalDataSource, variable: null, entry: host }
+  return {
+    ...endpoint,
+    kind: 'database',
+    path: valuePaths.externalDataSource,
+    proxyVariable: null,
+    noProxyEntry: host,
+  }
 }
 
 function readDatabasePort(dataSource: string): number {

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import type { Store } from './topology.ts'
 
 // Facts about each backing store, the database in which a virtual cluster keeps its state.
@@ -29,11 +29,11 @@ export const storeDisplayNames: Readonly<Record<Store, string>> = {
 
 /** The setting that enables each store. */
 export const storeEnabledPaths: Readonly<Record<Store, Path>> = {
-  sqlite: [...paths.embeddedDatabase, 'enabled'],
-  'deployed-etcd': paths.deployedEtcdEnabled,
-  'embedded-etcd': paths.embeddedEtcdEnabled,
-  'external-etcd': paths.externalEtcdEnabled,
-  'external-database': paths.externalDatabaseEnabled,
+  sqlite: [...valuePaths.embeddedDatabase, 'enabled'],
+  'deployed-etcd': valuePaths.deployedEtcdEnabled,
+  'embedded-etcd': valuePaths.embeddedEtcdEnabled,
+  'external-etcd': valuePaths.externalEtcdEnabled,
+  'external-database': valuePaths.externalDatabaseEnabled,
 }
 
 /** How many etcd members must run. */

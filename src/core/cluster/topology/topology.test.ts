@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadCatalog } from '../../chart/catalog/catalog.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { type Topology, deriveTopology } from './topology.ts'
 
 const store = (backingStore: JsonObject): JsonObject => ({ controlPlane: { backingStore } })
@@ -140,5 +140,7 @@ const cases: readonly (readonly [string, JsonObject, string, Partial<Topology>])
 
 test.each(cases)('%s', async (_, overrides, minor, expected) => {
   const catalog = await loadCatalog(minor)
-  expect(deriveTopology(coalesceValues(catalog?.defaults ?? {}, overrides), minor)).toMatchObject(expected)
+  expect(deriveTopology(computeEffectiveValues(catalog?.defaults ?? {}, overrides), minor)).toMatchObject(
+    expected,
+  )
 })

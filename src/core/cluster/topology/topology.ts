@@ -1,11 +1,11 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { readArgs } from './args.ts'
+import { joinFlagsWithValues } from './args.ts'
 import type { Release } from '../../config.ts'
-import { nameLimits } from '../../chart/facts/name-limits.ts'
+import { maxNameLengths } from '../../chart/facts/name-limits.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 
 // The topology of a virtual cluster is its basic shape: which backing store it uses, whether the control
 // plane is a StatefulSet or a Deployment, and how many replicas it has. `deriveTopology` works it out from
@@ -61,11 +61,11 @@ export interface ValuesContext {
 
 /** If several stores are enabled, the control plane uses the first one in this order. */
 const storeSwitches: readonly { readonly store: Store; readonly path: Path }[] = [
-  { store: 'embedded-etcd', path: paths.embeddedEtcdEnabled },
-  { store: 'external-etcd', path: paths.externalEtcdEnabled },
-  { store: 'deployed-etcd', path: paths.deployedEtcdEnabled },
-  { store: 'external-database', path: paths.externalDatabaseEnabled },
-  { store: 'sqlite', path: [...paths.embeddedDatabase, 'enabled'] },
+  { store: 'embedded-etcd', path: valuePaths.embeddedEtcdEnabled },
+  { store: 'external-etcd', path: valuePaths.externalEtcdEnabled },
+  { store: 'deployed-etcd', path: valuePaths.deployedEtcdEnabled },
+  { store: 'external-database', path: valuePaths.externalDatabaseEnabled },
+  { store: 'sqlite', path: [...valuePaths.embeddedDatabase, 'enabled'] },
 ]
 
 const firstMinorWithStatefulEmbeddedEtcd = 21
@@ -82,7 +82,8 @@ export function deriveTopology(values: JsonObject, chartMinor: string): Topology
   const enabledStores = listEnabledStores(values, minorNumber)
   const declaredStore = enabledStores[0] ?? 'sqlite'
   const dataVolumeKind = deriveDataVolumeKind(values, declaredStore)
-  const hasClaims = dataVolumeKind === 'claim' || read.list(values, paths.volumeClaimTemplates).length > 0
+  const hasClaims =
+    dataVolumeKind === 'claim' || read.list(values, valuePaths.volumeClaimTemplates).length > 0
   const hasStatefulEtcd =
     declaredStore === 'embedded-etcd' && minorNumber >= firstMinorWithStatefulEmbeddedEtcd
   return {
@@ -90,8 +91,8 @@ export function deriveTopology(values: JsonObject, chartMinor: string): Topology
     declaredStore,
     enabledStores,
     controlPlaneKind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
-    controlPlaneReplicas: read.number(values, paths.controlPlaneReplicas) ?? 1,
-    etcdReplicas: read.number(values, paths.etcdReplicas) ?? 1,
+    controlPlaneReplicas: read.number(values, valuePaths.controlPlaneReplicas) ?? 1,
+    etcdReplicas: read.number(values, valuePaths.etcdReplicas) ?? 1,
     dataVolumeKind,
     hasEtcdStatefulSet: rendersEtcdStatefulSet(values, declaredStore),
   }
@@ -107,24 +108,24 @@ function listEnabledStores(values: JsonObject, minorNumber: number): readonly St
 
 function deriveDataVolumeKind(values: JsonObject, store: Store): Topology['dataVolumeKind'] {
   if (hasDataClaim(values, store)) return 'claim'
-  return read.list(values, paths.dataVolume).length > 0 ? 'volume' : 'emptyDir'
+  return read.list(values, valuePaths.dataVolume).length > 0 ? 'volume' : 'emptyDir'
 }
 
 /** Whether the control-plane StatefulSet has a claim template named `data`. */
 function hasDataClaim(values: JsonObject, store: Store): boolean {
-  const templates = read.list(values, paths.volumeClaimTemplates)
+  const templates = read.list(values, valuePaths.volumeClaimTemplates)
   if (templates.length > 0)
     return templates.some((template) => read.string(template, ['metadata', 'name']) === 'data')
-  const claimSwitch = read.switchAsString(values, paths.volumeClaimEnabled)
+  const claimSwitch = read.switchAsString(values, valuePaths.volumeClaimEnabled)
   const keepsDataInPod = store === 'sqlite' || store === 'embedded-etcd'
   return claimSwitch === 'true' || (claimSwitch === 'auto' && keepsDataInPod)
 }
 
 function rendersEtcdStatefulSet(values: JsonObject, store: Store): boolean {
-  const isMigrating = store === 'embedded-etcd' && read.isTrue(values, paths.migrateFromDeployedEtcd)
+  const isMigrating = store === 'embedded-etcd' && read.isTrue(values, valuePaths.migrateFromDeployedEtcd)
   if (store !== 'deployed-etcd' && !isMigrating) return false
   // The StatefulSet has a switch of its own, besides the one that selects the store.
-  return read.switchAsString(values, [...paths.etcdStatefulSet, 'enabled']) !== 'false'
+  return read.switchAsString(values, [...valuePaths.etcdStatefulSet, 'enabled']) !== 'false'
 }
 
 /**
@@ -137,7 +138,7 @@ function resolveStoreBehindSqlite(values: JsonObject, minorNumber: number): Stor
     read.isTrue(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
   const k3sListPath = isK3s ? findK3sDatastorePath(values) : null
   const k3sEndpoints = k3sListPath ? readK3sEndpoints(values, k3sListPath) : []
-  const dataSource = read.string(values, [...paths.embeddedDatabase, 'dataSource'])
+  const dataSource = read.string(values, [...valuePaths.embeddedDatabase, 'dataSource'])
   const endpoints = [dataSource, ...k3sEndpoints].map(stripDatastoreFlag)
 
   const hasEndpoint = k3sListPath !== null || endpoints.some((endpoint) => endpoint !== '')
@@ -153,7 +154,7 @@ export function findK3sDatastorePath(values: JsonObject): Path | null {
   const k3sPath = splitDottedPath('controlPlane.distro.k3s')
   const listPaths = [
     [...k3sPath, 'env'],
-    [...paths.controlPlaneStatefulSet, 'env'],
+    [...valuePaths.controlPlaneStatefulSet, 'env'],
     [...k3sPath, 'extraArgs'],
   ]
   return listPaths.find((path) => read.list(values, path).some(setsK3sDatastore)) ?? null
@@ -161,7 +162,9 @@ export function findK3sDatastorePath(values: JsonObject): Path | null {
 
 /** Returns the value of each variable that sets the endpoint, and the whole text of each such flag. */
 function readK3sEndpoints(values: JsonObject, listPath: Path): readonly string[] {
-  const flagsAndVariables = readArgs(read.list(values, listPath)).map(({ flag }) => flag)
+  const flagsAndVariables = joinFlagsWithValues(read.list(values, listPath)).map(
+    ({ joinedArgument }) => joinedArgument,
+  )
   return flagsAndVariables
     .filter(setsK3sDatastore)
     .map((entry) => (typeof entry === 'string' ? entry : read.string(entry, ['value'])))
@@ -179,6 +182,8 @@ function stripDatastoreFlag(text: string): string {
 
 /** Returns the length of the longest release name with which Kubernetes creates all pods of the chart. */
 export function getMaxReleaseNameLength(topology: Topology): number {
-  if (topology.hasEtcdStatefulSet) return nameLimits.etcdStatefulSet
-  return topology.controlPlaneKind === 'StatefulSet' ? nameLimits.statefulSet : nameLimits.helm
+  if (topology.hasEtcdStatefulSet) return maxNameLengths.releaseWithEtcdStatefulSet
+  return topology.controlPlaneKind === 'StatefulSet'
+    ? maxNameLengths.releaseWithStatefulSet
+    : maxNameLengths.helmRelease
 }

@@ -1,6 +1,6 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 
 // Reads the volume settings of the control plane and etcd with their paths in the values, so that rules can
@@ -22,24 +22,25 @@ export interface VolumeClaimSettings {
 /** Volume claims of the control plane, and of etcd if the chart renders it. */
 export function listVolumeClaimSettings(context: ValuesContext): readonly VolumeClaimSettings[] {
   const { values, topology } = context
-  const hasCustomTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
+  const hasCustomTemplates = read.list(values, valuePaths.volumeClaimTemplates).length > 0
   const claims: VolumeClaimSettings[] = [
     {
       componentName: 'control plane',
-      volumeClaimPath: paths.volumeClaim,
-      templatesPath: paths.volumeClaimTemplates,
+      volumeClaimPath: valuePaths.volumeClaim,
+      templatesPath: valuePaths.volumeClaimTemplates,
       usesVolumeClaimSetting: topology.dataVolumeKind === 'claim' && !hasCustomTemplates,
       hasCustomTemplates,
       hasAnyClaim: topology.dataVolumeKind === 'claim' || hasCustomTemplates,
     },
   ]
   if (topology.hasEtcdStatefulSet) {
-    const hasTemplates = read.list(values, paths.etcdVolumeClaimTemplates).length > 0
-    const isRendered = !hasTemplates && read.switchAsString(values, paths.etcdVolumeClaimEnabled) === 'true'
+    const hasTemplates = read.list(values, valuePaths.etcdVolumeClaimTemplates).length > 0
+    const isRendered =
+      !hasTemplates && read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'true'
     claims.push({
       componentName: 'etcd',
-      volumeClaimPath: paths.etcdVolumeClaim,
-      templatesPath: paths.etcdVolumeClaimTemplates,
+      volumeClaimPath: valuePaths.etcdVolumeClaim,
+      templatesPath: valuePaths.etcdVolumeClaimTemplates,
       usesVolumeClaimSetting: isRendered,
       hasCustomTemplates: hasTemplates,
       hasAnyClaim: isRendered || hasTemplates,
@@ -74,7 +75,7 @@ export function listStorageClassSettings(context: ValuesContext): readonly Stora
 /** Whether a volume mount of the control plane contains this file. A relative path never counts. */
 export function isFileMounted(values: JsonObject, file: string): boolean {
   if (!file.startsWith('/')) return false
-  return read.list(values, paths.addVolumeMounts).some((mount) => {
+  return read.list(values, valuePaths.addVolumeMounts).some((mount) => {
     const folder = read.string(mount, ['mountPath']).replace(/\/+$/, '')
     return folder !== '' && (file === folder || file.startsWith(`${folder}/`))
   })

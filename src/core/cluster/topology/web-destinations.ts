@@ -4,18 +4,18 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { readApiServerFlag } from './api-flags.ts'
 import type { Destination } from './destinations.ts'
-import { findBackupJob } from './host-manifests.ts'
+import { readBackupJobSettings } from './host-manifests.ts'
 import { parseNetworkEndpoint } from './network-endpoint.ts'
 import { isExemptFromProxy } from './no-proxy.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import {
   controlPlaneEnvPath,
   type EnvVariable,
-  listControlPlaneVariables,
-  splitNoProxyEntries,
+  listControlPlaneEnvVariables,
+  splitCommaSeparatedList,
   findProxyVariable,
 } from './proxy.ts'
-import { findSnapshotSection } from './snapshots.ts'
+import { findSnapshotSectionPath } from './snapshots.ts'
 
 // Lists the HTTP proxies of the control plane, and the web servers that it may reach through them: an OpenID
 // Connect issuer, and the buckets for snapshots and backups.
@@ -35,7 +35,7 @@ const httpUrlPattern = /^https?:\/\//
 const s3ServerParameterPattern = /[?&]url=(?<encodedUrl>[^&]*)/
 
 export function listProxyAndWebDestinations(values: JsonObject): readonly Destination[] {
-  const envVariables = listControlPlaneVariables(values)
+  const envVariables = listControlPlaneEnvVariables(values)
   const destinations = listProxyDestinations(envVariables)
   for (const configuredUrl of [readIssuerUrl(values), readSnapshotUrl(values), readBackupUrl(values)]) {
     const destination = toWebDestination(configuredUrl, envVariables)
@@ -50,7 +50,13 @@ function listProxyDestinations(envVariables: readonly EnvVariable[]): Destinatio
     const proxyUrl = findProxyVariable(envVariables, variableName)?.value ?? ''
     const endpoint = parseNetworkEndpoint(proxyUrl)
     if (endpoint) {
-      proxies.push({ ...endpoint, kind: 'proxy', path: controlPlaneEnvPath, variable: null, entry: null })
+      proxies.push({
+        ...endpoint,
+        kind: 'proxy',
+        path: controlPlaneEnvPath,
+        proxyVariable: null,
+        noProxyEntry: null,
+      })
     }
   }
   return proxies
@@ -58,13 +64,13 @@ function listProxyDestinations(envVariables: readonly EnvVariable[]): Destinatio
 
 function readIssuerUrl(values: JsonObject): ConfiguredUrl {
   const issuerUrl = readApiServerFlag(values, '--oidc-issuer-url')
-  const path = [...paths.k8sDistro, 'apiServer', 'extraArgs']
+  const path = [...valuePaths.k8sDistro, 'apiServer', 'extraArgs']
   return { kind: 'issuer', path, url: issuerUrl.startsWith('https://') ? issuerUrl : '' }
 }
 
 /** Reads the URL of the server that keeps scheduled snapshots. */
 function readSnapshotUrl(values: JsonObject): ConfiguredUrl {
-  const sectionPath = findSnapshotSection(values) ?? []
+  const sectionPath = findSnapshotSectionPath(values) ?? []
   const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
   const path = [...sectionPath, 'storage', storageType, getLocationKey(storageType)]
   const location = read.string(values, path)
@@ -86,7 +92,11 @@ function decodeS3ServerUrl(bucketUrl: string): string {
 
 /** The pods of the backup job share the network policy and the proxy of the control plane. */
 function readBackupUrl(values: JsonObject): ConfiguredUrl {
-  return { kind: 'bucket', path: paths.hostManifestsTemplate, url: findBackupJob(values)?.endpoint ?? '' }
+  return {
+    kind: 'bucket',
+    path: valuePaths.hostManifestsTemplate,
+    url: readBackupJobSettings(values)?.endpoint ?? '',
+  }
 }
 
 /**
@@ -102,13 +112,21 @@ function toWebDestination(
   const { host, port } = endpoint
   const proxyVariable = url.startsWith('https:') ? 'HTTPS_PROXY' : 'HTTP_PROXY'
   const neededNoProxyEntry = findEntryForClusterHost(host)
-  const noProxyEntries = splitNoProxyEntries(findProxyVariable(envVariables, 'NO_PROXY')?.value ?? '')
+  const noProxyEntries = splitCommaSeparatedList(findProxyVariable(envVariables, 'NO_PROXY')?.value ?? '')
   const isReachedDirectly =
     neededNoProxyEntry !== null ||
     !findProxyVariable(envVariables, proxyVariable) ||
     isExemptFromProxy(noProxyEntries, host, port)
-  const egressRule = isReachedDirectly ? endpoint.egress : null
-  return { kind, path, host, port, variable: proxyVariable, entry: neededNoProxyEntry, egress: egressRule }
+  const egressRule = isReachedDirectly ? endpoint.requiredEgressRule : null
+  return {
+    kind,
+    path,
+    host,
+    port,
+    proxyVariable,
+    noProxyEntry: neededNoProxyEntry,
+    requiredEgressRule: egressRule,
+  }
 }
 
 /**

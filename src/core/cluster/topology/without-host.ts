@@ -1,6 +1,6 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { diffValues, getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
-import { fipsImagePath, usesFips } from './fips.ts'
+import { controlPlaneImageRepositoryPath, usesFips } from './fips.ts'
 
 // Recognises values files for virtual clusters that run without a host cluster.
 
@@ -12,13 +12,13 @@ export type DeploymentMode = 'standalone' | 'docker'
 
 const standaloneSectionPath = splitDottedPath('controlPlane.standalone')
 export const standaloneEnabledPath: Path = [...standaloneSectionPath, 'enabled']
-export const dockerSection = splitDottedPath('experimental.docker')
+export const dockerSectionPath = splitDottedPath('experimental.docker')
 
 /**
  * Values that both modes set themselves. Sources: loft-sh/vcluster pkg/config/load.go,
  * pkg/cli/create_docker.go@v0.37.0-rc.1.
  */
-export const impliedValues: JsonObject = {
+export const valuesImpliedByDeploymentMode: JsonObject = {
   controlPlane: { standalone: { enabled: true } },
   privateNodes: { enabled: true },
 }
@@ -50,9 +50,9 @@ const hostOnlySettingPaths: readonly Path[] = [
 
 /**
  * Returns the deployment mode that a values file shows, or null for pods on a host cluster. Prefer
- * `resolveDeploymentMode`, which also knows the installer.
+ * `resolveHostlessMode`, which also knows the installer.
  */
-export function detectDeploymentMode(overrides: JsonObject): DeploymentMode | null {
+export function detectDeploymentModeFromValues(overrides: JsonObject): DeploymentMode | null {
   if (looksLikeDockerValues(overrides)) return 'docker'
   return looksLikeStandaloneValues(overrides) ? 'standalone' : null
 }
@@ -60,7 +60,9 @@ export function detectDeploymentMode(overrides: JsonObject): DeploymentMode | nu
 /** Lists the settings in the overrides that need a host cluster. */
 export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
   // The FIPS image is set under `controlPlane.statefulSet`, but also selects the FIPS build of Standalone.
-  const overridesWithoutFips = usesFips(overrides) ? unsetAtPath(overrides, fipsImagePath) : overrides
+  const overridesWithoutFips = usesFips(overrides)
+    ? unsetAtPath(overrides, controlPlaneImageRepositoryPath)
+    : overrides
   return hostOnlySettingPaths.filter((path) => getAtPath(overridesWithoutFips, path) !== undefined)
 }
 
@@ -69,7 +71,7 @@ export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
  * cluster. The section alone is not enough, because a copy of the chart defaults has it too.
  */
 function looksLikeDockerValues(overrides: JsonObject): boolean {
-  const section = getAtPath(overrides, dockerSection)
+  const section = getAtPath(overrides, dockerSectionPath)
   if (!isObject(section) || Object.keys(section).length === 0) return false
   return isDockerSectionCustomised(section) || listHostOnlySettings(overrides).length === 0
 }

@@ -1,7 +1,7 @@
 import { type Manifest, findRenderedObject } from '../../chart/render/chart.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { paths } from './paths.ts'
+import { valuePaths } from './paths.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 
 // Reads the workloads of a virtual cluster itself (control plane, etcd and CoreDNS) from the rendered
@@ -80,14 +80,15 @@ export const findEtcdWorkload = (manifests: readonly Manifest[]): Workload | nul
 
 /** Whether the values give CoreDNS its own pods. With private nodes, these do not run on the host cluster. */
 export const hasSeparateCorednsPods = (values: JsonObject): boolean =>
-  read.isTrue(values, [...paths.coredns, 'enabled']) && !read.isTrue(values, [...paths.coredns, 'embedded'])
+  read.isTrue(values, [...valuePaths.coredns, 'enabled']) &&
+  !read.isTrue(values, [...valuePaths.coredns, 'embedded'])
 
 /**
  * Tells where CoreDNS runs on the host cluster: in its own `pods`, or `embedded` in the control plane. The
  * result is `none` if it is disabled or runs on private nodes.
  */
 export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none' {
-  const isEnabled = read.isTrue(values, [...paths.coredns, 'enabled'])
+  const isEnabled = read.isTrue(values, [...valuePaths.coredns, 'enabled'])
   if (!isEnabled || read.isTrue(values, ['privateNodes', 'enabled'])) return 'none'
   return hasSeparateCorednsPods(values) ? 'pods' : 'embedded'
 }
@@ -123,7 +124,7 @@ function parseEnforcedToleration(entry: Json): JsonObject {
  * (loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1).
  */
 export function buildSyncedCoredns(values: JsonObject, minor: number): Workload {
-  const settings = read.object(values, [...paths.coredns, 'deployment'])
+  const settings = read.object(values, [...valuePaths.coredns, 'deployment'])
   const enforcedTolerations = read.list(values, ['sync', 'toHost', 'pods', 'enforceTolerations'])
   // The settings use the keys of a pod spec for scheduling, such as `affinity`, so they can stand in for one.
   const pod = {

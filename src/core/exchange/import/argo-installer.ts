@@ -29,7 +29,7 @@ export function readArgoInstaller(
 }
 
 function isNamedLikeRelease(argoSource: ArgoSource): boolean {
-  const applicationName = argoSource.application.text('metadata', 'name')?.value
+  const applicationName = argoSource.application.findScalarField('metadata', 'name')?.value
   const releaseName = readArgoReleaseName(argoSource).name?.value
   return applicationName === releaseName
 }

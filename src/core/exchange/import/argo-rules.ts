@@ -1,6 +1,6 @@
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { SetOption } from './helm-set.ts'
-import type { FieldText, ObjectFields } from './object-fields.ts'
+import type { ScalarField, ObjectFieldReader } from './object-fields.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 
 // Reproduces how Argo CD turns an Application into a Helm call: the release name, build variables and
@@ -8,17 +8,17 @@ import { sortSetOptions, buildSetOption } from './set-options.ts'
 // repository, it also has the line that sets it.
 
 /** An Application, and one of its sources. */
-export interface ArgoSource<Field extends FieldText = FieldText> {
-  readonly application: ObjectFields<Field>
-  readonly source: ObjectFields<Field>
+export interface ArgoSource<Field extends ScalarField = ScalarField> {
+  readonly application: ObjectFieldReader<Field>
+  readonly source: ObjectFieldReader<Field>
   /** Set this if another tool may fill in placeholders such as `${TEAM}` before Argo CD reads them. */
-  readonly mayBeTemplate?: true
+  readonly shouldKeepPlaceholders?: true
 }
 
 /** The `--set` option for one of `helm.parameters`, with the fields that it comes from. */
 interface ArgoParameter<Field> extends SetOption {
-  readonly name: Field | null
-  readonly written: Field | null
+  readonly nameField: Field | null
+  readonly valueField: Field | null
 }
 
 /** Matches `$$`, `${NAME}` and `$NAME`. */
@@ -26,7 +26,7 @@ const variablePattern = /\$(?:\$|\{(?<bracedName>\w+)\}|(?<bareName>\w+))/g
 const argoVariableNamePattern = /^(?:ARGOCD|KUBE)_/
 const unescapedCommaPattern = /(?<!\\),/g
 
-export function readArgoReleaseName<Field extends FieldText>({
+export function readArgoReleaseName<Field extends ScalarField>({
   application,
   source,
 }: ArgoSource<Field>): {
@@ -34,8 +34,10 @@ export function readArgoReleaseName<Field extends FieldText>({
   readonly namespace: Field | null
 } {
   return {
-    name: source.text('helm', 'releaseName') ?? application.text('metadata', 'name'),
-    namespace: source.text('helm', 'namespace') ?? application.text('spec', 'destination', 'namespace'),
+    name: source.findScalarField('helm', 'releaseName') ?? application.findScalarField('metadata', 'name'),
+    namespace:
+      source.findScalarField('helm', 'namespace') ??
+      application.findScalarField('spec', 'destination', 'namespace'),
   }
 }
 
@@ -46,7 +48,7 @@ export function readArgoReleaseName<Field extends FieldText>({
  */
 export function fillArgoVariables(text: string, argoSource: ArgoSource): string {
   const fieldsByVariableName = readBuildVariables(argoSource)
-  const isTemplateForOtherTool = argoSource.mayBeTemplate === true && isPlaceholder(text)
+  const isTemplateForOtherTool = argoSource.shouldKeepPlaceholders === true && hasExternalPlaceholder(text)
   return text.replace(variablePattern, (reference, bracedName?: string, bareName?: string) => {
     if (reference === '$$') return '$'
     const name = bracedName ?? bareName ?? ''
@@ -61,36 +63,36 @@ export function fillArgoVariables(text: string, argoSource: ArgoSource): string 
  * Returns the parameters in the order in which Helm applies them: those that Argo CD passes with `--set`, and
  * then those with `--set-string`. Source: argoproj/argo-cd, util/helm.
  */
-export function readArgoParameters<Field extends FieldText>(
+export function readArgoParameters<Field extends ScalarField>(
   argoSource: ArgoSource<Field>,
 ): readonly ArgoParameter<Field>[] {
-  const parameters = argoSource.source.items('helm', 'parameters')
+  const parameters = argoSource.source.listItemReaders('helm', 'parameters')
   return sortSetOptions(parameters.map((parameter) => readParameter(parameter, argoSource)))
 }
 
 /** Reads the build variables whose values follow from the Application itself. */
-function readBuildVariables({ application, source }: ArgoSource): ReadonlyMap<string, FieldText | null> {
+function readBuildVariables({ application, source }: ArgoSource): ReadonlyMap<string, ScalarField | null> {
   return new Map([
-    ['ARGOCD_APP_NAME', application.text('metadata', 'name')],
-    ['ARGOCD_APP_NAMESPACE', application.text('spec', 'destination', 'namespace')],
-    ['ARGOCD_APP_PROJECT_NAME', application.text('spec', 'project')],
-    ['ARGOCD_APP_SOURCE_PATH', source.text('path')],
-    ['ARGOCD_APP_SOURCE_REPO_URL', source.text('repoURL')],
-    ['ARGOCD_APP_SOURCE_TARGET_REVISION', source.text('targetRevision')],
+    ['ARGOCD_APP_NAME', application.findScalarField('metadata', 'name')],
+    ['ARGOCD_APP_NAMESPACE', application.findScalarField('spec', 'destination', 'namespace')],
+    ['ARGOCD_APP_PROJECT_NAME', application.findScalarField('spec', 'project')],
+    ['ARGOCD_APP_SOURCE_PATH', source.findScalarField('path')],
+    ['ARGOCD_APP_SOURCE_REPO_URL', source.findScalarField('repoURL')],
+    ['ARGOCD_APP_SOURCE_TARGET_REVISION', source.findScalarField('targetRevision')],
   ])
 }
 
-function readParameter<Field extends FieldText>(
-  parameter: ObjectFields<Field>,
+function readParameter<Field extends ScalarField>(
+  parameter: ObjectFieldReader<Field>,
   argoSource: ArgoSource,
 ): ArgoParameter<Field> {
-  const nameField = parameter.text('name')
-  const valueField = parameter.text('value')
+  const nameField = parameter.findScalarField('name')
+  const valueField = parameter.findScalarField('value')
   const value = escapeCommas(fillArgoVariables(valueField?.value ?? '', argoSource))
-  const isForcedString = parameter.text('forceString')?.value === 'true'
+  const isForcedString = parameter.findScalarField('forceString')?.value === 'true'
   // The kind `string` is `--set-string`, and `auto` is a plain `--set`.
   const option = buildSetOption(nameField?.value ?? '', value, isForcedString ? 'string' : 'auto')
-  return { ...option, name: nameField, written: valueField }
+  return { ...option, nameField, valueField }
 }
 
 /**
@@ -99,6 +101,6 @@ function readParameter<Field extends FieldText>(
  */
 function escapeCommas(value: string): string {
   const isList = value.startsWith('{') && value.endsWith('}')
-  if (isList || isPlaceholder(value)) return value
+  if (isList || hasExternalPlaceholder(value)) return value
   return value.replaceAll(unescapedCommaPattern, String.raw`\,`)
 }

@@ -54,7 +54,7 @@ export function mergeArgoValuesFiles(
 
 function listValuesFileNames({ source }: ArgoSource): readonly string[] {
   // Each item is a string itself, so it is read without a path.
-  const fileNames = source.items('helm', 'valueFiles').map((item) => item.text()?.value)
+  const fileNames = source.listItemReaders('helm', 'valueFiles').map((item) => item.findScalarField()?.value)
   return fileNames.filter((fileName) => fileName !== undefined)
 }
 
@@ -65,6 +65,6 @@ function listValuesFileNames({ source }: ArgoSource): readonly string[] {
 function resolveFilePath(fileName: string, argoSource: ArgoSource): string | null {
   const pathInOtherSource = otherSourceFilePattern.exec(fileName)?.groups?.['filePath']
   if (pathInOtherSource !== undefined) return fillArgoVariables(pathInOtherSource, argoSource)
-  const chartFolder = argoSource.source.text('path')
+  const chartFolder = argoSource.source.findScalarField('path')
   return chartFolder ? fillArgoVariables(`${chartFolder.value}/${fileName}`, argoSource) : null
 }

@@ -6,7 +6,7 @@ import { mergeArgoValuesFiles } from './argo-values-files.ts'
 import type { SetOption } from './helm-set.ts'
 import { type ArgoSource, readArgoParameters, readArgoReleaseName } from './argo-rules.ts'
 import { toNameAndNamespace, readNonEmptyText, readVersionText } from './found-release.ts'
-import { createJsonFields } from './object-fields.ts'
+import { createJsonFieldReader } from './object-fields.ts'
 import { isVclusterChart } from './releases.ts'
 import {
   createImportFailure,
@@ -43,7 +43,7 @@ const maxShownFolderLength = 120
 /**
  * Returns the release, a failure that says why it cannot be read, or null if the object is not from Argo CD.
  */
-export const argoCdReader: ReleaseReader = (objectInDocument, allObjects) => {
+export const readArgoCdRelease: ReleaseReader = (objectInDocument, allObjects) => {
   const { object } = objectInDocument
   const kind = object['kind']
   if (!readNonEmptyText(object, ['apiVersion'])?.startsWith('argoproj.io/')) return null
@@ -70,9 +70,9 @@ export const argoCdReader: ReleaseReader = (objectInDocument, allObjects) => {
 function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]): DescribedRelease {
   const { object, kind, applicationPath, sourcePath, source } = chartSource
   const argoSource: ArgoSource = {
-    application: createJsonFields(getAtPath(object, applicationPath) ?? null),
-    source: createJsonFields(source),
-    mayBeTemplate: true,
+    application: createJsonFieldReader(getAtPath(object, applicationPath) ?? null),
+    source: createJsonFieldReader(source),
+    shouldKeepPlaceholders: true,
   }
   const releaseFields = readArgoReleaseName(argoSource)
   const valuesFiles = mergeArgoValuesFiles(argoSource, sourcePath, allObjects)
@@ -162,9 +162,9 @@ function hasValuesObject(source: JsonObject): boolean {
 
 /** Argo CD passes these parameters with `--set-file`. */
 function readFileParameters({ source }: ArgoSource): readonly SetOption[] {
-  return source.items('helm', 'fileParameters').map((parameter) => {
-    const settingName = parameter.text('name')?.value ?? ''
-    const filePath = parameter.text('path')?.value ?? '?'
+  return source.listItemReaders('helm', 'fileParameters').map((parameter) => {
+    const settingName = parameter.findScalarField('name')?.value ?? ''
+    const filePath = parameter.findScalarField('path')?.value ?? '?'
     return buildSetFileOption(settingName, filePath)
   })
 }

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { chartMinorsNewestFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
 import { getLatestPatchVersion } from '../../chart/catalog/later-patches.ts'
 import { compareVersions, parseVersion } from '../../text/go/semver.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { FoundRelease } from './found-release.ts'
 import { parseChartMinor } from './minors.ts'
 import { isVclusterChart } from './releases.ts'
@@ -51,7 +51,8 @@ function getVclusterVersionText(
   // The version in the installer of a wrapper chart, such as a HelmRelease, is that of the wrapper.
   const isWrapperInstaller = subchart !== null && kind !== 'values'
   if (isWrapperInstaller) return null
-  const canBeVcluster = chart.name === null || isVclusterChart(chart.name) || isPlaceholder(chart.name)
+  const canBeVcluster =
+    chart.name === null || isVclusterChart(chart.name) || hasExternalPlaceholder(chart.name)
   return canBeVcluster ? chart.version : null
 }
 
@@ -74,7 +75,7 @@ export function listUnsupportedVersionNotes(
 }
 
 function explainUnsupportedVersion(versionText: string, conversionMinor: string | null): string {
-  if (isPlaceholder(versionText))
+  if (hasExternalPlaceholder(versionText))
     return t`Another tool fills in the chart version ${versionText}, so these values may be for another one than assumed here.`
   const quotedVersion = JSON.stringify(versionText.slice(0, maxShownVersionLength))
   if (conversionMinor !== null)

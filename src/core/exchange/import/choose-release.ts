@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../text/json.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { applyArchiveVersion, isLoftChartRepository, isVclusterChart } from './releases.ts'
+import { splitChartArchiveName, isLoftChartRepository, isVclusterChart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
-import { unwrapSubchart } from './subchart-values.ts'
+import { findVclusterSubchartValues } from './subchart-values.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // An imported text can install several Helm releases, of any chart. This file selects the one to import.
@@ -41,7 +41,7 @@ export function chooseRelease(
   const selectedRelease =
     findSoleRelease([...releasesByLabel.values()]) ?? findRequestedRelease(releasesByLabel, options.release)
   return selectedRelease
-    ? applyArchiveVersion(selectedRelease)
+    ? splitChartArchiveName(selectedRelease)
     : createSeveralReleasesFailure(releasesByLabel)
 }
 
@@ -57,9 +57,10 @@ function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree):
  * Judges a release by its values and repository, if the name of its chart does not show that it is vCluster.
  */
 function isLikelyVcluster({ chart, values }: FoundRelease, knownSettings: KnownSettingsTree): boolean {
-  const hasVclusterSubchart = unwrapSubchart(values, knownSettings) !== null
+  const hasVclusterSubchart = findVclusterSubchartValues(values, knownSettings) !== null
   if (hasVclusterSubchart) return true
-  const isUnknownLoftChart = isPlaceholder(chart.name ?? '') && isLoftChartRepository(chart.repository ?? '')
+  const isUnknownLoftChart =
+    hasExternalPlaceholder(chart.name ?? '') && isLoftChartRepository(chart.repository ?? '')
   if (isUnknownLoftChart) return true
 
   const format = detectValuesFormat(values, knownSettings)
@@ -144,7 +145,7 @@ function createOtherChartFailure(releases: readonly FoundRelease[]): ImportFailu
   const title = firstRelease?.title ?? ''
   const chartNames = new Set(releases.map(({ chart }) => chart.name ?? '?'))
   const shownNames = [...chartNames].slice(0, maxShownChartNames).join(', ')
-  const hasPlaceholderName = releases.some(({ chart }) => isPlaceholder(chart.name ?? ''))
+  const hasPlaceholderName = releases.some(({ chart }) => hasExternalPlaceholder(chart.name ?? ''))
   const message = hasPlaceholderName
     ? t`${title} installs ${shownNames}. Another tool fills in this name, so it may not be vCluster.`
     : t`${title} installs ${shownNames}, not vCluster.`

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
 import type { ShellCommand } from './shell.ts'
 import { unquoteShellWord, type ShellVariableLookup } from './shell-words.ts'
-import type { WrittenFile } from './written-files.ts'
+import type { InlineFileContent } from './written-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
@@ -18,9 +18,9 @@ interface FileEdit {
 /** What a script or guide reveals about the files that its commands can name. */
 export interface KnownFiles {
   /** All writes: here-documents, the text of `echo`, and the code blocks of a guide. */
-  readonly files: readonly WrittenFile[]
+  readonly files: readonly InlineFileContent[]
   /** Those code blocks that contain values for vCluster. */
-  readonly blocks: readonly WrittenFile[]
+  readonly valuesBlocks: readonly InlineFileContent[]
   readonly edits: readonly FileEdit[]
 }
 
@@ -44,12 +44,12 @@ export function isStandardInput(fileName: string): boolean {
  * file.
  * @param isOnlyValuesFile whether the command has no other values file
  */
-export function findFileParts(
+export function findWritesToFile(
   fileName: string,
   command: ShellCommand,
-  { files: allWrites, blocks: valuesBlocks }: KnownFiles,
+  { files: allWrites, valuesBlocks }: KnownFiles,
   isOnlyValuesFile: boolean,
-): readonly WrittenFile[] {
+): readonly InlineFileContent[] {
   if (isStandardInput(fileName)) {
     const input = allWrites.findLast((write) => isInputOfCommand(write, command))
     return input ? [input] : []
@@ -57,26 +57,29 @@ export function findFileParts(
 
   const candidates = preferEarlierWrites(findWritesByName(allWrites, fileName), command)
   // A code block counts only if it contains values for vCluster.
-  const writes = candidates.filter((write) => !write.isBlock || valuesBlocks.includes(write))
+  const writes = candidates.filter((write) => !write.isCodeBlock || valuesBlocks.includes(write))
   if (writes.length > 0) return dropOverwrittenWrites(writes)
 
   // If a guide has only one block of values, that block is taken for the command's only file.
   return isOnlyValuesFile && valuesBlocks.length === 1 ? valuesBlocks : []
 }
 
-function isInputOfCommand(write: WrittenFile, command: ShellCommand): boolean {
-  const isUnnamedText = write.name === null && !write.isBlock
-  const lineAfterCommand = command.lastLine + 1
-  if (!isUnnamedText || write.line > lineAfterCommand) return false
+function isInputOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
+  const isUnnamedText = write.name === null && !write.isCodeBlock
+  const lineAfterCommand = command.lastLineIndex + 1
+  if (!isUnnamedText || write.firstLineIndex > lineAfterCommand) return false
   // A here-document starts below the first line of its command.
-  if (!write.isEchoed) return write.line > command.line
+  if (!write.isQuotedString) return write.firstLineIndex > command.firstLineIndex
   // In `echo "…" | helm …`, the text must not end before the command's first line.
-  const lineAfterText = write.line + write.text.split('\n').length
-  return lineAfterText > command.line
+  const lineAfterText = write.firstLineIndex + write.text.split('\n').length
+  return lineAfterText > command.firstLineIndex
 }
 
 /** Finds the writes to exactly this file, or else to files with the same name in any folder. */
-function findWritesByName(writes: readonly WrittenFile[], fileName: string): readonly WrittenFile[] {
+function findWritesByName(
+  writes: readonly InlineFileContent[],
+  fileName: string,
+): readonly InlineFileContent[] {
   const exactMatches = writes.filter((write) => write.name === fileName)
   if (exactMatches.length > 0) return exactMatches
   return writes.filter((write) => {
@@ -86,8 +89,8 @@ function findWritesByName(writes: readonly WrittenFile[], fileName: string): rea
 }
 
 /** `echo … > /tmp/values.yaml` is not taken for a `values.yaml` in the working directory. */
-function isUnrelatedTempFile(write: WrittenFile, fileName: string): boolean {
-  const isEchoedToTempFolder = write.isEchoed === true && write.name?.startsWith('/tmp/') === true
+function isUnrelatedTempFile(write: InlineFileContent, fileName: string): boolean {
+  const isEchoedToTempFolder = write.isQuotedString === true && write.name?.startsWith('/tmp/') === true
   return isEchoedToTempFolder && !fileName.includes('/')
 }
 
@@ -95,12 +98,15 @@ function isUnrelatedTempFile(write: WrittenFile, fileName: string): boolean {
  * Writes below the command count only if there are none above it. They may be in a shell function that runs
  * first.
  */
-function preferEarlierWrites(writes: readonly WrittenFile[], command: ShellCommand): readonly WrittenFile[] {
-  const earlierWrites = writes.filter((write) => write.line <= command.line)
+function preferEarlierWrites(
+  writes: readonly InlineFileContent[],
+  command: ShellCommand,
+): readonly InlineFileContent[] {
+  const earlierWrites = writes.filter((write) => write.firstLineIndex <= command.firstLineIndex)
   return earlierWrites.length > 0 ? earlierWrites : writes
 }
 
-function dropOverwrittenWrites(writes: readonly WrittenFile[]): readonly WrittenFile[] {
+function dropOverwrittenWrites(writes: readonly InlineFileContent[]): readonly InlineFileContent[] {
   const lastOverwriteIndex = writes.findLastIndex((write) => !write.isAppended)
   return lastOverwriteIndex < 0 ? writes : writes.slice(lastOverwriteIndex)
 }
@@ -109,7 +115,7 @@ function dropOverwrittenWrites(writes: readonly WrittenFile[]): readonly Written
  * Returns the text of a file. An appended text keeps the indentation that it has beyond that of the first
  * write.
  */
-export function joinFileParts(writes: readonly WrittenFile[]): string {
+export function joinWritesIntoText(writes: readonly InlineFileContent[]): string {
   const baseIndent = writes[0]?.indent ?? 0
   const texts = writes.map((write) => {
     const extraIndent = Math.max(0, write.indent - baseIndent)
@@ -145,8 +151,8 @@ function doesLineEditFile(line: string): boolean {
  * Returns notes about content of a file that we cannot know: what it had before the script appended to it,
  * and the edits between its first write and the command.
  */
-export function noteEdits(
-  writes: readonly WrittenFile[],
+export function listUnreadFileEditNotes(
+  writes: readonly InlineFileContent[],
   command: ShellCommand,
   { edits }: KnownFiles,
 ): readonly ImportNote[] {
@@ -158,9 +164,10 @@ export function noteEdits(
     messages.push(t`The script adds to ${fileName}. The earlier content of that file is not in this text.`)
   }
   for (const { lineIndex, words } of edits) {
-    const isBetweenWriteAndCommand = firstWrite.line < lineIndex && lineIndex < command.line
+    const isBetweenWriteAndCommand =
+      firstWrite.firstLineIndex < lineIndex && lineIndex < command.firstLineIndex
     if (!isBetweenWriteAndCommand || !words.includes(fileName)) continue
-    const isKnownWrite = writes.some((write) => write.line === lineIndex)
+    const isKnownWrite = writes.some((write) => write.firstLineIndex === lineIndex)
     if (!isKnownWrite) messages.push(t`Line ${lineIndex + 1} changes ${fileName}. That change is not read.`)
   }
   return messages.map((message) => createMissingValuesNote(message))

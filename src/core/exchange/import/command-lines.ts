@@ -19,7 +19,7 @@ const helmOrVclusterPattern = /^["']?(?:\S*\/)?(?:helm|vcluster)["']?$/
  * Rewrites the commands that YAML or a Dockerfile spreads over several lines or list items in the syntax of a
  * shell. For example, `command: [helm, install]` becomes `helm install`.
  */
-export function convertToShellLines(text: string): string {
+export function rewriteYamlCommandsAsShell(text: string): string {
   const lines = text.split(/\r?\n/)
   const shellLines: string[] = []
   let lineIndex = 0

@@ -3,7 +3,13 @@ import type { JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import type { InstallCommand } from './command.ts'
-import { isStandardInput, type KnownFiles, noteEdits, findFileParts, joinFileParts } from './command-files.ts'
+import {
+  isStandardInput,
+  type KnownFiles,
+  listUnreadFileEditNotes,
+  findWritesToFile,
+  joinWritesIntoText,
+} from './command-files.ts'
 import {
   type FoundRelease,
   buildValuesElsewhereNote,
@@ -14,7 +20,7 @@ import { createImportFailure, type ImportFailure, type ImportNote, createCaution
 import { applySetOptions, sortSetOptions } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
-import type { WrittenFile } from './written-files.ts'
+import type { InlineFileContent } from './written-files.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
 // files and `--set` options. A file can only be read if the script itself writes it, as in
@@ -29,7 +35,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 
 export interface CommandRelease extends FoundRelease {
   /** The contents in the script from which the command takes values. */
-  readonly read: readonly WrittenFile[]
+  readonly usedFileContents: readonly InlineFileContent[]
   /** The failure to report if all of the command's values are in files outside the text. */
   readonly externalValuesFailure: ImportFailure | null
 }
@@ -40,7 +46,7 @@ interface MergedFiles {
   readonly values: JsonObject
   /** What was merged, in order. */
   readonly layers: readonly ValuesLayerSource[]
-  readonly usedWrites: readonly WrittenFile[]
+  readonly usedWrites: readonly InlineFileContent[]
   readonly notes: readonly ImportNote[]
 }
 
@@ -57,11 +63,11 @@ export function buildCommandRelease(
   script: ScriptContext,
   previousValues: JsonObject | undefined,
 ): CommandRelease | ImportFailure {
-  const reusedValues = command.mode === 'reuse' ? previousValues : undefined
+  const reusedValues = command.operation === 'reuse' ? previousValues : undefined
   const mergedFiles = mergeCommandFiles(command, script, reusedValues ?? {})
   if (!mergedFiles.ok) return mergedFiles
 
-  const setOptions = sortSetOptions(command.sets)
+  const setOptions = sortSetOptions(command.setOptions)
   const readSetFile = (fileName: string): string | null => findSetFileText(fileName, command, script)
   const { values, notes: setOptionNotes } = applySetOptions(mergedFiles.values, setOptions, readSetFile)
   const { usedWrites } = mergedFiles
@@ -73,18 +79,18 @@ export function buildCommandRelease(
     ...locateValuesText(usedWrites),
     chart: { ...command.chart, versionSource: t`the version in the command` },
     release: command.release,
-    hasOtherOptions: command.hasOtherOptions,
+    hasOtherOptions: command.hasUnreproducibleOptions,
     notes: [...listCommandNotes(command, script, previousValues), ...mergedFiles.notes, ...setOptionNotes],
     document: script.document,
     unmergedInputs: {
       tool: command.words[0] === 'vcluster' ? 'vcluster' : 'helm',
-      rawReleaseName: command.writtenName,
+      rawReleaseName: command.rawReleaseName,
       layers: mergedFiles.layers,
       setOptions,
-      firstLine: command.line,
-      lastLine: command.lastLine,
+      firstLine: command.firstLineIndex,
+      lastLine: command.lastLineIndex,
     },
-    read: usedWrites,
+    usedFileContents: usedWrites,
     externalValuesFailure: reportExternalValues(command, usedWrites),
   }
 }
@@ -97,11 +103,11 @@ function mergeCommandFiles(
 ): MergedFiles | ImportFailure {
   let values = baseValues
   const layers: ValuesLayerSource[] = [{ values }]
-  const usedWrites: WrittenFile[] = []
+  const usedWrites: InlineFileContent[] = []
   const notes: ImportNote[] = []
-  const isOnlyValuesFile = command.files.length === 1
+  const isOnlyValuesFile = command.valuesFileNames.length === 1
   for (const fileName of resolveValuesFileNames(command)) {
-    const writes = findFileParts(fileName, command, script, isOnlyValuesFile)
+    const writes = findWritesToFile(fileName, command, script, isOnlyValuesFile)
     const [firstWrite] = writes
     if (!firstWrite) {
       const note = buildValuesElsewhereNote(fileName === standardInputName ? t`standard input` : fileName)
@@ -109,47 +115,56 @@ function mergeCommandFiles(
       layers.push({ file: fileName, missingFileNote: note })
       continue
     }
-    const parsedFile = readTemplatedValues(joinFileParts(writes))
+    const parsedFile = readTemplatedValues(joinWritesIntoText(writes))
     if (!parsedFile.ok) {
-      const errorLine = firstWrite.line + parsedFile.line
+      const errorLine = firstWrite.firstLineIndex + parsedFile.line
       const errorColumn = firstWrite.indent + parsedFile.column
       return createImportFailure('unreadable', getYamlErrorReason(parsedFile), errorLine, errorColumn)
     }
     values = mergeValues(values, parsedFile.values)
     layers.push({ values: parsedFile.values })
     usedWrites.push(...writes)
-    notes.push(...noteEdits(writes, command, script))
+    notes.push(...listUnreadFileEditNotes(writes, command, script))
   }
   return { ok: true, values, layers, usedWrites, notes }
 }
 
 /** Replaces standard input with its source, if that is known: `-f - < a.yaml` reads `a.yaml`. */
 function resolveValuesFileNames(command: FoundCommand): readonly string[] {
-  const standardInputSource = command.input ?? standardInputName
-  return command.files.map((fileName) => (isStandardInput(fileName) ? standardInputSource : fileName))
+  const standardInputSource = command.stdinSource ?? standardInputName
+  return command.valuesFileNames.map((fileName) =>
+    isStandardInput(fileName) ? standardInputSource : fileName,
+  )
 }
 
 /** Returns the content of a file that `--set-file` names, or null if the script does not write it. */
 function findSetFileText(fileName: string, command: FoundCommand, script: ScriptContext): string | null {
   const isOnlyValuesFile = false
-  const writes = findFileParts(fileName, command, script, isOnlyValuesFile)
-  return writes.length === 0 ? null : joinFileParts(writes)
+  const writes = findWritesToFile(fileName, command, script, isOnlyValuesFile)
+  return writes.length === 0 ? null : joinWritesIntoText(writes)
 }
 
 /**
  * Returns the YAML of the values and its position in the script, provided that it is written in one piece.
  */
-function locateValuesText(writes: readonly WrittenFile[]): Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> {
+function locateValuesText(
+  writes: readonly InlineFileContent[],
+): Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> {
   const [write] = writes
   if (!write || writes.length > 1) return { valuesText: null, valuesOrigin: null }
   // Removing the quotes and escapes of a string shifts its lines and columns.
-  if (write.isEchoed) return { valuesText: write.text, valuesOrigin: null }
-  return { valuesText: write.text, valuesOrigin: getWrittenFileOrigin(write) }
+  if (write.isQuotedString) return { valuesText: write.text, valuesOrigin: null }
+  return { valuesText: write.text, valuesOrigin: getInlineContentOrigin(write) }
 }
 
 /** Returns the position of a file's content in the script. The values are at its top level. */
-export function getWrittenFileOrigin(content: WrittenFile): FoundRelease['valuesOrigin'] {
-  return { text: content.text, valuesPath: [], lineOffset: content.line, columnOffset: content.indent }
+export function getInlineContentOrigin(content: InlineFileContent): FoundRelease['valuesOrigin'] {
+  return {
+    text: content.text,
+    valuesPath: [],
+    lineOffset: content.firstLineIndex,
+    columnOffset: content.indent,
+  }
 }
 
 function listCommandNotes(
@@ -158,11 +173,11 @@ function listCommandNotes(
   previousValues: JsonObject | undefined,
 ): readonly ImportNote[] {
   const notes = [...command.notes]
-  const isReusingUnknownValues = command.mode === 'reuse' && !previousValues
+  const isReusingUnknownValues = command.operation === 'reuse' && !previousValues
   if (isReusingUnknownValues) notes.push(buildReusedValuesNote())
   // In YAML, it is normal that a command continues in the next line without a backslash.
-  if (command.joinedLine !== null && !script.isYaml)
-    notes.push(createMissingBackslashNote(command.joinedLine))
+  if (command.lineAfterMissingBackslash !== null && !script.isYaml)
+    notes.push(createMissingBackslashNote(command.lineAfterMissingBackslash))
   return notes
 }
 
@@ -177,12 +192,13 @@ function createMissingBackslashNote(continuationLineIndex: number): ImportNote {
 /** Returns a failure if the command takes values only from files that the script does not write. */
 function reportExternalValues(
   command: FoundCommand,
-  usedWrites: readonly WrittenFile[],
+  usedWrites: readonly InlineFileContent[],
 ): ImportFailure | null {
-  const hasOtherValues = usedWrites.length > 0 || command.sets.length > 0 || command.mode === 'reuse'
-  if (command.files.length === 0 || hasOtherValues) return null
+  const hasOtherValues =
+    usedWrites.length > 0 || command.setOptions.length > 0 || command.operation === 'reuse'
+  if (command.valuesFileNames.length === 0 || hasOtherValues) return null
   const message = explainExternalFiles(resolveValuesFileNames(command))
-  return createImportFailure('unrecognised', message, command.line + 1)
+  return createImportFailure('unrecognised', message, command.firstLineIndex + 1)
 }
 
 function explainExternalFiles(fileNames: readonly string[]): string {

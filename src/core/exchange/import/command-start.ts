@@ -4,11 +4,11 @@
 /** What the text to the left of a program's name says about the command. */
 export interface CommandPrefix {
   /** The quote that ends the command, if the command is a string of another language: `sh 'helm …'`. */
-  readonly quote: string | null
+  readonly enclosingQuote: string | null
   /** Whether the line begins with `#`: a comment, or the prompt of root. */
-  readonly hasHash: boolean
+  readonly isAfterLeadingHash: boolean
   /** The command whose output it reads: `cat a.yaml` in `cat a.yaml | helm`. */
-  readonly piped: string | null
+  readonly pipedInCommand: string | null
 }
 
 /** A text that is split at a quote that is never closed. */
@@ -89,9 +89,9 @@ export function parseCommandPrefix(
   if (!canPrecedeCommand(shellText, hasShellConditions)) return null
 
   return {
-    quote: enclosingQuote,
-    hasHash: hashCount > 0,
-    piped: lastPipePattern.exec(textAfterKey)?.groups?.['pipedInCommand']?.trim() ?? null,
+    enclosingQuote,
+    isAfterLeadingHash: hashCount > 0,
+    pipedInCommand: lastPipePattern.exec(textAfterKey)?.groups?.['pipedInCommand']?.trim() ?? null,
   }
 }
 

@@ -12,25 +12,25 @@ import { parseVclusterCreateCommand } from './vcluster-command.ts'
 /** The parsed arguments of a command that installs vCluster. */
 export interface InstallCommand {
   /** The values files in order; `-` is standard input. */
-  readonly files: readonly string[]
+  readonly valuesFileNames: readonly string[]
   /** `--set`, `--set-string` and the like. */
-  readonly sets: readonly SetOption[]
+  readonly setOptions: readonly SetOption[]
   readonly chart: Omit<FoundRelease['chart'], 'versionSource'>
   readonly release: ReleaseNameAndNamespace
   /** The release name as the command spells it, also if it has a variable: `team-${ID}`. */
-  readonly writtenName: string | null
+  readonly rawReleaseName: string | null
   /**
    * `upgrade` replaces the values of an earlier command for the same release. `reuse` is an upgrade that
    * merges its values into them.
    */
-  readonly mode: 'install' | 'upgrade' | 'reuse'
+  readonly operation: 'install' | 'upgrade' | 'reuse'
   /** Whether it only prints what it would install. */
   readonly isPreview: boolean
   /**
    * Whether it has something that the command that we print would lack, such as another context, repository
    * or plugin.
    */
-  readonly hasOtherOptions: boolean
+  readonly hasUnreproducibleOptions: boolean
   readonly notes: readonly ImportNote[]
 }
 

@@ -5,7 +5,7 @@ import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text
 import { minimiseOverrides } from '../../text/values/coalesce.ts'
 import { diffValues, getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { listFittingMinors, findNewestFittingMinor } from './minors.ts'
+import { listCompatibleMinors, findBestMatchingMinor } from './minors.ts'
 import {
   type ImportedRelease,
   type ImportNote,
@@ -24,13 +24,13 @@ export interface ImportChartHints {
   /** The minor version that the imported text names, if we support it. */
   readonly minorInText: string | null
   /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
-  readonly distro: LegacyDistro | undefined
+  readonly requestedLegacyDistro: LegacyDistro | undefined
   /** All settings, each with the chart versions that have it. */
-  readonly tree: KnownSettingsTree
+  readonly knownSettings: KnownSettingsTree
 }
 
 /** Overrides in the format since chart 0.20, with the minor version that they are meant for. */
-export type CurrentValues = Pick<
+export type ImportedOverrides = Pick<
   ImportedRelease,
   'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes'
 >
@@ -49,13 +49,13 @@ const requiredSectionPaths = [
 ]
 
 /** Returns the overrides of a release. If its values include the chart defaults, those are removed. */
-export async function extractCurrentOverrides(
+export async function reduceReleaseToOverrides(
   { values, includesChartDefaults }: FoundRelease,
   hints: ImportChartHints,
-): Promise<CurrentValues> {
+): Promise<ImportedOverrides> {
   if (!includesChartDefaults) {
     const targetMinor =
-      hints.requestedMinor ?? hints.minorInText ?? findNewestFittingMinor(values, hints.tree)
+      hints.requestedMinor ?? hints.minorInText ?? findBestMatchingMinor(values, hints.knownSettings)
     return { ok: true, values, targetMinor, convertedFromDistro: null, notes: [] }
   }
   const isCutOff = requiredSectionPaths.some((path) => getAtPath(values, path) === undefined)
@@ -69,7 +69,7 @@ export async function extractCurrentOverrides(
  * Removes the defaults from values that were not copied completely. The missing settings keep their defaults.
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const minor = hints.minorInText ?? findNewestFittingMinor(values, hints.tree)
+  const minor = hints.minorInText ?? findBestMatchingMinor(values, hints.knownSettings)
   const catalog = await loadCatalog(minor)
   const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
   const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
@@ -95,7 +95,7 @@ async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHin
 /** Lists the minor versions that the values may come from, newest first and release candidates last. */
 function listPossibleMinors(values: JsonObject, hints: ImportChartHints): readonly string[] {
   if (hints.minorInText !== null) return [hints.minorInText]
-  const compatibleMinors = listFittingMinors(values, hints.tree)
+  const compatibleMinors = listCompatibleMinors(values, hints.knownSettings)
   return compatibleMinors.length > 0 ? compatibleMinors : chartMinorsNewestStableFirst
 }
 

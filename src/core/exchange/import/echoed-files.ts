@@ -9,25 +9,25 @@ import { unquoteShellWord, type ShellVariableLookup, shellWordPattern } from './
  * It is a here-document (`cat > values.yaml <<EOF`), a here-string of PowerShell, a quoted string
  * (`echo "a: 1" > values.yaml`) or a code block.
  */
-export interface WrittenFile {
+export interface InlineFileContent {
   /**
    * The file that receives the content, or `${NAME}` for a variable. Null if the content is passed directly
    * to a command, or is a code block without a name.
    */
   readonly name: string | null
-  readonly isBlock: boolean
+  readonly isCodeBlock: boolean
   /** Whether it is added to the end of the file: `>>`. */
   readonly isAppended: boolean
   /** Whether it is only shown to the user, like the help of a script. */
-  readonly isShown: boolean
+  readonly isOnlyPrinted: boolean
   /** Its quotes and escapes were removed, so positions in `text` do not correspond to those in the script. */
-  readonly isEchoed?: true
+  readonly isQuotedString?: true
   /** The content, without the indentation that all of its lines have. */
   readonly text: string
   /** The width of that indentation. */
   readonly indent: number
   /** The line of the script in which it starts, from 0. */
-  readonly line: number
+  readonly firstLineIndex: number
 }
 
 /** A statement with a quoted string: `echo -e "a" > b` or `NAME="a"`. */
@@ -64,21 +64,21 @@ const redirectionPattern = /[ \t]*(?:(?<fileOperator>>>?|\|[ \t]*tee(?: -a)?)[ \
 export function findEchoedFiles(
   script: string,
   getLineVariables: (lineIndex: number) => ShellVariableLookup,
-): readonly WrittenFile[] {
+): readonly InlineFileContent[] {
   const { lineStarts } = indexTextPositions(script)
   const fileStatements = findStringStatements(script).filter(canSupplyFile)
-  return fileStatements.map((statement): WrittenFile => {
+  return fileStatements.map((statement): InlineFileContent => {
     const lineIndex = findLineIndex(lineStarts, statement.startOffset)
     const variables = getLineVariables(lineIndex)
     return {
       name: resolveDestinationName(statement, variables),
-      isBlock: false,
+      isCodeBlock: false,
       isAppended: statement.redirection?.isAppended ?? false,
-      isShown: false,
-      isEchoed: true,
+      isOnlyPrinted: false,
+      isQuotedString: true,
       text: resolveContent(statement, variables),
       indent: 0,
-      line: lineIndex,
+      firstLineIndex: lineIndex,
     }
   })
 }

@@ -1,4 +1,4 @@
-import { trimBlankEnd, trimBlankStart } from '../../text/go/line-breaks.ts'
+import { trimTrailingAsciiWhitespace, trimLeadingBlankLines } from '../../text/go/line-breaks.ts'
 import type { Path } from '../../text/json.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { measureIndent } from '../../text/basics.ts'
@@ -39,7 +39,7 @@ export const splitLinesCached = memoizeRecent((text: string): readonly string[] 
 export function findNestedBlock(text: string, path: Path): NestedBlock | null {
   const locateKey = createYamlLocator(text)
   const keyPosition = locateKey(path)
-  const isWholePathFound = keyPosition?.depth === path.length
+  const isWholePathFound = keyPosition?.foundKeyCount === path.length
   if (!keyPosition || !isWholePathFound) return null
 
   // Positions count lines and columns from 1.
@@ -59,7 +59,8 @@ export function findNestedBlock(text: string, path: Path): NestedBlock | null {
 }
 
 /** Removes the blank lines around a part of a text and adds a final newline. */
-export const trimToOwnText = (part: string): string => `${trimBlankEnd(trimBlankStart(part))}\n`
+export const trimToOwnText = (part: string): string =>
+  `${trimTrailingAsciiWhitespace(trimLeadingBlankLines(part))}\n`
 
 /**
  * Returns the lines below a key as a separate text, without their indentation. Returns null if the value is

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { madeFiles } from '../installers/shared/made-files.fixture.ts'
 import { targetInput, targets } from '../installers/shared/target-input.fixture.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { importText } from './import-text.ts'
 
 const release = { name: 'green', namespace: 'meadow' }
@@ -27,7 +27,7 @@ describe.each(targets.map((target) => [target.id, target] as const))('the export
     const read = await importText(text ?? '')
     if (!read.ok) throw new Error(read.message)
     const { defaults, minor } = input.catalog
-    expect(coalesceValues(defaults, read.values)).toEqual(coalesceValues(defaults, overrides))
+    expect(computeEffectiveValues(defaults, read.values)).toEqual(computeEffectiveValues(defaults, overrides))
     expect(read.targetMinor).toBe(minor)
     expect(read.release).toEqual(besides.includes(id) ? {} : release)
     expect(read.declaredChart?.minor).toBe(besides.includes(id) ? undefined : minor)
@@ -53,7 +53,7 @@ test('merges secrets from a separate file', async () => {
   const files = madeFiles(flux, input)
   expect(files['do-not-commit/secrets.yaml']).toContain('very-secret')
   const read = await importText(Object.values(files).join('---\n'))
-  expect(read.ok && coalesceValues(input.catalog.defaults, read.values)).toEqual(
-    coalesceValues(input.catalog.defaults, overrides),
+  expect(read.ok && computeEffectiveValues(input.catalog.defaults, read.values)).toEqual(
+    computeEffectiveValues(input.catalog.defaults, overrides),
   )
 })

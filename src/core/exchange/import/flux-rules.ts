@@ -1,11 +1,11 @@
 import { parseDuration } from '../../text/formats/duration.ts'
 import { sha256 } from '../../text/go/encodings.ts'
 import { isObject, type Json } from '../../text/json.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { toNameAndNamespace } from './found-release.ts'
 import { parseSetOption, type SetOption } from './helm-set.ts'
-import type { FieldText, ObjectFields } from './object-fields.ts'
+import type { ScalarField, ObjectFieldReader } from './object-fields.ts'
 import { buildSetOption, buildSetStringOption } from './set-options.ts'
 import type { InstalledBy } from './result.ts'
 
@@ -31,14 +31,14 @@ export interface ValuesReference {
   readonly kind: string
   readonly name: string
   readonly key: string
-  readonly target: string | null
+  readonly targetPath: string | null
   readonly isLiteral: boolean
   readonly isOptional: boolean
 }
 
 interface OrderedValuesReferences {
-  readonly before: readonly ValuesReference[]
-  readonly after: readonly ValuesReference[]
+  readonly beforeInlineValues: readonly ValuesReference[]
+  readonly afterInlineValues: readonly ValuesReference[]
 }
 
 const maxReleaseNameLength = 53
@@ -54,26 +54,31 @@ const surroundingQuotesPattern = /^['"]+|['"]+$/g
  * Returns the name and namespace of the Helm release that a HelmRelease installs, and those of the object
  * itself.
  */
-export function readFluxRelease<Field extends FieldText>(
-  helmRelease: ObjectFields<Field>,
+export function readFluxReleaseSettings<Field extends ScalarField>(
+  helmRelease: ObjectFieldReader<Field>,
 ): FluxReleaseSettings<Field> {
   return {
     name: readReleaseName(helmRelease),
-    namespace: helmRelease.text('spec', 'targetNamespace') ?? helmRelease.text('metadata', 'namespace'),
+    namespace:
+      helmRelease.findScalarField('spec', 'targetNamespace') ??
+      helmRelease.findScalarField('metadata', 'namespace'),
     installerObject: readHelmReleaseObject(helmRelease),
   }
 }
 
-function readReleaseName<Field extends FieldText>(helmRelease: ObjectFields<Field>): Field | null {
-  const nameField = helmRelease.text('spec', 'releaseName') ?? deriveDefaultReleaseName(helmRelease)
+function readReleaseName<Field extends ScalarField>(helmRelease: ObjectFieldReader<Field>): Field | null {
+  const nameField =
+    helmRelease.findScalarField('spec', 'releaseName') ?? deriveDefaultReleaseName(helmRelease)
   if (!nameField) return null
   return { ...nameField, value: shortenReleaseName(nameField.value) }
 }
 
 /** The default is the name of the object, with `targetNamespace` in front if that is set. */
-function deriveDefaultReleaseName<Field extends FieldText>(helmRelease: ObjectFields<Field>): Field | null {
-  const nameField = helmRelease.text('metadata', 'name')
-  const namespaceField = helmRelease.text('spec', 'targetNamespace')
+function deriveDefaultReleaseName<Field extends ScalarField>(
+  helmRelease: ObjectFieldReader<Field>,
+): Field | null {
+  const nameField = helmRelease.findScalarField('metadata', 'name')
+  const namespaceField = helmRelease.findScalarField('spec', 'targetNamespace')
   if (!nameField || !namespaceField) return nameField
   return { ...nameField, value: `${namespaceField.value}-${nameField.value}` }
 }
@@ -83,14 +88,14 @@ function deriveDefaultReleaseName<Field extends FieldText>(helmRelease: ObjectFi
  * internal/release.
  */
 function shortenReleaseName(name: string): string {
-  if (name.length <= maxReleaseNameLength || isPlaceholder(name)) return name
+  if (name.length <= maxReleaseNameLength || hasExternalPlaceholder(name)) return name
   const suffix = `-${sha256(name).slice(0, nameHashLength)}`
   return name.slice(0, maxReleaseNameLength - suffix.length) + suffix
 }
 
-function readHelmReleaseObject(helmRelease: ObjectFields): HelmReleaseObject {
-  const name = helmRelease.text('metadata', 'name')?.value ?? null
-  const namespace = helmRelease.text('metadata', 'namespace')?.value ?? null
+function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObject {
+  const name = helmRelease.findScalarField('metadata', 'name')?.value ?? null
+  const namespace = helmRelease.findScalarField('metadata', 'namespace')?.value ?? null
   let object: HelmReleaseObject = toNameAndNamespace(name, namespace)
 
   const storageNamespace = readStorageNamespace(helmRelease)
@@ -104,14 +109,16 @@ function readHelmReleaseObject(helmRelease: ObjectFields): HelmReleaseObject {
  * Returns the namespace in which Flux stores the Helm release, or undefined if it is missing or a
  * placeholder.
  */
-function readStorageNamespace(helmRelease: ObjectFields): string | undefined {
-  const namespaceOrPlaceholder = helmRelease.text('spec', 'storageNamespace')?.value ?? null
+function readStorageNamespace(helmRelease: ObjectFieldReader): string | undefined {
+  const namespaceOrPlaceholder = helmRelease.findScalarField('spec', 'storageNamespace')?.value ?? null
   return toNameAndNamespace(null, namespaceOrPlaceholder).namespace
 }
 
 /** Returns 0 if the timeout is missing or invalid. */
-function readUpgradeTimeoutMinutes(helmRelease: ObjectFields): number {
-  const timeoutField = helmRelease.text('spec', 'upgrade', 'timeout') ?? helmRelease.text('spec', 'timeout')
+function readUpgradeTimeoutMinutes(helmRelease: ObjectFieldReader): number {
+  const timeoutField =
+    helmRelease.findScalarField('spec', 'upgrade', 'timeout') ??
+    helmRelease.findScalarField('spec', 'timeout')
   const timeoutSeconds = parseDuration(timeoutField?.value ?? '')
   return timeoutSeconds.ok ? Math.ceil(timeoutSeconds.value / secondsPerMinute) : 0
 }
@@ -120,13 +127,14 @@ function readUpgradeTimeoutMinutes(helmRelease: ObjectFields): number {
  * Returns the object that a field such as `spec.chartRef` names. The namespace is null if it is not known.
  */
 export function readFluxObjectReference(
-  fields: ObjectFields,
+  fields: ObjectFieldReader,
   ...path: readonly string[]
 ): { kind: string; name: string; namespace: string | null } {
-  const namespaceField = fields.text(...path, 'namespace') ?? fields.text('metadata', 'namespace')
+  const namespaceField =
+    fields.findScalarField(...path, 'namespace') ?? fields.findScalarField('metadata', 'namespace')
   return {
-    kind: fields.text(...path, 'kind')?.value ?? '',
-    name: fields.text(...path, 'name')?.value ?? '',
+    kind: fields.findScalarField(...path, 'kind')?.value ?? '',
+    name: fields.findScalarField(...path, 'name')?.value ?? '',
     namespace: namespaceField?.value ?? null,
   }
 }
@@ -135,17 +143,17 @@ export function readFluxObjectReference(
  * Reads the chart of an OCIRepository, or of the HelmChart settings at a path. Flux prefers a digest to a
  * range, and a range to a tag.
  */
-export function readFluxChart<Field extends FieldText>(
-  fields: ObjectFields<Field>,
+export function readFluxChart<Field extends ScalarField>(
+  fields: ObjectFieldReader<Field>,
   ...path: readonly string[]
 ): { name: Field | null; version: Field | null } {
   return {
-    name: fields.text(...path, 'url') ?? fields.text(...path, 'chart'),
+    name: fields.findScalarField(...path, 'url') ?? fields.findScalarField(...path, 'chart'),
     version:
-      fields.text(...path, 'ref', 'digest') ??
-      fields.text(...path, 'ref', 'semver') ??
-      fields.text(...path, 'ref', 'tag') ??
-      fields.text(...path, 'version'),
+      fields.findScalarField(...path, 'ref', 'digest') ??
+      fields.findScalarField(...path, 'ref', 'semver') ??
+      fields.findScalarField(...path, 'ref', 'tag') ??
+      fields.findScalarField(...path, 'version'),
   }
 }
 
@@ -156,27 +164,27 @@ export function readFluxChart<Field extends FieldText>(
  * it. Source: fluxcd/pkg, chartutil.
  */
 export function orderFluxValuesReferences(
-  helmRelease: ObjectFields,
+  helmRelease: ObjectFieldReader,
   inlineValues: Json | undefined,
 ): OrderedValuesReferences {
-  const references = helmRelease.items('spec', 'valuesFrom').map(readValuesReference)
+  const references = helmRelease.listItemReaders('spec', 'valuesFrom').map(readValuesReference)
   const hasConflictWithInlineValues = (reference: ValuesReference): boolean =>
-    reference.target !== null && wouldValuesReplacePath(inlineValues, reference.target)
+    reference.targetPath !== null && wouldValuesReplacePath(inlineValues, reference.targetPath)
   return {
-    before: references.filter((reference) => !hasConflictWithInlineValues(reference)),
-    after: references.filter(hasConflictWithInlineValues),
+    beforeInlineValues: references.filter((reference) => !hasConflictWithInlineValues(reference)),
+    afterInlineValues: references.filter(hasConflictWithInlineValues),
   }
 }
 
-function readValuesReference(item: ObjectFields, index: number): ValuesReference {
+function readValuesReference(item: ObjectFieldReader, index: number): ValuesReference {
   return {
     index,
-    kind: item.text('kind')?.value ?? 'Secret',
-    name: item.text('name')?.value ?? '',
-    key: item.text('valuesKey')?.value ?? 'values.yaml',
-    target: item.text('targetPath')?.value ?? null,
-    isLiteral: item.text('literal')?.value === 'true',
-    isOptional: item.text('optional')?.value === 'true',
+    kind: item.findScalarField('kind')?.value ?? 'Secret',
+    name: item.findScalarField('name')?.value ?? '',
+    key: item.findScalarField('valuesKey')?.value ?? 'values.yaml',
+    targetPath: item.findScalarField('targetPath')?.value ?? null,
+    isLiteral: item.findScalarField('literal')?.value === 'true',
+    isOptional: item.findScalarField('optional')?.value === 'true',
   }
 }
 

@@ -4,7 +4,7 @@ import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import {
   readFluxChart,
-  readFluxRelease,
+  readFluxReleaseSettings,
   readFluxObjectReference,
   buildTargetPathOption,
   orderFluxValuesReferences,
@@ -17,7 +17,7 @@ import {
   readNonEmptyText,
 } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import { createJsonFields, type ObjectFields } from './object-fields.ts'
+import { createJsonFieldReader, type ObjectFieldReader } from './object-fields.ts'
 import {
   findObject,
   describeReference,
@@ -69,7 +69,7 @@ const valuesFieldsByMap: readonly MapWithValidFields[] = [
 const maxReferences = 100
 
 /** Returns null if the object is not a HelmRelease. */
-export function fluxReader(
+export function readFluxHelmRelease(
   objectInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {
@@ -79,8 +79,12 @@ export function fluxReader(
   ]
   if (apiVersion === undefined || helmRelease['kind'] !== 'HelmRelease') return null
 
-  const helmReleaseFields = createJsonFields(helmRelease)
-  const { name: nameField, namespace: namespaceField, installerObject } = readFluxRelease(helmReleaseFields)
+  const helmReleaseFields = createJsonFieldReader(helmRelease)
+  const {
+    name: nameField,
+    namespace: namespaceField,
+    installerObject,
+  } = readFluxReleaseSettings(helmReleaseFields)
   const chartSource = findObject(allObjects, readFluxObjectReference(helmReleaseFields, 'spec', 'chartRef'))
   const valuesFrom = resolveValuesFrom(helmRelease, allObjects)
   return buildRelease(objectInDocument, {
@@ -111,12 +115,12 @@ function formatTitle(helmRelease: JsonObject, apiVersion: string): string {
 
 /** @param chartSource the OCIRepository or HelmChart that `spec.chartRef` names, if it is in the text */
 function readChart(
-  helmReleaseFields: ObjectFields,
+  helmReleaseFields: ObjectFieldReader,
   chartSource: JsonObject | undefined,
   allObjects: readonly JsonObject[],
 ): FoundRelease['chart'] {
   const { name: nameField, version: versionField } = chartSource
-    ? readFluxChart(createJsonFields(chartSource), 'spec')
+    ? readFluxChart(createJsonFieldReader(chartSource), 'spec')
     : readFluxChart(helmReleaseFields, ...chartSpecPath)
   const repository = findObject(allObjects, {
     ...readFluxObjectReference(helmReleaseFields, ...chartSpecPath, 'sourceRef'),
@@ -163,11 +167,11 @@ function canUndoFailedUpgrade(helmRelease: JsonObject): boolean {
 function resolveValuesFrom(helmRelease: JsonObject, allObjects: readonly JsonObject[]): ResolvedValuesFrom {
   const scope = { namespace: readNonEmptyText(helmRelease, ['metadata', 'namespace']), allObjects }
   const inlineValues = getAtPath(helmRelease, inlineValuesPath)
-  const references = orderFluxValuesReferences(createJsonFields(helmRelease), inlineValues)
+  const references = orderFluxValuesReferences(createJsonFieldReader(helmRelease), inlineValues)
   let values: JsonObject = {}
   const notes: ImportNote[] = []
   const usedObjects: JsonObject[] = []
-  for (const reference of references.before.slice(0, maxReferences)) {
+  for (const reference of references.beforeInlineValues.slice(0, maxReferences)) {
     const result = applyReference(values, reference, scope)
     values = result.values
     notes.push(...result.notes)
@@ -175,7 +179,7 @@ function resolveValuesFrom(helmRelease: JsonObject, allObjects: readonly JsonObj
   }
   // Only references with a `targetPath` can come after the inline values.
   const setOptions: SetOption[] = []
-  for (const reference of references.after.slice(0, maxReferences)) {
+  for (const reference of references.afterInlineValues.slice(0, maxReferences)) {
     const result = resolveToSetOption(reference, scope)
     setOptions.push(result.setOption)
     usedObjects.push(...result.usedObjects)
@@ -189,7 +193,7 @@ function applyReference(
   reference: ValuesReference,
   scope: ReferenceScope,
 ): ReferencedValues {
-  if (reference.target !== null) {
+  if (reference.targetPath !== null) {
     const { setOption, usedObjects } = resolveToSetOption(reference, scope)
     const result = applySetOptions(values, [setOption])
     return { values: result.values, notes: result.notes, usedObjects }
@@ -205,7 +209,7 @@ function resolveToSetOption(
   reference: ValuesReference,
   { namespace, allObjects }: ReferenceScope,
 ): { setOption: SetOption; usedObjects: readonly JsonObject[] } {
-  const targetPath = reference.target ?? ''
+  const targetPath = reference.targetPath ?? ''
   const content = findReferencedText(allObjects, { ...reference, namespace })
   // A value that is not in the text is treated like `--set-file` with a missing file, which produces a note.
   if (!content)

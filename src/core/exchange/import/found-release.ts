@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { Locator } from '../../text/values/locate.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { SetOption } from './helm-set.ts'
@@ -120,7 +120,7 @@ const angleBracketHintPattern = /<.{1,60}>/
 const maxShownSourceLength = 120
 
 const isLiteralName = (text: string | null): text is string =>
-  text !== null && !isPlaceholder(text) && !angleBracketHintPattern.test(text)
+  text !== null && !hasExternalPlaceholder(text) && !angleBracketHintPattern.test(text)
 
 /**
  * Returns the name and namespace of a release, as far as known. Placeholders (`{{name}}`, `<name>`) count as

@@ -11,12 +11,12 @@ import {
   readVersionText,
 } from './found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
-import { helmListReader, helmStatusReader } from './listed-releases.ts'
+import { readHelmListItem, readHelmStatusOutput } from './listed-releases.ts'
 import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
 import { readReleaseFields, resolveValuesSource } from './release-fields.ts'
 import { isVclusterChart } from './releases.ts'
 import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
-import { storedValuesFileReader } from './stored-values-file.ts'
+import { readStoredValuesFile } from './stored-values-file.ts'
 import { buildRelease } from './value-layers.ts'
 
 // Finds vCluster releases in the files of tools that have no reader of their own, such as Helmfile,
@@ -75,10 +75,10 @@ function readReleaseOfAnyTool(
   allObjects: readonly JsonObject[],
 ): ReleaseResult | null {
   return (
-    helmListReader(mapInDocument, allObjects) ??
-    helmStatusReader(mapInDocument, allObjects) ??
+    readHelmListItem(mapInDocument, allObjects) ??
+    readHelmStatusOutput(mapInDocument, allObjects) ??
     readReleaseMap(mapInDocument, allObjects) ??
-    storedValuesFileReader(mapInDocument, allObjects)
+    readStoredValuesFile(mapInDocument, allObjects)
   )
 }
 

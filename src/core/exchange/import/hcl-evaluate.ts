@@ -5,8 +5,8 @@ import {
   hclFunctions,
   applyHclOperator,
   hclOperatorsByPrecedence,
-  type HclValue,
-  isResolvedHclText,
+  type HclValueOrUnknown,
+  isKnownHclString,
 } from './hcl-functions.ts'
 import { mapHclAttributes } from './hcl-positions.ts'
 import { HclTokenStream } from './hcl-tokens.ts'
@@ -17,7 +17,7 @@ import { HclTokenStream } from './hcl-tokens.ts'
 
 export interface HclScope {
   /** Returns the value of a name such as `var.teams`, `local.teams` or `each`. */
-  readonly lookUp: (name: string) => HclValue
+  readonly lookUp: (name: string) => HclValueOrUnknown
   readonly budget: EvaluationBudget
 }
 
@@ -25,11 +25,11 @@ export interface HclScope {
  * Limits the work, which nested loops and locals can multiply. Each source and each result costs its length.
  */
 interface EvaluationBudget {
-  left: number
+  remainingCharacters: number
 }
 
 /** Computes the value of a parsed expression. The result is undefined if only Terraform can know it. */
-type Evaluator = (scope: HclScope) => HclValue
+type Evaluator = (scope: HclScope) => HclValueOrUnknown
 /** Computes an item of a list or map, which is never undefined. */
 type ItemEvaluator = (scope: HclScope) => Json
 
@@ -79,9 +79,9 @@ function interpolateString(template: string, scope: HclScope, expressionFilter: 
   let unreadOffset = 0
   for (const { index: expressionOffset } of template.matchAll(expressionStartPattern)) {
     const isInReplacedExpression = expressionOffset < unreadOffset
-    if (isInReplacedExpression || scope.budget.left < 0) continue
+    if (isInReplacedExpression || scope.budget.remainingCharacters < 0) continue
     const source = readUpToClosingBrace(template, expressionOffset + '${'.length)
-    scope.budget.left -= source.length
+    scope.budget.remainingCharacters -= source.length
     const result = expressionFilter.test(source) ? parseSource(source)(scope) : undefined
     if (result === undefined) continue
     const expressionLength = source.length + '${}'.length
@@ -135,8 +135,8 @@ function parseTerminatedExpression(tokens: HclTokenStream, closingToken: string)
 /** Charges each result to the budget. Once that is used up, all results are unknown. */
 function limitWork(evaluate: Evaluator): Evaluator {
   return (scope) => {
-    const value = scope.budget.left < 0 ? undefined : evaluate(scope)
-    scope.budget.left -= JSON.stringify(value ?? null).length
+    const value = scope.budget.remainingCharacters < 0 ? undefined : evaluate(scope)
+    scope.budget.remainingCharacters -= JSON.stringify(value ?? null).length
     return value
   }
 }
@@ -176,8 +176,8 @@ function parseBareKey(tokens: HclTokenStream): Evaluator {
   return () => key
 }
 
-function isKnownKey(key: HclValue): key is string | number {
-  return isResolvedHclText(key) || typeof key === 'number'
+function isKnownKey(key: HclValueOrUnknown): key is string | number {
+  return isKnownHclString(key) || typeof key === 'number'
 }
 
 function parseOperand(tokens: HclTokenStream): Evaluator {
@@ -270,7 +270,7 @@ function parseMapEntry(tokens: HclTokenStream): { evaluateKey: Evaluator; evalua
 }
 
 /** A map is unknown if one of its keys is. */
-function buildMap(entries: readonly { key: HclValue; item: Json }[]): HclValue {
+function buildMap(entries: readonly { key: HclValueOrUnknown; item: Json }[]): HclValueOrUnknown {
   if (!entries.every(({ key }) => isKnownKey(key))) return undefined
   return Object.fromEntries(entries.map(({ key, item }) => [key as string, item]))
 }

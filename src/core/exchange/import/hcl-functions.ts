@@ -8,26 +8,28 @@ import { getAtPath } from '../../text/values/tree.ts'
  * A value, or undefined if only Terraform can evaluate it. A known collection can have unknown items, which
  * are texts with `${...}`.
  */
-export type HclValue = Json | undefined
+export type HclValueOrUnknown = Json | undefined
 
 /** Checks whether a value is a string without a `${...}` or `%{...}` that is still to be evaluated. */
-export const isResolvedHclText = (value: HclValue): value is string =>
+export const isKnownHclString = (value: HclValueOrUnknown): value is string =>
   typeof value === 'string' && !/[$%]\{/.test(value)
 
 /** Marks the lists that are sets. When Terraform iterates over a set, each item is also its key. */
 const listsThatAreSets = new WeakSet<readonly Json[]>()
 
-const isList = (value: HclValue): value is readonly Json[] => Array.isArray(value)
-const isListOfKnownStrings = (value: HclValue): value is readonly string[] =>
-  isList(value) && value.every(isResolvedHclText)
-const isMapWithKnownKeys = (value: HclValue): value is JsonObject =>
+const isList = (value: HclValueOrUnknown): value is readonly Json[] => Array.isArray(value)
+const isListOfKnownStrings = (value: HclValueOrUnknown): value is readonly string[] =>
+  isList(value) && value.every(isKnownHclString)
+const isMapWithKnownKeys = (value: HclValueOrUnknown): value is JsonObject =>
   isObject(value) && isListOfKnownStrings(Object.keys(value))
 
 /** Returns the keys and values of a collection, in Terraform's order. */
-export function listHclEntries(value: HclValue): readonly (readonly [string | number, Json])[] | undefined {
+export function listHclEntries(
+  value: HclValueOrUnknown,
+): readonly (readonly [string | number, Json])[] | undefined {
   if (isList(value))
     return value.map((item, index) => [
-      listsThatAreSets.has(value) && isResolvedHclText(item) ? item : index,
+      listsThatAreSets.has(value) && isKnownHclString(item) ? item : index,
       item,
     ])
   return isMapWithKnownKeys(value)
@@ -35,14 +37,14 @@ export function listHclEntries(value: HclValue): readonly (readonly [string | nu
     : undefined
 }
 
-export function toHclSet(items: HclValue): HclValue {
+export function toHclSet(items: HclValueOrUnknown): HclValueOrUnknown {
   if (!isListOfKnownStrings(items)) return undefined
   const set = [...new Set(items)].toSorted()
   listsThatAreSets.add(set)
   return set
 }
 
-type HclFunction = (...values: readonly HclValue[]) => HclValue
+type HclFunction = (...values: readonly HclValueOrUnknown[]) => HclValueOrUnknown
 
 /** Source: developer.hashicorp.com/terraform/language/functions. */
 export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
@@ -62,12 +64,12 @@ export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
         ? Object.fromEntries(maps.flatMap((map) => Object.entries(map)))
         : undefined,
     contains: (list, item) =>
-      isListOfKnownStrings(list) && isResolvedHclText(item) ? list.includes(item) : undefined,
+      isListOfKnownStrings(list) && isKnownHclString(item) ? list.includes(item) : undefined,
     lookup(map, key, fallback) {
-      if (!isMapWithKnownKeys(map) || !isResolvedHclText(key)) return undefined
+      if (!isMapWithKnownKeys(map) || !isKnownHclString(key)) return undefined
       return Object.hasOwn(map, key) ? getAtPath(map, [key]) : fallback
     },
-    lower: (text) => (isResolvedHclText(text) ? text.toLowerCase() : undefined),
+    lower: (text) => (isKnownHclString(text) ? text.toLowerCase() : undefined),
   }),
 )
 
@@ -81,7 +83,11 @@ export const hclOperatorsByPrecedence = [
   ['*'],
 ]
 
-export function applyHclOperator(operator: string, left: HclValue, right: HclValue): HclValue {
+export function applyHclOperator(
+  operator: string,
+  left: HclValueOrUnknown,
+  right: HclValueOrUnknown,
+): HclValueOrUnknown {
   if (operator === '==' || operator === '!=') {
     if (!canCompare(left, right)) return undefined
     return operator === '==' ? left === right : left !== right
@@ -97,22 +103,22 @@ export function applyHclOperator(operator: string, left: HclValue, right: HclVal
  * Terraform converts variables to their declared type first, so we cannot tell whether values of different
  * types, such as `"1"` and `1`, end up equal.
  */
-function canCompare(left: HclValue, right: HclValue): boolean {
+function canCompare(left: HclValueOrUnknown, right: HclValueOrUnknown): boolean {
   if (!isKnownScalar(left) || !isKnownScalar(right)) return false
   return typeof left === typeof right || left === null || right === null
 }
 
-function isKnownScalar(value: HclValue): boolean {
-  return value === null || isResolvedHclText(value) || typeof value === 'number' || typeof value === 'boolean'
+function isKnownScalar(value: HclValueOrUnknown): boolean {
+  return value === null || isKnownHclString(value) || typeof value === 'number' || typeof value === 'boolean'
 }
 
-function applyLogicalOperator(operator: string, left: boolean, right: boolean): HclValue {
+function applyLogicalOperator(operator: string, left: boolean, right: boolean): HclValueOrUnknown {
   if (operator === '&&') return left && right
   if (operator === '||') return left || right
   return undefined
 }
 
-function applyNumericOperator(operator: string, left: number, right: number): HclValue {
+function applyNumericOperator(operator: string, left: number, right: number): HclValueOrUnknown {
   if (operator === '<') return left < right
   if (operator === '>') return left > right
   if (operator === '<=') return left <= right

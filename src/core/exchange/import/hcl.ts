@@ -10,7 +10,7 @@ import { HclScanner, type Heredoc } from './hcl-scanner.ts'
  * The body of a block: its attributes (`name = value`), and nested blocks, of which several may have the same
  * name.
  */
-export interface Body {
+export interface HclBody {
   readonly attributes: JsonObject
   readonly blocks: readonly HclBlock[]
 }
@@ -19,11 +19,11 @@ export interface HclBlock {
   readonly name: string
   /** The last label of the block, such as `set` in `dynamic "set" {`. */
   readonly label: string | null
-  readonly body: Body
+  readonly body: HclBody
 }
 
 interface ParsedHclBody {
-  readonly body: Body
+  readonly body: HclBody
   readonly heredocs: readonly Heredoc[]
   /** The offset after the closing brace. */
   readonly end: number
@@ -85,7 +85,7 @@ export function blankHclBlockComments(text: string): string {
   return text.replaceAll(leadingBlockCommentPattern, (comment) => comment.replaceAll(/./g, ' '))
 }
 
-function readBody(scanner: HclScanner, depth: number): Body | undefined {
+function readBody(scanner: HclScanner, depth: number): HclBody | undefined {
   if (depth === maxDepth) return undefined
   const attributes: Record<string, Json> = {}
   const offsetsByName = new Map<string, HclEntryOffsets>()

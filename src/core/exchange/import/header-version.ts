@@ -14,7 +14,7 @@ const comparableVersionPattern = /^v?\d{1,4}\.\d{1,4}(?:\.\d{1,4}(?:-rc\.[1-9]\d
  * Takes a release whose chart version was read from the header, and records that source. If the values need a
  * later chart, the version is dropped with a note instead.
  */
-export function acceptHeaderVersion(release: ImportedRelease): ImportedRelease {
+export function keepHeaderVersionUnlessOutdated(release: ImportedRelease): ImportedRelease {
   const { declaredChart, exactChartVersion, compatibleMinors } = release
   if (!declaredChart || exactChartVersion === null) return release
   const headerMinor = declaredChart.minor
@@ -41,7 +41,7 @@ function removeChartVersion<Release extends ImportedRelease>(release: Release): 
 }
 
 /** Returns undefined if the release has no chart version, or has it from another source. */
-export function getHeaderVersion(release: ImportedRelease): string | undefined {
+export function getVersionKnownOnlyFromHeader(release: ImportedRelease): string | undefined {
   if (!release.declaredChart?.isFromHeader) return undefined
   return release.exactChartVersion ?? undefined
 }
@@ -51,8 +51,8 @@ export function describeHeaderVersion(version: string): string {
 }
 
 /** Checks whether the version in the header is older than the running one, or cannot be compared with it. */
-export function isHeaderBehind(release: ImportedRelease, runningVersion: string): boolean {
-  const headerVersion = getHeaderVersion(release)
+export function canHeaderVersionCauseDowngrade(release: ImportedRelease, runningVersion: string): boolean {
+  const headerVersion = getVersionKnownOnlyFromHeader(release)
   if (headerVersion === undefined) return false
   const canCompare =
     comparableVersionPattern.test(headerVersion) && comparableVersionPattern.test(runningVersion)

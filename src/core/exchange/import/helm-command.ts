@@ -1,4 +1,4 @@
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { InstallCommand } from './command.ts'
 import {
   collectSetOptions,
@@ -59,14 +59,14 @@ export function parseHelmInstallCommand(options: ParsedCommandOptions): InstallC
   const valuesFileNames = options.listValues('values', 'f').flatMap((fileList) => fileList.split(','))
   const canSetValues = valuesFileNames.length > 0 || setOptions.length > 0 || extraVariables.length > 0
   return {
-    files: valuesFileNames,
-    sets: setOptions,
-    hasOtherOptions:
+    valuesFileNames,
+    setOptions,
+    hasUnreproducibleOptions:
       !isPlainPublicInstall(invocation, operands, repository) || hasUnreproducibleOption(options),
     chart: { name: chartName, version: options.getLastValue('version') ?? chartTag, repository },
     release: toNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
-    writtenName: releaseName,
-    mode: invocation.verb === 'upgrade' ? chooseUpgradeKind(options, canSetValues) : 'install',
+    rawReleaseName: releaseName,
+    operation: invocation.verb === 'upgrade' ? chooseUpgradeKind(options, canSetValues) : 'install',
     isPreview:
       invocation.verb === 'template' || invocation.plugin === 'diff' || options.isSwitchOn('dry-run'),
     notes: listUnreadArgumentNotes(options, extraVariables),
@@ -98,10 +98,12 @@ function parseOperands(words: readonly string[], areOptionsForVcluster: boolean)
   const { chartName = '', chartTag = null } = chartAndTagPattern.exec(words[chartIndex] ?? '')?.groups ?? {}
 
   const wordsBeforeChart = words.slice(0, chartIndex)
-  const literalName = wordsBeforeChart.findLast((word) => !isPlaceholder(word))
+  const literalName = wordsBeforeChart.findLast((word) => !hasExternalPlaceholder(word))
   const releaseName = literalName ?? wordsBeforeChart.at(-1) ?? null
   const wordsWithoutChart = words.toSpliced(chartIndex, 1)
-  const extraVariables = wordsWithoutChart.filter((word) => word !== releaseName && isPlaceholder(word))
+  const extraVariables = wordsWithoutChart.filter(
+    (word) => word !== releaseName && hasExternalPlaceholder(word),
+  )
   return { releaseName, chartName, chartTag, extraVariables }
 }
 
@@ -121,7 +123,7 @@ function findNamedChartIndex(words: readonly string[]): number | null {
 function findChartVariableIndex(words: readonly string[], areOptionsForVcluster: boolean): number | null {
   const index = words.length > 1 ? 1 : 0
   const chart = words[index]
-  if (chart === undefined || !isPlaceholder(chart)) return null
+  if (chart === undefined || !hasExternalPlaceholder(chart)) return null
   return areOptionsForVcluster || vclusterChartVariablePattern.test(chart) ? index : null
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { repairForHelm } from './helm-damage.ts'
+import { repairYamlForHelm } from './helm-damage.ts'
 
 test.each([
   ['a: 1\n...\nb: 2\n', [2], 'a: 1\n---\nb: 2\n'],
@@ -9,7 +9,7 @@ test.each([
   ['a: 1\n\t\nb:\n  -\tc\n', [2], 'a: 1\n \nb:\n  - c\n'],
   ['a: [\n\t\n', [], 'a: [\n\t\n'],
 ])('%j', (text, lines, better) => {
-  const { text: repaired, problems } = repairForHelm(text)
+  const { text: repaired, problems } = repairYamlForHelm(text)
   expect(problems.map(({ line }) => line)).toEqual(lines)
   expect(repaired).toBe(better)
 })

@@ -31,7 +31,7 @@ const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/
 const blankOrCommentLinePattern = /^\s*(?:#|$)/
 
 /** Repairs valid YAML so that Helm can read it too, as far as that is possible without moving lines. */
-export function repairForHelm(originalText: string): RepairedText {
+export function repairYamlForHelm(originalText: string): RepairedText {
   const { text, problems: markerProblems } = checkAndRepairMarkers(originalText)
   const obstacles = findObstaclesInValidYaml(text)
   const problems = [...markerProblems, ...describeFirstOfEachKind(obstacles, text)]
@@ -42,9 +42,9 @@ export function repairForHelm(originalText: string): RepairedText {
  * Like `repairYamlForHelm`, but it also moves content after `---` to the next line, because a saved file need
  * not keep its line numbers.
  */
-export function repairFileForHelm(text: string): string {
+export function repairYamlForSaving(text: string): string {
   const patternForAllLines = new RegExp(startMarkerBeforeContentPattern, 'gm')
-  return repairForHelm(text).text.replaceAll(patternForAllLines, '---\n')
+  return repairYamlForHelm(text).text.replaceAll(patternForAllLines, '---\n')
 }
 
 /** Returns no obstacles for invalid YAML. The import reports that error later, when it parses the text. */

@@ -93,7 +93,7 @@ function splitVersionedChart(text: string): Pick<HelmFacts, 'chart' | 'version'>
  * Reads the parsed JSON or YAML of `helm status`, of `helm get metadata`, or of an item of `helm list`.
  * Returns null for anything else.
  */
-export function parseHelmRecord(output: Json): HelmFacts | null {
+export function parseHelmFactsFromJson(output: Json): HelmFacts | null {
   if (readTextOrNumber(output, ['name']) === null) return null
   const isStatusOutput = readTextOrNumber(output, ['info', 'status']) !== null
   return isStatusOutput ? parseStatusOutput(output) : parseMetadataOrListItem(output)
@@ -101,7 +101,7 @@ export function parseHelmRecord(output: Json): HelmFacts | null {
 
 /** `helm status` prints the release as Helm stores it. There, the field `version` is the revision. */
 function parseStatusOutput(storedRelease: Json): HelmFacts {
-  const { chart } = describeHelmRecord(storedRelease)
+  const { chart } = readStoredChartAndName(storedRelease)
   return keepValidHelmFacts({
     name: readTextOrNumber(storedRelease, ['name']),
     namespace: readTextOrNumber(storedRelease, ['namespace']),
@@ -132,7 +132,7 @@ function readTextOrNumber(output: Json, path: readonly string[]): string | null 
  * Reads the chart, name and namespace of a release in the form in which Helm stores it, and prints it for
  * `helm status`.
  */
-export function describeHelmRecord(storedRelease: Json): Pick<FoundRelease, 'chart' | 'release'> {
+export function readStoredChartAndName(storedRelease: Json): Pick<FoundRelease, 'chart' | 'release'> {
   const readText = (...path: readonly string[]): string | null => readNonEmptyText(storedRelease, path)
   return {
     chart: {
@@ -160,7 +160,7 @@ export function explainMissingHelmValues(facts: HelmFacts): string {
 }
 
 /** Returns a note if the revision is not deployed. Helm prints the latest revision, even if it never ran. */
-export function noteHelmStatus(facts: HelmFacts): readonly ImportNote[] {
+export function listHelmStatusNotes(facts: HelmFacts): readonly ImportNote[] {
   const { status = 'deployed' } = facts
   if (status === 'deployed') return []
   const history = `helm history ${formatReleaseArguments(facts)}`

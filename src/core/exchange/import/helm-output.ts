@@ -6,7 +6,7 @@ import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { trimToOwnText } from './embedded-text.ts'
 import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
-import { noteHelmStatus, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
+import { listHelmStatusNotes, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
 import { type HelmOutputs, type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
 import {
   canBeVclusterRelease,
@@ -22,7 +22,7 @@ import {
   type ImportOptions,
   createNotIncludedNote,
 } from './result.ts'
-import { createValuesRelease } from './values-file.ts'
+import { wrapValuesAsRelease } from './values-file.ts'
 import { chooseRelease } from './choose-release.ts'
 
 // Imports a release from terminal output of Helm that a user pasted. It combines each set of printed values
@@ -172,7 +172,7 @@ function createReleaseWithoutFacts(printedValues: PrintedValues, values: JsonObj
   const { text, firstLineIndex, valuesPath, includesChartDefaults } = printedValues
   const canServeAsValuesFile = !includesChartDefaults && valuesPath.length === 0
   const release: FoundRelease = {
-    ...createValuesRelease({ text, linesBefore: firstLineIndex }, values),
+    ...wrapValuesAsRelease({ text, linesBefore: firstLineIndex }, values),
     kind: 'helm-output',
     title: includesChartDefaults
       ? t`All values printed by "helm get", including the defaults`
@@ -189,7 +189,7 @@ function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string
     ...release,
     chart: { ...release.chart, name: facts.chart ?? null, version: facts.version ?? loggedVersion },
     release: toNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
-    notes: noteHelmStatus(facts),
+    notes: listHelmStatusNotes(facts),
   }
   return facts.revision === undefined ? namedRelease : { ...namedRelease, revision: Number(facts.revision) }
 }

@@ -5,7 +5,7 @@ import { parseYaml } from '../../text/values/yaml.ts'
 import { parseCommandOptions } from './command-options.ts'
 import {
   parseHelmFactLines,
-  parseHelmRecord,
+  parseHelmFactsFromJson,
   parseHelmListRow,
   keepValidHelmFacts,
   findChartVersionInLabels,
@@ -13,7 +13,7 @@ import {
 } from './helm-facts.ts'
 import { isHelmLogLine, type TranscriptSection, splitTranscript } from './helm-transcript.ts'
 import { detectValuesFormat } from './values-format.ts'
-import { unwrapSubchart } from './subchart-values.ts'
+import { findVclusterSubchartValues } from './subchart-values.ts'
 
 // Goes through the sections of a pasted terminal session and collects what Helm printed: values, and facts
 // about releases such as their name and chart version.
@@ -227,10 +227,10 @@ function addUnlabelledOutput(collector: Collector, output: OutputText): void {
   }
   const content = parsedOutput.value
   if (Array.isArray(content)) {
-    for (const item of content as readonly Json[]) addHelmListFacts(collector, parseHelmRecord(item))
+    for (const item of content as readonly Json[]) addHelmListFacts(collector, parseHelmFactsFromJson(item))
     return
   }
-  const facts = parseHelmRecord(content)
+  const facts = parseHelmFactsFromJson(content)
   if (!facts) {
     if (looksLikeValues(collector, content, output.text)) addUnlabelledValues(collector, output)
     return
@@ -270,5 +270,5 @@ function looksLikeValues(
   if (isKubernetesObject) return false
   if (pendingCommands.length > 0) return true
   const hasVclusterSettings = detectValuesFormat(content, knownSettings) !== 'unrelated'
-  return hasVclusterSettings || unwrapSubchart(content, knownSettings) !== null
+  return hasVclusterSettings || findVclusterSubchartValues(content, knownSettings) !== null
 }

@@ -5,9 +5,9 @@ import { describe, expect, it, test } from 'vitest'
 import { loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { encodeBase64 } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { renderValues } from '../../chart/render-values.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { dumpYaml, dumpManifests } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -91,10 +91,10 @@ controlPlane:
 sync: {toHost: {ingresses: {enabled: true}}}
 `
   test.each(endsOf(chartMinorsNewestFirst))('of chart %s are read back', async (minor) => {
-    const version = await loadVersion(minor)
+    const version = await loadChartOfMinor(minor)
     const release = { name: 'a', namespace: 'b', isUpgrade: false }
     const usable = text.replace('coredns: null', 'coredns: {embedded: true}')
-    const rendered = version && renderValues(version, { text: usable, release, kubeVersion: '1.35' })
+    const rendered = version && renderValues(version, { textOrValues: usable, release, kubeVersion: '1.35' })
     if (!version || !rendered?.ok) throw new Error('the chart rejects the values')
     const wanted = readValues(rendered.config)
     const results = await Promise.all(
@@ -105,7 +105,7 @@ sync: {toHost: {ingresses: {enabled: true}}}
       const defaults = (await loadCatalog(result.targetMinor))?.defaults ?? {}
       // 0.37 and 0.38 have the same defaults.
       expect(defaults).toEqual(version.catalog.defaults)
-      expect(coalesceValues(version.catalog.defaults, result.values)).toEqual(wanted.values)
+      expect(computeEffectiveValues(version.catalog.defaults, result.values)).toEqual(wanted.values)
     }
     expect(results[0]).toMatchObject({ declaredChart: { minor }, release: { name: 'a', namespace: 'b' } })
   })
@@ -114,7 +114,7 @@ sync: {toHost: {ingresses: {enabled: true}}}
     const catalog = await loadCatalog('0.36')
     const values = valuesOf(text)
     if (!catalog || !values) throw new Error('no chart 0.36')
-    const whole = coalesceValues(catalog.defaults, values)
+    const whole = computeEffectiveValues(catalog.defaults, values)
     const result = await importText(`COMPUTED VALUES:\n${dumpYaml(whole)}`)
     expect(result).toMatchObject({
       ok: true,

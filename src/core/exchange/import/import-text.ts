@@ -4,10 +4,10 @@ import { limitMessages, inputLimits } from '../../text/values/limits.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import { memoizeRecent } from '../../text/keep-last.ts'
 import { findChartVersionInText } from './chart-version-in-text.ts'
-import { type CurrentValues, extractCurrentOverrides, type ImportChartHints } from './current-values.ts'
+import { type ImportedOverrides, reduceReleaseToOverrides, type ImportChartHints } from './current-values.ts'
 import { extractNestedText } from './embedded-text.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairForHelm } from './helm-damage.ts'
+import { repairYamlForHelm } from './helm-damage.ts'
 import { readHelmOutput } from './helm-output.ts'
 import { buildImportedRelease, type RepairedInput, type VclusterInText } from './imported-release.ts'
 import { convertLegacyRelease } from './legacy/convert-release.ts'
@@ -17,8 +17,7 @@ import { applyDefaultChartVersion } from './release-defaults.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
 import { explainUnrecognisedText } from './unrecognised.ts'
 import { detectValuesFormat } from './values-format.ts'
-import type { SubchartValues } from './subchart-values.ts'
-import { unwrapSubchart } from './subchart-values.ts'
+import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
 
 // The main function of the import. It repairs a pasted text, finds the vCluster release in it, and converts
 // its values to overrides in the format since chart 0.20.
@@ -33,7 +32,7 @@ interface RecognisedText {
 const cleanPasteCached = memoizeRecent((text: string, knownSettings: KnownSettingsTree) =>
   cleanPaste(text, knownSettings),
 )
-const repairForHelmCached = memoizeRecent((text: string) => repairForHelm(text))
+const repairForHelmCached = memoizeRecent((text: string) => repairYamlForHelm(text))
 
 /**
  * Imports values from any text: a values file, including those before 0.20, a Flux HelmRelease, an Argo CD
@@ -71,7 +70,7 @@ function repairAndRecogniseText(
   options: ImportOptions,
 ): RecognisedText | ImportFailure {
   const cleanedPaste = cleanPasteCached(pastedText, knownSettings)
-  const unrepairableProblem = cleanedPaste.question
+  const unrepairableProblem = cleanedPaste.unrepairableDamage
   if (unrepairableProblem)
     return createImportFailure('unreadable', unrepairableProblem.message, unrepairableProblem.line)
 
@@ -94,7 +93,12 @@ function recogniseFile(
   const { text, problems: helmYamlProblems } = repairForHelmCached(cleanedPaste.text)
   const result = recogniseRelease(text, knownSettings, options)
   if (!result.ok) return result
-  const input = { text, textToSave: cleanedPaste.file, pasteProblems: cleanedPaste.damage, helmYamlProblems }
+  const input = {
+    text,
+    textToSave: cleanedPaste.textWithoutRemovedLines,
+    pasteProblems: cleanedPaste.repairedDamage,
+    helmYamlProblems,
+  }
   return { ok: true, input, release: result }
 }
 
@@ -103,8 +107,13 @@ function recogniseFile(
  * the values, such as commands, do not count as problems.
  */
 function toTerminalInput(cleanedPaste: CleanedPaste, release: FoundRelease): RepairedInput {
-  const pasteProblems = cleanedPaste.damage.filter(({ line }) => isLineInValues(release, line))
-  return { text: cleanedPaste.text, textToSave: cleanedPaste.file, pasteProblems, helmYamlProblems: [] }
+  const pasteProblems = cleanedPaste.repairedDamage.filter(({ line }) => isLineInValues(release, line))
+  return {
+    text: cleanedPaste.text,
+    textToSave: cleanedPaste.textWithoutRemovedLines,
+    pasteProblems,
+    helmYamlProblems: [],
+  }
 }
 
 function isLineInValues({ valuesOrigin }: FoundRelease, lineNumber: number): boolean {
@@ -125,7 +134,7 @@ function extractVcluster(
   options: ImportOptions,
 ): VclusterInText {
   const outerRelease = applyDependencyVersion(applyDefaultChartVersion(foundRelease), options)
-  const subchart = unwrapSubchart(outerRelease.values, knownSettings, outerRelease.chart.name)
+  const subchart = findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
   const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
   return { outerRelease, subchart, release, chartVersion: findChartVersionInText(release, subchart) }
 }
@@ -157,8 +166,8 @@ function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues
     locateNonYamlValue(path) {
       const span = locateNonYamlValue?.([...subchartPath, ...path])
       if (!span) return null
-      const keysFoundInSubchart = span.depth - subchartPath.length
-      return keysFoundInSubchart > 0 ? { ...span, depth: keysFoundInSubchart } : null
+      const keysFoundInSubchart = span.foundKeyCount - subchartPath.length
+      return keysFoundInSubchart > 0 ? { ...span, foundKeyCount: keysFoundInSubchart } : null
     },
   }
 }
@@ -171,17 +180,17 @@ async function convertToOverrides(
   vcluster: VclusterInText,
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
-): Promise<CurrentValues | ImportFailure> {
+): Promise<ImportedOverrides | ImportFailure> {
   const { release } = vcluster
   const chartHints: ImportChartHints = {
     requestedMinor: chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null,
     minorInText: vcluster.chartVersion.supportedMinor,
-    distro: options.distro,
-    tree: knownSettings,
+    requestedLegacyDistro: options.distro,
+    knownSettings,
   }
   // Helm neither converts a values file nor asks which chart it was written for.
   const shouldTakeValuesUnchecked = options.shouldReadLikeHelm && release.isValuesFile
-  if (shouldTakeValuesUnchecked) return extractCurrentOverrides(release, chartHints)
+  if (shouldTakeValuesUnchecked) return reduceReleaseToOverrides(release, chartHints)
 
   const format = detectValuesFormat(release.values, knownSettings)
   const hasNoVclusterSetting = format === 'unrelated'
@@ -192,7 +201,7 @@ async function convertToOverrides(
   const isLegacyFormat = isValidInBothFormats ? isMeantForLegacyChart(vcluster, options) : format === 'legacy'
   return isLegacyFormat
     ? convertLegacyRelease(release, chartHints)
-    : extractCurrentOverrides(release, chartHints)
+    : reduceReleaseToOverrides(release, chartHints)
 }
 
 /**

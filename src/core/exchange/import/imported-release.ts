@@ -11,15 +11,15 @@ import {
   listUnsupportedVersionNotes,
   parseExactChartVersion,
 } from './chart-version-in-text.ts'
-import type { CurrentValues } from './current-values.ts'
+import type { ImportedOverrides } from './current-values.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairFileForHelm } from './helm-damage.ts'
-import { locateValues, createOriginScalarReader } from './locate-values.ts'
-import { listFittingMinors } from './minors.ts'
+import { repairYamlForSaving } from './helm-damage.ts'
+import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
+import { listCompatibleMinors } from './minors.ts'
 import { listDuplicateKeyNotes, listSourceNotes } from './notes.ts'
-import { noteUncertainBackingStore } from './open-store.ts'
+import { listUncertainStoreNotes } from './open-store.ts'
 import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
-import { noteTemplateActions } from './template-notes.ts'
+import { listUnevaluatedTagNotes } from './template-notes.ts'
 import { listUnknownKeyNotes } from './unknown-key-notes.ts'
 import type { SubchartValues } from './subchart-values.ts'
 
@@ -53,7 +53,7 @@ export interface VclusterInText {
 interface ImportContext {
   readonly input: RepairedInput
   readonly vcluster: VclusterInText
-  readonly overrides: CurrentValues
+  readonly overrides: ImportedOverrides
   readonly knownSettings: KnownSettingsTree
   readonly options: ImportOptions
 }
@@ -112,7 +112,7 @@ function buildValuesFileText({ input, vcluster, overrides }: ImportContext): str
  */
 function getOriginalYaml({ valuesText }: FoundRelease, input: RepairedInput): string | null {
   if (valuesText !== input.text) return valuesText
-  return input.helmYamlProblems.length > 0 ? repairFileForHelm(input.textToSave) : input.textToSave
+  return input.helmYamlProblems.length > 0 ? repairYamlForSaving(input.textToSave) : input.textToSave
 }
 
 function buildChartAndNameFields(
@@ -128,7 +128,7 @@ function buildChartAndNameFields(
     declaredChart:
       supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
     targetMinor: overrides.targetMinor,
-    compatibleMinors: listFittingMinors(overrides.values, knownSettings),
+    compatibleMinors: listCompatibleMinors(overrides.values, knownSettings),
     release: nameAndNamespace,
     // This is the version of the chart that the text installs, even if that is a wrapper chart.
     exactChartVersion: parseExactChartVersion(chart.version),
@@ -172,11 +172,11 @@ function buildPositionFields(
   const valuesOrigin = usesLegacyNames ? null : release.valuesOrigin
   return {
     valuesOrigin,
-    locateValue: locateValues(release.valuesOrigin, {
+    locateValue: createImportedValuesLocator(release.valuesOrigin, {
       usesLegacyNames,
       nonYamlLocator: release.locateNonYamlValue,
     }),
-    findSpelling: createOriginScalarReader(valuesOrigin),
+    findSpelling: createSpellingLookup(valuesOrigin),
   }
 }
 
@@ -197,14 +197,14 @@ async function collectNotes(context: ImportContext): Promise<readonly ImportNote
   const { outerRelease, subchart, chartVersion } = vcluster
   const { values, targetMinor } = overrides
   const conversionMinor = overrides.convertedFromDistro === null ? null : targetMinor
-  const templateNotes = outerRelease.isValuesFile ? [] : noteTemplateActions(outerRelease.valuesOrigin)
+  const templateNotes = outerRelease.isValuesFile ? [] : listUnevaluatedTagNotes(outerRelease.valuesOrigin)
   return [
     ...listRepairNotes(input),
     ...listSourceNotes(outerRelease, subchart),
     ...listUnsupportedVersionNotes(chartVersion, conversionMinor),
     ...listDuplicateKeyNotes(outerRelease),
     ...templateNotes,
-    ...noteUncertainBackingStore([...outerRelease.notes, ...templateNotes], values),
+    ...listUncertainStoreNotes([...outerRelease.notes, ...templateNotes], values),
     ...(await listNewerPatchNotes(chartVersion)),
     ...overrides.notes,
     ...listUnknownKeyNotes(values, knownSettings, targetMinor),

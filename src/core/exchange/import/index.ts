@@ -3,30 +3,30 @@
 export { importText } from './import-text.ts'
 export type { LineSpan } from './found-release.ts'
 export { type Installation, findInstallationsInFile } from './installations.ts'
-export { locateValues } from './locate-values.ts'
+export { createImportedValuesLocator } from './locate-values.ts'
 export { readTemplatedValues } from './templates.ts'
-export { findModuleCalls, currentFolderExpression } from './terraform-calls.ts'
+export { findModuleCalls, moduleFolderExpressionPattern } from './terraform-calls.ts'
 export { readSoleTfvarsFile, collectVariablesAndLocals } from './terraform-defaults.ts'
-export { listTerraformDefinitions, collectTerraformDependencies } from './terraform-references.ts'
+export { listTerraformDefinitions, collectDependencyJsonByName } from './terraform-references.ts'
 export { parseKubernetesObjects } from './read-documents.ts'
 export { wrapFileAsPseudoObject, normalizeFilePath } from './references.ts'
-export { readInput } from './read-input.ts'
-export { extendLocatorToFiles, importFilesAsRelease } from './read-files.ts'
+export { importFileText } from './read-input.ts'
+export { locateValuesAlsoInReferencedFiles, importFilesAsRelease } from './read-files.ts'
 export { inputLimits } from '../../text/values/limits.ts'
 export type { PasteProblem } from '../../text/paste/paste-repair.ts'
 export { applySetAssignment, parseSetOption, type SetOptionKind } from './helm-set.ts'
 export { applySetOptions, sortSetOptions } from './set-options.ts'
 export {
-  acceptHeaderVersion,
+  keepHeaderVersionUnlessOutdated,
   describeHeaderVersion,
   dropHeaderVersion,
-  getHeaderVersion,
-  isHeaderBehind,
+  getVersionKnownOnlyFromHeader,
+  canHeaderVersionCauseDowngrade,
 } from './header-version.ts'
-export { findFittingCharts } from './minors.ts'
-export { moveSettings } from './move-settings.ts'
+export { findTargetAndCompatibleMinors } from './minors.ts'
+export { migrateSettingsToTargetMinor } from './move-settings.ts'
 export { legacyKeyRenames } from './legacy/legacy-format.ts'
-export { rewriteFile, type RewrittenFile } from './rewrite.ts'
+export { updateInstallerFile, type UpdatedInstallerFile } from './rewrite.ts'
 export {
   type ImportedRelease,
   type ImportFailure,
@@ -38,6 +38,6 @@ export {
   type LegacyDistro,
   type ValueLocator,
 } from './result.ts'
-export { createJsonFields } from './object-fields.ts'
-export { replaceValues } from './write-values-back.ts'
-export type { ReplacedValues } from './write-values-back.ts'
+export { createJsonFieldReader } from './object-fields.ts'
+export { writeValuesBackOrExtract } from './write-values-back.ts'
+export type { TextWithNewValues } from './write-values-back.ts'

@@ -3,8 +3,8 @@ import { inputLimits } from '../../text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './read-documents.ts'
 import { applyDefaultChartVersion } from './release-defaults.ts'
-import { applyArchiveVersion, isVclusterChart } from './releases.ts'
-import { findCommandReleases } from './script.ts'
+import { splitChartArchiveName, isVclusterChart } from './releases.ts'
+import { findReleasesThatScriptInstalls } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
 import { findReleasesInDocument } from './generic-release.ts'
@@ -29,7 +29,7 @@ export function findInstallationsInFile(text: string, options: FileOptions): rea
   if (text.length > inputLimits.textCharacters) return []
   const vclusterReleases = findReleasesOfAnyChart(text, options).filter(isVclusterRelease)
   // Without an explicit version, it may come from a default, or from a name such as `vcluster-0.36.1.tgz`.
-  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(applyArchiveVersion)
+  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(splitChartArchiveName)
   return versionedReleases.filter(hasUnmergedInputs)
 }
 
@@ -37,7 +37,7 @@ function findReleasesOfAnyChart(text: string, options: FileOptions): readonly Fo
   if (terraformFilePattern.test(options.path)) return findTerraformReleases(text, options)
   if (helmfileReleasesKeyPattern.test(text)) return findHelmfileReleases(text)
   const isYaml = yamlFilePattern.test(options.path)
-  return unrollLoops(text).flatMap((script) => findCommandReleases(script, isYaml))
+  return unrollLoops(text).flatMap((script) => findReleasesThatScriptInstalls(script, isYaml))
 }
 
 function findTerraformReleases(text: string, options: TerraformOptions): readonly FoundRelease[] {

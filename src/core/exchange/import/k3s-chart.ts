@@ -39,7 +39,7 @@ const readNamespace = (object: JsonObject): string | null =>
  * k3s-io/helm-controller, pkg/controllers/chart; harvester/harvester,
  * pkg/apis/harvesterhci.io/v1beta1/addon.go.
  */
-export const k3sHelmChartReader: ReleaseReader = (objectInDocument, allObjects) => {
+export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) => {
   const { object } = objectInDocument
   const isAddon = isHarvesterAddon(object)
   if (!isAddon && !isHelmChart(object)) return null
@@ -64,7 +64,7 @@ export const k3sHelmChartReader: ReleaseReader = (objectInDocument, allObjects) 
 }
 
 /** Reads a HelmChartConfig whose HelmChart is not in the text. Otherwise it is read with that HelmChart. */
-export const k3sHelmChartConfigReader: ReleaseReader = (objectInDocument, allObjects) => {
+export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjects) => {
   const { object: helmChartConfig } = objectInDocument
   if (!isHelmChartConfig(helmChartConfig)) return null
   const hasHelmChart = allObjects.some(

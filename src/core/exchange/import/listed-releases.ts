@@ -3,9 +3,9 @@ import { isObject, type JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import {
-  describeHelmRecord,
-  parseHelmRecord,
-  noteHelmStatus,
+  readStoredChartAndName,
+  parseHelmFactsFromJson,
+  listHelmStatusNotes,
   explainMissingHelmValues,
 } from './helm-facts.ts'
 import { createMissingValuesNote } from './result.ts'
@@ -20,10 +20,10 @@ const layersWithoutValues: ValueLayers = { mainValuesSource: { decodedValues: {}
  * Reads an item of `helm list`, such as `{ name: a, revision: "3", chart: vcluster-0.35.1, … }`. It has no
  * values, so a note asks for them.
  */
-export const helmListReader: ReleaseReader = (objectInDocument) => {
+export const readHelmListItem: ReleaseReader = (objectInDocument) => {
   if (!isHelmListItem(objectInDocument.object)) return null
   // The facts have the chart's name and its version in separate fields.
-  const facts = parseHelmRecord(objectInDocument.object)
+  const facts = parseHelmFactsFromJson(objectInDocument.object)
   if (!facts?.name || facts.version === undefined || !facts.chart?.startsWith('vcluster')) return null
 
   const missingValuesNote = createMissingValuesNote(explainMissingHelmValues(facts))
@@ -34,7 +34,7 @@ export const helmListReader: ReleaseReader = (objectInDocument) => {
     chart: { name: facts.chart, version: facts.version, versionSource: t`the chart of the release` },
     release: toNameAndNamespace(facts.name, facts.namespace ?? null),
     installer: { tool: 'helm' },
-    notes: [missingValuesNote, ...noteHelmStatus(facts)],
+    notes: [missingValuesNote, ...listHelmStatusNotes(facts)],
   })
 }
 
@@ -47,18 +47,18 @@ function isHelmListItem(object: JsonObject): boolean {
 }
 
 /** Reads the output of `helm status` or `helm install`, which has the values in the field `config`. */
-export const helmStatusReader: ReleaseReader = (objectInDocument) => {
+export const readHelmStatusOutput: ReleaseReader = (objectInDocument) => {
   const output = objectInDocument.object
   const valuesPath = ['config']
   const hasStatus = readNonEmptyText(output, ['info', 'status']) !== null
   if (!hasStatus || !isObject(getAtPath(output, valuesPath))) return null
 
-  const facts = parseHelmRecord(output) ?? {}
+  const facts = parseHelmFactsFromJson(output) ?? {}
   return buildRelease(objectInDocument, {
-    ...describeHelmRecord(output),
+    ...readStoredChartAndName(output),
     layers: { mainValuesSource: { path: valuesPath } },
     kind: 'helm-output',
     title: t`Helm release ${readNonEmptyText(output, ['name']) ?? ''}`,
-    notes: noteHelmStatus(facts),
+    notes: listHelmStatusNotes(facts),
   })
 }

@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import { type Locator, createYamlLocator } from '../../text/values/locate.ts'
-import { type WrittenScalar, createWrittenScalarFinder } from '../../text/values/written.ts'
+import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../text/values/written.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import { legacyKeyRenames } from './legacy/legacy-format.ts'
 
@@ -20,7 +20,7 @@ interface LocatorOptions {
  * use.
  * @param embeddedYaml the YAML that contains the values, with its position in the pasted text
  */
-export function locateValues(
+export function createImportedValuesLocator(
   embeddedYaml: TextOrigin | null,
   { usesLegacyNames, nonYamlLocator }: LocatorOptions,
 ): Locator {
@@ -31,7 +31,7 @@ export function locateValues(
     const nonYamlSpan = nonYamlLocator?.(path)
     if (!nonYamlSpan) return yamlSpan
     // The YAML only wins if it has more keys of the path.
-    return yamlSpan && yamlSpan.depth > nonYamlSpan.depth ? yamlSpan : nonYamlSpan
+    return yamlSpan && yamlSpan.foundKeyCount > nonYamlSpan.foundKeyCount ? yamlSpan : nonYamlSpan
   }
   return usesLegacyNames ? createLegacyLocator(locateInText) : locateInText
 }
@@ -44,14 +44,14 @@ function createEmbeddedYamlLocator({ text, valuesPath, lineOffset, columnOffset 
   return (path) => {
     const span = locateInYaml([...valuesPath, ...path])
     if (!span) return null
-    const keysFoundInValues = span.depth - valuesPath.length
+    const keysFoundInValues = span.foundKeyCount - valuesPath.length
     if (keysFoundInValues <= 0) return null
     return {
       startLine: span.startLine + lineOffset,
       startColumn: span.startColumn + columnOffset,
       endLine: span.endLine + lineOffset,
       endColumn: span.endColumn + columnOffset,
-      depth: keysFoundInValues,
+      foundKeyCount: keysFoundInValues,
     }
   }
 }
@@ -63,8 +63,8 @@ function createLegacyLocator(locateInText: Locator): Locator {
     const span = locateInText(legacyPath)
     if (!span) return null
     // The keys of the two paths do not correspond one by one, so either all keys count as found, or none.
-    const isWholePathFound = span.depth === legacyPath.length
-    return { ...span, depth: isWholePathFound ? currentPath.length : 0 }
+    const isWholePathFound = span.foundKeyCount === legacyPath.length
+    return { ...span, foundKeyCount: isWholePathFound ? currentPath.length : 0 }
   }
 }
 
@@ -84,8 +84,8 @@ function toLegacyPath(currentPath: Path): Path {
  * Returns a function that looks up how an unquoted value is spelled in the text, such as `1.10` for the
  * number 1.1.
  */
-export function createOriginScalarReader(embeddedYaml: TextOrigin | null): WrittenScalar {
+export function createSpellingLookup(embeddedYaml: TextOrigin | null): ScalarSpellingFinder {
   if (!embeddedYaml) return () => null
-  const findSpelling = createWrittenScalarFinder(embeddedYaml.text)
+  const findSpelling = createScalarSpellingFinder(embeddedYaml.text)
   return (path, value) => findSpelling([...embeddedYaml.valuesPath, ...path], value)
 }

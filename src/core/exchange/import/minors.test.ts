@@ -5,16 +5,16 @@ import { expect, test } from 'vitest'
 import { loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
-import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
-import { coalesceValues } from '../../text/values/coalesce.ts'
+import type { RecordedHelmCase } from '../../chart/corpus/compare-case.ts'
+import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { parseChartMinor, listFittingMinors } from './minors.ts'
+import { parseChartMinor, listCompatibleMinors } from './minors.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 const folder = join(import.meta.dirname, '../../chart/corpus/cases')
 
-const casesOf = (minor: string): CorpusCase[] =>
+const casesOf = (minor: string): RecordedHelmCase[] =>
   readdirSync(folder)
     .filter((file) => file.startsWith(`${minor}.`))
     .flatMap((file) =>
@@ -23,7 +23,7 @@ const casesOf = (minor: string): CorpusCase[] =>
         .split('\n'),
     )
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as CorpusCase)
+    .map((line) => JSON.parse(line) as RecordedHelmCase)
 
 // In 0.20, `external` allows any key, which later charts restricted; the lifetimes have the later form.
 const looser = (text: string): boolean => text.includes('external:')
@@ -36,12 +36,15 @@ test.each(endsOf(chartMinorsNewestFirst))(
     for (const { id, values: text } of casesOf(minor)) {
       const read = readValues(text)
       if (!read.ok || (minor === '0.20' && looser(text))) continue
-      const rejections = validateValues(catalog, coalesceValues(catalog.defaults, read.values))
+      const rejections = validateValues(catalog, computeEffectiveValues(catalog.defaults, read.values))
       const isKnown = !rejections.some(({ message }) => /no setting|exists only in/.test(message))
       const isRejected = catalog.rejected.some(
         (key) => getAtPath(read.values, key.split('.').slice(0, -1)) !== undefined,
       )
-      expect([id, listFittingMinors(read.values, tree).includes(minor)]).toEqual([id, isKnown && !isRejected])
+      expect([id, listCompatibleMinors(read.values, tree).includes(minor)]).toEqual([
+        id,
+        isKnown && !isRejected,
+      ])
     }
   },
 )

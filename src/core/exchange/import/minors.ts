@@ -3,7 +3,7 @@ import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catal
 import { memoizePerObject } from '../../text/once-for.ts'
 import { findChildForSegment } from '../../text/values/pattern-tree.ts'
 import { walkSettingKeys } from '../../text/values/walk-keys.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ImportedRelease } from './result.ts'
@@ -41,9 +41,12 @@ const listMinorsWithoutSetting = memoizePerObject((setting: KnownSettingsTree) =
 )
 
 /** Lists the minor versions that accept every key of the values, newest first and release candidates last. */
-export function listFittingMinors(values: JsonObject, knownSettings: KnownSettingsTree): readonly string[] {
+export function listCompatibleMinors(
+  values: JsonObject,
+  knownSettings: KnownSettingsTree,
+): readonly string[] {
   let minors = chartMinorsNewestStableFirst.filter((minor) => countRejectedSettings(values, minor) === 0)
-  for (const { node: setting } of walkSettingKeys(values, knownSettings)) {
+  for (const { knownSetting: setting } of walkSettingKeys(values, knownSettings)) {
     // A key that is unknown to all versions, such as a typo, leaves none.
     if (!setting) return []
     const lackingMinors = listMinorsWithoutSetting(setting)
@@ -56,7 +59,7 @@ export function listFittingMinors(values: JsonObject, knownSettings: KnownSettin
  * Returns the minor version that lacks or rejects the fewest keys of the values; in a tie, the newest stable
  * one. Keys that no version has are ignored.
  */
-export function findNewestFittingMinor(values: JsonObject, knownSettings: KnownSettingsTree): string {
+export function findBestMatchingMinor(values: JsonObject, knownSettings: KnownSettingsTree): string {
   let bestMinor = ''
   let fewestKeys = Infinity
   for (const [minor, keyCount] of countUnacceptedKeysByMinor(values, knownSettings)) {
@@ -77,7 +80,7 @@ function countUnacceptedKeysByMinor(
   for (const minor of chartMinorsNewestStableFirst) {
     keyCountsByMinor.set(minor, countRejectedSettings(values, minor))
   }
-  for (const { node: setting } of walkSettingKeys(values, knownSettings)) {
+  for (const { knownSetting: setting } of walkSettingKeys(values, knownSettings)) {
     if (!setting) continue
     for (const minor of listMinorsWithoutSetting(setting)) {
       keyCountsByMinor.set(minor, (keyCountsByMinor.get(minor) ?? 0) + 1)
@@ -90,13 +93,13 @@ function countUnacceptedKeysByMinor(
  * Computes the two fields of an imported release that must be updated when its values change, as after
  * merging several files.
  */
-export async function findFittingCharts(
+export async function findTargetAndCompatibleMinors(
   values: JsonObject,
 ): Promise<Pick<ImportedRelease, 'targetMinor' | 'compatibleMinors'>> {
   const knownSettings = await loadKnownSettingsTree()
   return {
-    targetMinor: findNewestFittingMinor(values, knownSettings),
-    compatibleMinors: listFittingMinors(values, knownSettings),
+    targetMinor: findBestMatchingMinor(values, knownSettings),
+    compatibleMinors: listCompatibleMinors(values, knownSettings),
   }
 }
 
@@ -117,12 +120,12 @@ export function existsInMinor(setting: KnownSettingsTree | null | undefined, min
 
 /** Both ends are included. A `lastMinor` of null means that the range has no end. */
 function isMinorInRange(minor: string, firstMinor: string, lastMinor: string | null): boolean {
-  if (!isAtLeast(minor, firstMinor)) return false
-  return lastMinor === null || isAtLeast(lastMinor, minor)
+  if (!isMinorAtLeast(minor, firstMinor)) return false
+  return lastMinor === null || isMinorAtLeast(lastMinor, minor)
 }
 
 /** Returns the node of the setting or section at a path, or undefined if no chart version has it. */
-export function findSettingLifetimes(
+export function findKnownSettingNode(
   knownSettings: KnownSettingsTree,
   path: Path,
 ): KnownSettingsTree | undefined {

@@ -16,9 +16,9 @@ import {
   unsetAtPath,
 } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { convertLegacySettings } from './legacy/convert-legacy.ts'
-import { isLegacyKey } from './legacy/legacy-format.ts'
-import { listFittingMinors, existsInMinor } from './minors.ts'
+import { convertLegacyExcerpt } from './legacy/convert-legacy.ts'
+import { isLegacySettingPath } from './legacy/legacy-format.ts'
+import { listCompatibleMinors, existsInMinor } from './minors.ts'
 import { listUnknownKeyNotes } from './unknown-key-notes.ts'
 import type { ImportedRelease, ImportNote } from './result.ts'
 
@@ -38,7 +38,7 @@ interface TargetChart {
  * Migrates the values and their text, with a note for each moved or dropped setting. Typos and settings of
  * later charts stay, with their notes.
  */
-export async function moveSettings(release: ImportedRelease): Promise<ImportedRelease> {
+export async function migrateSettingsToTargetMinor(release: ImportedRelease): Promise<ImportedRelease> {
   const { targetMinor } = release
   const [catalog, knownSettings] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
   if (!catalog) return release
@@ -49,7 +49,7 @@ export async function moveSettings(release: ImportedRelease): Promise<ImportedRe
   const { values, notes: unknownKeyMoveNotes } = moveUnknownKeys(migration.values, { catalog, knownSettings })
   const changeNotes = [
     ...migration.moves.map(createMoveNote),
-    ...migration.dropped.map((path) => createDropNote(path, targetMinor)),
+    ...migration.droppedPaths.map((path) => createDropNote(path, targetMinor)),
     ...unknownKeyMoveNotes,
   ]
   if (changeNotes.length === 0) return release
@@ -60,7 +60,7 @@ export async function moveSettings(release: ImportedRelease): Promise<ImportedRe
     ...release,
     values,
     valuesFileText: updateValuesFileText(release.valuesFileText, values),
-    compatibleMinors: listFittingMinors(values, knownSettings),
+    compatibleMinors: listCompatibleMinors(values, knownSettings),
     notes: [...stillValidNotes, ...changeNotes, ...listUnknownKeyNotes(values, knownSettings, targetMinor)],
   }
 }
@@ -79,7 +79,7 @@ function moveUnknownKeys(originalValues: JsonObject, chart: TargetChart): Values
 
 /** Lists the paths that the chart does not have. Paths below them are not listed. */
 function findUnknownPaths(values: JsonObject, { catalog, knownSettings }: TargetChart): readonly Path[] {
-  const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, catalog.minor)
+  const isKnown = ({ knownSetting }: SettingKey): boolean => existsInMinor(knownSetting, catalog.minor)
   const shouldDescend = isKnown
   const visitedKeys = [...walkSettingKeys(values, knownSettings, shouldDescend)]
   return visitedKeys.filter((key) => !isKnown(key)).map(({ path }) => path)
@@ -100,9 +100,9 @@ function moveUnknownKey(values: JsonObject, path: Path, chart: TargetChart): Val
  * it already has another value.
  */
 function moveLegacyKey(values: JsonObject, path: Path, chart: TargetChart): ValuesWithNotes | null {
-  if (!isLegacyKey(path)) return null
+  if (!isLegacySettingPath(path)) return null
   const valuesWithOnlyThisKey = setAtPath({}, path, getAtPath(values, path) ?? null)
-  const conversion = convertLegacySettings(valuesWithOnlyThisKey, chart.catalog, chart.knownSettings)
+  const conversion = convertLegacyExcerpt(valuesWithOnlyThisKey, chart.catalog, chart.knownSettings)
   if (!conversion || findUnknownPaths(conversion.values, chart).length > 0) return null
 
   const remainingValues = unsetAtPath(values, path)
@@ -125,10 +125,10 @@ function updateValuesFileText(text: string | null, values: JsonObject): string |
 }
 
 function createMoveNote(move: SettingMove): ImportNote {
-  return { kind: 'converted', path: move.from, message: describeMove(move) }
+  return { kind: 'converted', path: move.oldPath, message: describeMove(move) }
 }
 
-function describeMove({ from: oldPath, to: newPaths }: SettingMove): string {
+function describeMove({ oldPath, newPaths }: SettingMove): string {
   if (newPaths.length === 0)
     return t`The setting no longer exists. It was off or is not needed, so it was removed.`
   if (isSameJson(newPaths, [oldPath])) return t`The setting has a new format.`

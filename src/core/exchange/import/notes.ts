@@ -64,7 +64,7 @@ function createUnusedDocumentsNote(documentNames: readonly string[]): ImportNote
 
 function createWrapperChartNote(subchart: SubchartValues): ImportNote {
   const { path } = subchart
-  const otherChartNames = subchart.others
+  const otherChartNames = subchart.siblingKeys
   const message = t`These values are for a chart that has vCluster as a dependency; only those under "${path.join('.')}" are used.`
   if (otherChartNames.length === 0) return createCautionNote(message, path)
   const shownNames = otherChartNames.slice(0, maxNamesInNote).join(', ').slice(0, maxNameListLength)
@@ -111,6 +111,6 @@ export function findDuplicateKeys(text: string): readonly DuplicateKey[] {
   const repeatedKeys = findRepeatedKeys(root).slice(0, maxDuplicateKeys)
   return repeatedKeys.map(({ path, laterKeyNode }) => ({
     path,
-    line: positions.span(laterKeyNode.start, laterKeyNode.end).startLine,
+    line: positions.toSpan(laterKeyNode.start, laterKeyNode.end).startLine,
   }))
 }

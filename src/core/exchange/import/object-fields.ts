@@ -9,32 +9,32 @@ import { readVersionText } from './found-release.ts'
  * A string, number or boolean as text. It is an object, so that a field from a repository can add the line
  * that sets it.
  */
-export interface FieldText {
+export interface ScalarField {
   readonly value: string
 }
 
 /** Read access to the fields of an object, such as a HelmRelease. */
-export interface ObjectFields<Field extends FieldText = FieldText> {
+export interface ObjectFieldReader<Field extends ScalarField = ScalarField> {
   /** Returns null if the field is missing, empty, a map or a list. */
-  readonly text: (...path: readonly string[]) => Field | null
-  readonly has: (...path: readonly string[]) => boolean
+  readonly findScalarField: (...path: readonly string[]) => Field | null
+  readonly hasField: (...path: readonly string[]) => boolean
   /** Returns a reader for each item of the list at a path. */
-  readonly items: (...path: readonly string[]) => readonly ObjectFields<Field>[]
+  readonly listItemReaders: (...path: readonly string[]) => readonly ObjectFieldReader<Field>[]
 }
 
 /** Matches keys such as `name`, `releaseName` and `targetNamespace`. */
 const nameKeyPattern = /name(?:space)?$/i
 
 /** Creates the reader for plain JSON, whose fields have no lines. */
-export function createJsonFields(root: Json): ObjectFields {
+export function createJsonFieldReader(root: Json): ObjectFieldReader {
   return {
-    text: (...path) => readScalarField(root, path),
-    has: (...path) => (getAtPath(root, path) ?? null) !== null,
-    items: (...path) => read.list(root, path).map(createJsonFields),
+    findScalarField: (...path) => readScalarField(root, path),
+    hasField: (...path) => (getAtPath(root, path) ?? null) !== null,
+    listItemReaders: (...path) => read.list(root, path).map(createJsonFieldReader),
   }
 }
 
-function readScalarField(root: Json, path: readonly string[]): FieldText | null {
+function readScalarField(root: Json, path: readonly string[]): ScalarField | null {
   const value = getAtPath(root, path) ?? null
   if (typeof value === 'object' || value === '') return null
   const key = path.at(-1) ?? ''

@@ -1,23 +1,23 @@
 import type { JsonObject } from '../../text/json.ts'
-import { argoCdReader } from './argo.ts'
-import { fluxReader } from './flux.ts'
+import { readArgoCdRelease } from './argo.ts'
+import { readFluxHelmRelease } from './flux.ts'
 import type { FoundRelease } from './found-release.ts'
-import { k3sHelmChartReader, k3sHelmChartConfigReader } from './k3s-chart.ts'
-import { platformResourceReader } from './platform.ts'
+import { readK3sHelmChart, readK3sHelmChartConfig } from './k3s-chart.ts'
+import { readPlatformOrClusterApiResource } from './platform.ts'
 import type { ObjectInDocument } from './read-documents.ts'
 import type { ImportFailure } from './result.ts'
-import { configSecretReader, helmReleaseSecretReader } from './stored-release.ts'
+import { readConfigSecret, readHelmReleaseSecret } from './stored-release.ts'
 import type { ReleaseReader } from './value-layers.ts'
 
 /** One reader for each tool. Each checks apiVersion and kind, so their order does not matter. */
 const readers: readonly ReleaseReader[] = [
-  fluxReader,
-  argoCdReader,
-  configSecretReader,
-  helmReleaseSecretReader,
-  k3sHelmChartReader,
-  k3sHelmChartConfigReader,
-  platformResourceReader,
+  readFluxHelmRelease,
+  readArgoCdRelease,
+  readConfigSecret,
+  readHelmReleaseSecret,
+  readK3sHelmChart,
+  readK3sHelmChartConfig,
+  readPlatformOrClusterApiResource,
 ]
 
 /**

@@ -9,7 +9,7 @@ const backingStores = ['etcd.embedded', 'etcd.deploy', 'database.external', 'dat
  * Warns that the backing store may be set in values that the text only refers to. Most other results depend
  * on the store.
  */
-export function noteUncertainBackingStore(
+export function listUncertainStoreNotes(
   notes: readonly ImportNote[],
   values: JsonObject,
 ): readonly ImportNote[] {

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
 import { readTemplatedValues } from './templates.ts'
-import { findWrittenFiles } from './written-files.ts'
+import { findInlineFiles } from './written-files.ts'
 
 // Explains to the user why a text has no values when it is not YAML at all, but a script, a Dockerfile, prose
 // or the like.
@@ -136,12 +136,12 @@ export function explainUnreadableGuide(text: string, yamlFailure: ImportFailure)
 /** Returns the first YAML error in a code block or here-document that looks like vCluster values. */
 function findErrorInValuesBlocks(text: string): ImportFailure | null {
   // The strings of `echo` are left out, because their lines do not correspond to those of the text.
-  const blocks = findWrittenFiles(text).filter((content) => !content.isEchoed)
+  const blocks = findInlineFiles(text).filter((content) => !content.isQuotedString)
   for (const block of blocks) {
     if (!vclusterSectionPattern.test(block.text)) continue
     const parsedBlock = readTemplatedValues(block.text)
     if (parsedBlock.ok) continue
-    const errorLine = block.line + parsedBlock.line
+    const errorLine = block.firstLineIndex + parsedBlock.line
     const errorColumn = block.indent + parsedBlock.column
     return createImportFailure('unreadable', getYamlErrorReason(parsedBlock), errorLine, errorColumn)
   }

@@ -6,7 +6,7 @@ import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { readNonEmptyText } from './found-release.ts'
 import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from './result.ts'
-import { noteTemplateActions } from './template-notes.ts'
+import { listUnevaluatedTagNotes } from './template-notes.ts'
 import { readTemplatedValues } from './templates.ts'
 
 // Reads a VirtualClusterTemplate of vCluster Platform: selects one of its versions, and fills the parameters
@@ -63,7 +63,7 @@ export function readReferencedTemplate(
     return { ...createUnknownContent(message), helmRelease, usedObjects: [template] }
   }
   // The text of the values can contain conditions and loops in the syntax of Go templates.
-  const notes = noteTemplateActions({ text: parsed.text, valuesPath: [] })
+  const notes = listUnevaluatedTagNotes({ text: parsed.text, valuesPath: [] })
   return { values: parsed.values, helmRelease, notes, usedObjects: [template] }
 }
 

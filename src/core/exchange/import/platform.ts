@@ -72,7 +72,7 @@ const projectNamespacePattern = /^(?:loft-)?p-(?<project>.+)$/
  * Returns null for other objects. Sources: loft-sh/api, apis/storage/v1, virtualcluster_types.go;
  * loft-sh/cluster-api-provider-vcluster, api and controllers/vcluster_controller.go.
  */
-export function platformResourceReader(
+export function readPlatformOrClusterApiResource(
   objectInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {

@@ -4,7 +4,7 @@ import { type SourceDocument, splitDocuments } from '../../text/values/documents
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { readNonEmptyText } from './found-release.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
-import { quoteTemplates } from './templates.ts'
+import { convertTemplateToYaml } from './templates.ts'
 
 // Parses the documents of a YAML text and finds the Kubernetes objects in them, including those nested in
 // other objects.
@@ -82,7 +82,7 @@ export const parseKubernetesObjects = (text: string): readonly JsonObject[] =>
 function parseWithTemplatesQuoted(text: string) {
   const result = parseYaml(text)
   if (result.ok) return { text, result }
-  const quotedText = quoteTemplates(text)
+  const quotedText = convertTemplateToYaml(text)
   return { text: quotedText, result: parseYaml(quotedText) }
 }
 

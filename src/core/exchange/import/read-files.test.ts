@@ -35,9 +35,13 @@ test('merged files say which release they install, with what, and where each val
     release: { name: 'team', namespace: 'tenants' },
     installer: { tool: 'flux', name: 'blue', namespace: 'flux-system' },
   })
-  expect(locateValue(['telemetry', 'enabled'])).toMatchObject({ file: 'more.yaml', startLine: 2, depth: 2 })
+  expect(locateValue(['telemetry', 'enabled'])).toMatchObject({
+    file: 'more.yaml',
+    startLine: 2,
+    foundKeyCount: 2,
+  })
   const replicas = ['controlPlane', 'statefulSet', 'highAvailability', 'replicas']
-  expect(locateValue(replicas)).toMatchObject({ file: 'release.yaml', startLine: 13, depth: 4 })
+  expect(locateValue(replicas)).toMatchObject({ file: 'release.yaml', startLine: 13, foundKeyCount: 4 })
 })
 
 test('an unreadable file is named', async () => {

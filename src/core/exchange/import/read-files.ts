@@ -1,10 +1,10 @@
 import { isObject, type Path } from '../../text/json.ts'
-import { mergeValuesFiles } from '../../text/values/coalesce.ts'
+import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { isSameJson, getAtPath } from '../../text/values/tree.ts'
-import { acceptHeaderVersion } from './header-version.ts'
-import { findFittingCharts } from './minors.ts'
-import { readInput } from './read-input.ts'
+import { keepHeaderVersionUnlessOutdated } from './header-version.ts'
+import { findTargetAndCompatibleMinors } from './minors.ts'
+import { importFileText } from './read-input.ts'
 import type {
   ImportedRelease,
   ImportOptions,
@@ -38,7 +38,7 @@ export async function importFilesAsRelease(
 ): Promise<ImportResult> {
   const importedFiles: ImportedFile[] = []
   for (const { name, text, encoding, dependencyVersion } of files) {
-    const result = await readInput(text, { ...options, encoding, dependencyVersion, path: name })
+    const result = await importFileText(text, { ...options, encoding, dependencyVersion, path: name })
     if (!result.ok) return { ...result, file: name }
     importedFiles.push({ name, content: result })
   }
@@ -51,7 +51,7 @@ export async function importFilesAsRelease(
  */
 async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelease> {
   const contents = files.map(({ content }) => content)
-  const values = mergeValuesFiles(contents.map((content) => content.values))
+  const values = mergeValuesInOrder(contents.map((content) => content.values))
   const hasUnknownInputs = contents.some((content) => content.hasUnknownInputs)
   const lastConvertedContent = contents.findLast(({ convertedFromDistro }) => convertedFromDistro !== null)
   const mergedRelease: ImportedRelease = {
@@ -67,7 +67,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     definition: findLastInstallerDefinition(files),
     wrapperKey: contents.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
     ...selectChartVersion(contents),
-    ...(await findFittingCharts(values)),
+    ...(await findTargetAndCompatibleMinors(values)),
     convertedFromDistro: lastConvertedContent?.convertedFromDistro ?? null,
     // The next four fields describe a single original text, which merged files do not have.
     valuesFileText: null,
@@ -80,7 +80,9 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     hasValuesFromSecret: contents.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
   // A version from a header comment may be too old for the settings of the other files.
-  return mergedRelease.declaredChart?.isFromHeader ? acceptHeaderVersion(mergedRelease) : mergedRelease
+  return mergedRelease.declaredChart?.isFromHeader
+    ? keepHeaderVersionUnlessOutdated(mergedRelease)
+    : mergedRelease
 }
 
 function addFileName<Item>(items: readonly Item[], fileName: string): readonly (Item & { file: string })[] {
@@ -142,13 +144,13 @@ function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDef
  * Returns a copy of the release whose `locateValue` also searches the files from which the release takes
  * values, such as the values files of an Argo CD Application.
  */
-export async function extendLocatorToFiles(
+export async function locateValuesAlsoInReferencedFiles(
   release: ImportedRelease,
   referencedFiles: readonly InputFile[],
 ): Promise<ImportedRelease> {
   const importedFiles: ImportedFile[] = []
   for (const { name, text } of referencedFiles) {
-    const result = await readInput(text, { shouldReadLikeHelm: true })
+    const result = await importFileText(text, { shouldReadLikeHelm: true })
     if (result.ok) importedFiles.push({ name, content: result })
   }
   if (importedFiles.length === 0) return release
@@ -157,8 +159,8 @@ export async function extendLocatorToFiles(
     const locationInRelease = release.locateValue(path)
     const candidateFiles = importedFiles.filter(({ content }) => !hasConflictingValue(content, release, path))
     const locationInFiles = locateInFiles(candidateFiles, path)
-    const keysFoundInRelease = locationInRelease?.depth ?? 0
-    const hasFileMoreKeys = locationInFiles !== null && locationInFiles.depth > keysFoundInRelease
+    const keysFoundInRelease = locationInRelease?.foundKeyCount ?? 0
+    const hasFileMoreKeys = locationInFiles !== null && locationInFiles.foundKeyCount > keysFoundInRelease
     return hasFileMoreKeys ? locationInFiles : locationInRelease
   }
   return { ...release, locateValue }
@@ -181,8 +183,8 @@ function locateInFiles(files: readonly ImportedFile[], path: Path): ReturnType<V
   let bestLocation: ReturnType<ValueLocator> = null
   for (const { name, content } of files) {
     const location = content.locateValue(path)
-    const mostKeysFound: number = bestLocation?.depth ?? 0
-    if (location && location.depth >= mostKeysFound) bestLocation = { ...location, file: name }
+    const mostKeysFound: number = bestLocation?.foundKeyCount ?? 0
+    if (location && location.foundKeyCount >= mostKeysFound) bestLocation = { ...location, file: name }
   }
   return bestLocation
 }

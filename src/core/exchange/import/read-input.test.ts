@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest'
 import { getAtPath } from '../../text/values/tree.ts'
-import { moveSettings } from './move-settings.ts'
-import { readInput } from './read-input.ts'
+import { migrateSettingsToTargetMinor } from './move-settings.ts'
+import { importFileText } from './read-input.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
 
 async function read(text: string, options?: ImportOptions): Promise<ImportedRelease> {
-  const result = await readInput(text, options)
+  const result = await importFileText(text, options)
   if (!result.ok) throw new Error(result.message)
   return result
 }
@@ -35,7 +35,7 @@ it('chooses no chart whose templates reject a setting', async () => {
 })
 
 it('rejects a values file with a document that is a list', async () =>
-  expect(await readInput('sync: {}\n---\n- a\n', { shouldReadLikeHelm: true })).toMatchObject({
+  expect(await importFileText('sync: {}\n---\n- a\n', { shouldReadLikeHelm: true })).toMatchObject({
     reason: 'unreadable',
   }))
 
@@ -73,14 +73,16 @@ describe('values before 0.20', () => {
   const present = '# mine\ncontrolPlane: {coredns: {embedded: true}}\n'
 
   it('move out of a current file, and add nothing', async () =>
-    expect((await moveSettings(await read(`${present}fallbackHostDns: true\n`))).valuesFileText).toBe(
-      `${present}networking:\n  advanced:\n    fallbackHostCluster: true\n`,
-    ))
+    expect(
+      (await migrateSettingsToTargetMinor(await read(`${present}fallbackHostDns: true\n`))).valuesFileText,
+    ).toBe(`${present}networking:\n  advanced:\n    fallbackHostCluster: true\n`))
 
   test.each([
     'fallbackHostDns: true\nnetworking: {advanced: {fallbackHostCluster: false}}\n',
     'storage: {size: 8Gi, unheardOf: 1}\n',
   ])('stay in a current file if something would be lost: %j', async (old) =>
-    expect((await moveSettings(await read(present + old))).valuesFileText).toBe(present + old),
+    expect((await migrateSettingsToTargetMinor(await read(present + old))).valuesFileText).toBe(
+      present + old,
+    ),
   )
 })

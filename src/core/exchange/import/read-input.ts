@@ -4,7 +4,7 @@ import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { readFileHeader } from '../../text/values/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'
-import { acceptHeaderVersion } from './header-version.ts'
+import { keepHeaderVersionUnlessOutdated } from './header-version.ts'
 import { importText } from './import-text.ts'
 import {
   createImportFailure,
@@ -23,7 +23,7 @@ interface FileImportOptions extends ImportOptions {
 }
 
 /** Imports a file in any supported format. An empty text counts as a values file without settings. */
-export async function readInput(
+export async function importFileText(
   text: string,
   { encoding = 'utf-8', ...options }: FileImportOptions = {},
 ): Promise<ImportResult> {
@@ -57,7 +57,7 @@ function applyFileHeader(
   const namedRelease = { ...importedRelease, release: { name, namespace } }
   if (requestedMinor !== undefined) return namedRelease
   // This call fills in `versionSource` if it keeps the version.
-  return acceptHeaderVersion({
+  return keepHeaderVersionUnlessOutdated({
     ...namedRelease,
     exactChartVersion: version,
     declaredChart: { minor: headerMinor, versionSource: '' },

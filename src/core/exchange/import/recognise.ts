@@ -3,20 +3,20 @@ import { splitDocuments } from '../../text/values/documents.ts'
 import { memoizeRecent } from '../../text/keep-last.ts'
 import { explainCutExcerpt } from './excerpt.ts'
 import { explainUnreadableGuide, explainOtherLanguage } from './other-language.ts'
-import { base64ConfigReader } from './readers/base64-config.ts'
-import { emptyTextReader, noValuesReader } from './readers/empty.ts'
-import { installerReader, valuesLookalikeReader } from './readers/installers.ts'
+import { readBase64ConfigText } from './readers/base64-config.ts'
+import { acceptOrRejectEmptyText, readNullOrOnlyComments } from './readers/empty.ts'
+import { readInstallInstructions, readInstructionsResemblingValues } from './readers/installers.ts'
 import { looksLikeYaml, parseYamlReleases } from './readers/parsed-yaml.ts'
 import type { ImportReader, ReaderInput, ReaderResult } from './readers/reader.ts'
-import { terraformReader } from './readers/terraform-file.ts'
+import { readTerraformFileRelease } from './readers/terraform-file.ts'
 import {
-  documentLimitReader,
-  kubernetesObjectsReader,
-  unknownValuesReader,
-  valuesFileReader,
+  rejectTooManyDocuments,
+  readKubernetesObjectRelease,
+  readFileWithoutKnownSettings,
+  readPlainValuesRelease,
 } from './readers/yaml-documents.ts'
 import type { ImportFailure, ImportOptions } from './result.ts'
-import { explainUnusableOutput, explainUnrecognisedText } from './unrecognised.ts'
+import { explainCommonPasteMistake, explainUnrecognisedText } from './unrecognised.ts'
 
 // Detects the format of a text by trying each reader in turn, and returns the vCluster release in it.
 
@@ -31,20 +31,20 @@ import { explainUnusableOutput, explainUnrecognisedText } from './unrecognised.t
  *    `npx vitest run src/core/exchange/import`.
  */
 const readers: readonly ImportReader[] = [
-  emptyTextReader,
-  terraformReader,
-  base64ConfigReader,
-  documentLimitReader,
-  noValuesReader,
-  valuesLookalikeReader,
-  valuesFileReader,
-  kubernetesObjectsReader,
-  installerReader,
-  unknownValuesReader,
+  acceptOrRejectEmptyText,
+  readTerraformFileRelease,
+  readBase64ConfigText,
+  rejectTooManyDocuments,
+  readNullOrOnlyComments,
+  readInstructionsResemblingValues,
+  readPlainValuesRelease,
+  readKubernetesObjectRelease,
+  readInstallInstructions,
+  readFileWithoutKnownSettings,
 ]
 
 /** These readers are skipped for the files that are embedded in a script or guide. */
-const topLevelOnlyReaders = new Set([emptyTextReader, terraformReader, base64ConfigReader])
+const topLevelOnlyReaders = new Set([acceptOrRejectEmptyText, readTerraformFileRelease, readBase64ConfigText])
 const embeddedFileReaders = readers.filter((reader) => !topLevelOnlyReaders.has(reader))
 
 const byteOrderMark = '\ufeff'
@@ -114,13 +114,13 @@ function runReaders(readersInOrder: readonly ImportReader[], input: ReaderInput)
  */
 function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
   const parsedYaml = getParsedYaml()
-  const unreadableObjectFailure = parsedYaml.objectReleases.find((result) => !result.ok)
+  const unreadableObjectFailure = parsedYaml.releasesInObjects.find((result) => !result.ok)
   if (unreadableObjectFailure) return unreadableObjectFailure
 
-  const selectionResult = parsedYaml.chosen
+  const selectionResult = parsedYaml.selectedRelease
   if (selectionResult && !selectionResult.ok) return selectionResult
 
-  const pasteFailure = explainUnusableOutput(getDocuments())
+  const pasteFailure = explainCommonPasteMistake(getDocuments())
   if (pasteFailure) return pasteFailure
 
   const otherLanguageFailure = looksLikeYaml(parsedYaml.parsedDocuments) ? null : explainOtherLanguage(text)

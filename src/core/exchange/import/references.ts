@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { decodeBase64 } from '../../text/go/encodings.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { mergeValuesFiles } from '../../text/values/coalesce.ts'
+import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { buildValuesElsewhereNote, readNonEmptyText } from './found-release.ts'
@@ -235,7 +235,7 @@ export function mergeReferencedValues(
     .slice(0, maxReferences)
     .map(({ reference, index }) => readReferencedValues(reference, [...listPath, String(index)], objects))
   return {
-    values: mergeValuesFiles(parts.map(({ values }) => values)),
+    values: mergeValuesInOrder(parts.map(({ values }) => values)),
     notes: parts.flatMap(({ notes }) => notes),
     usedObjects: parts.flatMap(({ usedObjects }) => usedObjects),
   }

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { FoundRelease } from './found-release.ts'
 import { parseChartMinor } from './minors.ts'
 import { createCautionNote } from './result.ts'
 import { expandShellVariables, fillCiTemplateVariables } from './shell-words.ts'
-import { trackScriptVariables } from './variables.ts'
+import { createVariableLookupByLine } from './variables.ts'
 
 // Finds a usable chart version for a release whose version is a placeholder of a shell, pipeline or template.
 
@@ -23,7 +23,7 @@ export function applyDefaultChartVersion(release: FoundRelease): FoundRelease {
   const { chart, document, notes } = release
   const writtenVersion = chart.version
   if (writtenVersion === null || writtenVersion.length > maxPlaceholderLength) return release
-  if (!isPlaceholder(writtenVersion)) return release
+  if (!hasExternalPlaceholder(writtenVersion)) return release
 
   const defaultVersion = readPlaceholderDefault(fillPipelineVariables(writtenVersion, document.text))
   if (parseChartMinor(defaultVersion) === null) return release
@@ -38,7 +38,7 @@ export function applyDefaultChartVersion(release: FoundRelease): FoundRelease {
 /** Replaces a tag such as `${{ env.VERSION }}` with the value that the same file gives to that variable. */
 function fillPipelineVariables(placeholder: string, fileText: string): string {
   const lineIndex = fileText.split('\n').findIndex((line) => line.includes(placeholder))
-  const getLineVariables = trackScriptVariables(fileText)
+  const getLineVariables = createVariableLookupByLine(fileText)
   return fillCiTemplateVariables(placeholder, getLineVariables(lineIndex))
 }
 

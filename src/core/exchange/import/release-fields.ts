@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { asMap, isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { buildValuesElsewhereNote, buildReusedValuesNote, type ValuesLayerSource } from './found-release.ts'
 import { mergeReferencedValues } from './references.ts'
@@ -151,7 +151,7 @@ function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField
   const content = releaseMap[fieldName]
   if (Array.isArray(content)) return readValuesList(content as readonly Json[], fieldName)
   const isFilledInByOtherTool =
-    typeof content === 'string' && !content.includes('\n') && isPlaceholder(content)
+    typeof content === 'string' && !content.includes('\n') && hasExternalPlaceholder(content)
   if (isFilledInByOtherTool)
     return { source: emptyValuesSource, notes: [buildValuesElsewhereNote(content, [fieldName])] }
   return { source: { path: [fieldName] }, notes: [] }

@@ -3,11 +3,11 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { LocatedSpan } from '../../text/values/locate.ts'
-import type { WrittenScalar } from '../../text/values/written.ts'
+import type { ScalarSpellingFinder } from '../../text/values/written.ts'
 import { createYamlError } from '../../text/values/yaml.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
-import type { Body } from './hcl.ts'
+import type { HclBody } from './hcl.ts'
 
 // The types that the import takes and returns, and the constructors of its failures and notes. The import
 // reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.
@@ -52,7 +52,7 @@ export interface TerraformDefinition {
   readonly type: 'helm_release' | 'module'
   readonly label: string
   /** The arguments of the release, with the item of its loop filled in. */
-  readonly body: Body
+  readonly body: HclBody
   /** The whole file, and the line on which the block starts, from 0. */
   readonly text: string
   readonly line: number
@@ -167,7 +167,7 @@ export interface ImportedRelease {
   readonly values: JsonObject
   readonly locateValue: ValueLocator
   /** Looks up how an unquoted value is spelled in the text. */
-  readonly findSpelling: WrittenScalar
+  readonly findSpelling: ScalarSpellingFinder
   readonly release: ReleaseNameAndNamespace
   /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
@@ -200,8 +200,8 @@ export interface ImportedRelease {
   /** The original values file with its comments, which yields `values`. Null if they come in another form. */
   readonly valuesFileText: string | null
   /**
-   * The original text, if a tool installs from it: a HelmRelease, an Application or Terraform. `rewriteFile`
-   * updates it.
+   * The original text, if a tool installs from it: a HelmRelease, an Application or Terraform.
+   * `updateInstallerFile` updates it.
    */
   readonly file: string | null
   /**

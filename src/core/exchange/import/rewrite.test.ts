@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { rewriteFile } from './rewrite.ts'
-import { rewriteValues } from './write-values-back.ts'
+import { updateInstallerFile } from './rewrite.ts'
+import { patchEmbeddedValues } from './write-values-back.ts'
 
 const wanted = (values: string, version = '0.36.1') => ({ release: 'team', values, version })
 
@@ -42,13 +42,16 @@ ${more}`
 
 test('a HelmRelease keeps everything except version and values', async () => {
   const text = helmRelease.replace('0.35.3', '0.36.1').replace('replicas: 3', 'replicas: 5')
-  expect(await rewriteFile(helmRelease, wanted(values(5)))).toEqual({ text, unwrittenParts: [] })
-  const isSame = await rewriteFile(helmRelease, wanted(values(3), '0.35.3'))
+  expect(await updateInstallerFile(helmRelease, wanted(values(5)))).toEqual({ text, unwrittenParts: [] })
+  const isSame = await updateInstallerFile(helmRelease, wanted(values(3), '0.35.3'))
   expect(isSame).toEqual({ text: helmRelease, unwrittenParts: [] })
 })
 
 test('comments of the values editor are included', async () => {
-  const result = await rewriteFile(helmRelease, wanted(values(3, '# More.\ntelemetry:\n  enabled: false\n')))
+  const result = await updateInstallerFile(
+    helmRelease,
+    wanted(values(3, '# More.\ntelemetry:\n  enabled: false\n')),
+  )
   expect(result?.text).toContain(
     '# one per node\n    # More.\n    telemetry:\n      enabled: false\n\n  install:',
   )
@@ -73,12 +76,15 @@ test.each([
 ])('an Application with %s', async (_, helm) => {
   const [before, after] = ['true', 'false'].map((flag) => application(helm.replace('REPLACE', flag)))
   const text = helm.includes('Ours') ? '# Ours.\n' : ''
-  const result = await rewriteFile(before ?? '', wanted(`${text}telemetry:\n  enabled: false\n`))
+  const result = await updateInstallerFile(before ?? '', wanted(`${text}telemetry:\n  enabled: false\n`))
   expect(result).toEqual({ text: after?.replace('0.35.3', '0.36.1'), unwrittenParts: [] })
 })
 
 test('values are added to a file that has none', async () => {
-  const result = await rewriteFile(application(''), wanted('telemetry:\n  enabled: false\n', '0.35.3'))
+  const result = await updateInstallerFile(
+    application(''),
+    wanted('telemetry:\n  enabled: false\n', '0.35.3'),
+  )
   expect(result?.unwrittenParts).toEqual([])
   expect(result?.text).toContain('valuesObject:')
   expect(result?.text).toContain('project: tenants # not the default')
@@ -86,9 +92,9 @@ test('values are added to a file that has none', async () => {
 
 test('settings that override the values are reported, and values are not written in vain', async () => {
   const set = '    helm:\n      parameters:\n        - {name: telemetry.enabled, value: "true"}'
-  const result = await rewriteFile(application(set), wanted('telemetry:\n  enabled: false\n'))
+  const result = await updateInstallerFile(application(set), wanted('telemetry:\n  enabled: false\n'))
   expect(result).toEqual({ text: application(set).replace('0.35.3', '0.36.1'), unwrittenParts: ['values'] })
-  const other = await rewriteFile(
+  const other = await updateInstallerFile(
     application(set),
     wanted('telemetry:\n  enabled: true\nsync:\n  toHost:\n    ingresses:\n      enabled: true\n'),
   )
@@ -112,17 +118,16 @@ resource "helm_release" "team" {
 
 test('Terraform with inline values, and with a separate file', async () => {
   const inside = terraform('values = [<<-EOT\n    # Ours.\n    telemetry:\n      enabled: true\n  EOT\n  ]')
-  expect(await rewriteFile(inside, wanted('# Ours.\ntelemetry:\n  enabled: false\n'))).toEqual({
+  expect(await updateInstallerFile(inside, wanted('# Ours.\ntelemetry:\n  enabled: false\n'))).toEqual({
     text: inside.replace('0.35.3', '0.36.1').replace('true', 'false'),
     unwrittenParts: [],
   })
   for (const template of ['${HOME}', '"%{ if a }"'])
-    expect(await rewriteFile(inside, wanted(`telemetry:\n  machineID: ${template}\n`))).toHaveProperty(
-      'unwrittenParts',
-      ['values'],
-    )
+    expect(
+      await updateInstallerFile(inside, wanted(`telemetry:\n  machineID: ${template}\n`)),
+    ).toHaveProperty('unwrittenParts', ['values'])
   const beside = terraform('values = [file("values.yaml")]')
-  expect(await rewriteFile(beside, wanted('telemetry:\n  enabled: false\n'))).toEqual({
+  expect(await updateInstallerFile(beside, wanted('telemetry:\n  enabled: false\n'))).toEqual({
     text: beside.replace('0.35.3', '0.36.1'),
     unwrittenParts: ['values'],
   })
@@ -130,12 +135,12 @@ test('Terraform with inline values, and with a separate file', async () => {
 
 test('a version that is not in the file stays open', async () => {
   const range = helmRelease.replace('0.35.3', '0.35.x')
-  expect((await rewriteFile(range, wanted(values(3), '0.35.3')))?.text).toBe(range)
+  expect((await updateInstallerFile(range, wanted(values(3), '0.35.3')))?.text).toBe(range)
   const elsewhere = helmRelease.replace(
     / {2}chart:\n(?: {4}.*\n)+/,
     '  chartRef: {kind: OCIRepository, name: v}\n',
   )
-  expect(await rewriteFile(elsewhere, wanted(values(3)))).toEqual({
+  expect(await updateInstallerFile(elsewhere, wanted(values(3)))).toEqual({
     text: elsewhere,
     unwrittenParts: ['version'],
   })
@@ -145,7 +150,7 @@ const script = (server: string): string =>
   `cat > v.yaml <<EOF\nexportKubeConfig:\n  server: ${server}\nEOF\nhelm install x loft/vcluster -f v.yaml\n`
 
 test('values in a script get no signs that the shell replaces', async () => {
-  const to = (server: string) => rewriteValues(script('a'), { exportKubeConfig: { server } }, {})
+  const to = (server: string) => patchEmbeddedValues(script('a'), { exportKubeConfig: { server } }, {})
   expect(await to('b')).toBe(script('b'))
   expect(await to('$b')).toBeNull()
 })

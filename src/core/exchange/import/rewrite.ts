@@ -24,7 +24,7 @@ interface UpdateRequest {
 
 type UpdatablePart = 'values' | 'version'
 
-export interface RewrittenFile {
+export interface UpdatedInstallerFile {
   readonly text: string
   /** The parts that could not be updated, because the file takes them from elsewhere. */
   readonly unwrittenParts: readonly UpdatablePart[]
@@ -58,7 +58,10 @@ const maxVersionFields = 30
  * Updates the values and the chart version, and keeps everything else as written. Returns null if the file or
  * the new values cannot be read, or if the file has values in the format before 0.20.
  */
-export async function rewriteFile(fileText: string, request: UpdateRequest): Promise<RewrittenFile | null> {
+export async function updateInstallerFile(
+  fileText: string,
+  request: UpdateRequest,
+): Promise<UpdatedInstallerFile | null> {
   const file = await importInstallerFile(fileText, request)
   const newValues = parseNewValues(request.values)
   if (!file || !newValues || file.importedRelease.convertedFromDistro !== null) return null
@@ -78,7 +81,7 @@ export async function rewriteFile(fileText: string, request: UpdateRequest): Pro
     else updatedText = textWithNewVersion
   }
 
-  const result: RewrittenFile = { text: updatedText, unwrittenParts }
+  const result: UpdatedInstallerFile = { text: updatedText, unwrittenParts }
   return importedRelease.hasValuesFromSecret ? { ...result, hasValuesFromSecret: true } : result
 }
 

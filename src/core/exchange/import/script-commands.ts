@@ -9,8 +9,8 @@ import { createImportFailure, type ImportFailure } from './result.ts'
 import { findShellCommands } from './shell.ts'
 import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
 import type { ValuesFormat } from './values-format.ts'
-import { trackScriptVariables } from './variables.ts'
-import { type WrittenFile, findWrittenFiles } from './written-files.ts'
+import { createVariableLookupByLine } from './variables.ts'
+import { type InlineFileContent, findInlineFiles } from './written-files.ts'
 
 // Finds the commands in a script or guide that install vCluster, and works out the values of each. Values can
 // come from contents that the text spells out: here-documents, the strings of `echo`, and code blocks.
@@ -18,18 +18,18 @@ import { type WrittenFile, findWrittenFiles } from './written-files.ts'
 interface ScriptOptions {
   /** Whether the text is YAML, such as a workflow. */
   readonly isYaml: boolean
-  readonly detectFormat: (content: WrittenFile) => ValuesFormat
+  readonly detectFormat: (content: InlineFileContent) => ValuesFormat
 }
 
 interface Script {
   readonly text: string
   readonly isYaml: boolean
   readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
-  readonly allContents: readonly WrittenFile[]
+  readonly allContents: readonly InlineFileContent[]
   /** The contents that certainly are values for vCluster. */
-  readonly valuesContents: readonly WrittenFile[]
+  readonly valuesContents: readonly InlineFileContent[]
   /** The code blocks that a command may mean when it names a values file. */
-  readonly valuesBlocks: readonly WrittenFile[]
+  readonly valuesBlocks: readonly InlineFileContent[]
 }
 
 interface CommandWithRelease {
@@ -82,19 +82,19 @@ export function formatReleaseKey({ release }: Pick<FoundCommand, 'release'>): st
 
 /** Collects the variables and contents of a text, and recognises the contents that are values. */
 function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Script {
-  const getLineVariables = trackScriptVariables(text)
-  const allContents = findWrittenFiles(text, getLineVariables)
-  const valuesContents: WrittenFile[] = []
-  const possibleBlocks: WrittenFile[] = []
+  const getLineVariables = createVariableLookupByLine(text)
+  const allContents = findInlineFiles(text, getLineVariables)
+  const valuesContents: InlineFileContent[] = []
+  const possibleBlocks: InlineFileContent[] = []
   for (const content of allContents) {
     const format = detectFormat(content)
     // Only the current format is certain, because the values of another chart may resemble the format before
     // 0.20.
-    if (format === 'current' && !content.isEchoed) valuesContents.push(content)
+    if (format === 'current' && !content.isQuotedString) valuesContents.push(content)
     const mayBeValues = format !== 'unrelated' && format !== 'empty'
-    if (content.isBlock && mayBeValues) possibleBlocks.push(content)
+    if (content.isCodeBlock && mayBeValues) possibleBlocks.push(content)
   }
-  const certainBlocks = valuesContents.filter((content) => content.isBlock)
+  const certainBlocks = valuesContents.filter((content) => content.isCodeBlock)
   const valuesBlocks = certainBlocks.length > 0 ? certainBlocks : possibleBlocks
   return { text, isYaml, getLineVariables, allContents, valuesContents, valuesBlocks }
 }
@@ -111,13 +111,13 @@ function findCommandsOrQuotes(script: Script): {
   const findCommands = createCommandFinder(script)
   const isOtherLanguage = isYaml || detectOtherLanguage(text) !== null
   const commands = findCommands(text, { isHashAlwaysComment: isOtherLanguage })
-  const mayBeGuide = !isYaml || allContents.some((content) => content.isBlock)
+  const mayBeGuide = !isYaml || allContents.some((content) => content.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
 
   const quotedCommands = findCommands(extractInlineCode(text), { isHashAlwaysComment: true })
   // In a guide that shows values, a command without a values file is only a mention.
   const relevantCommands = quotedCommands.filter(
-    (command) => valuesContents.length === 0 || command.files.length > 0,
+    (command) => valuesContents.length === 0 || command.valuesFileNames.length > 0,
   )
   return { commands: relevantCommands, areCommandsOnlyQuoted: true }
 }
@@ -127,7 +127,7 @@ function findCommandsOrQuotes(script: Script): {
  * numbers. It skips help texts.
  */
 function createCommandFinder({ text, allContents, getLineVariables }: Script) {
-  const helpTextLines = collectLineIndexes(allContents.filter((content) => content.isShown))
+  const helpTextLines = collectLineIndexes(allContents.filter((content) => content.isOnlyPrinted))
   const cliVersion = findDownloadedCliVersion(text, getLineVariables)
   return (
     searchedText: string,
@@ -135,7 +135,7 @@ function createCommandFinder({ text, allContents, getLineVariables }: Script) {
   ): readonly FoundCommand[] => {
     const commands: FoundCommand[] = []
     for (const shellCommand of findShellCommands(searchedText, getLineVariables, options)) {
-      if (helpTextLines.has(shellCommand.line)) continue
+      if (helpTextLines.has(shellCommand.firstLineIndex)) continue
       const installCommand = parseInstallCommand(shellCommand, cliVersion)
       if (installCommand) commands.push({ ...shellCommand, ...installCommand })
     }
@@ -144,11 +144,11 @@ function createCommandFinder({ text, allContents, getLineVariables }: Script) {
 }
 
 /** Returns the lines of the script that the contents cover. Each line of a content ends with a line break. */
-function collectLineIndexes(contents: readonly WrittenFile[]): ReadonlySet<number> {
+function collectLineIndexes(contents: readonly InlineFileContent[]): ReadonlySet<number> {
   const lineIndexes = new Set<number>()
   for (const content of contents) {
     const lineBreakCount = content.text.split('\n').length - 1
-    for (let offset = 0; offset < lineBreakCount; offset++) lineIndexes.add(content.line + offset)
+    for (let offset = 0; offset < lineBreakCount; offset++) lineIndexes.add(content.firstLineIndex + offset)
   }
   return lineIndexes
 }
@@ -184,7 +184,7 @@ function buildInstallations(
   const context: Parameters<typeof buildCommandRelease>[1] = {
     document: { text: script.text, linesBefore: 0 },
     files: script.allContents,
-    blocks: script.valuesBlocks,
+    valuesBlocks: script.valuesBlocks,
     edits: findFileEdits(script.text, script.getLineVariables),
     isYaml: script.isYaml,
   }
@@ -197,7 +197,7 @@ function buildInstallations(
     valuesByReleaseKey.set(releaseKey, release.values)
     // An upgrade gets its position in the script as its revision, so that it wins over earlier commands for
     // the same release.
-    const isUpgrade = command.mode !== 'install'
+    const isUpgrade = command.operation !== 'install'
     installations.push({ command, release: isUpgrade ? { ...release, revision: index + 1 } : release })
   }
   return { ok: true, installations }

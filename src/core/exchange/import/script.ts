@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { type FoundCommand, type CommandRelease, getWrittenFileOrigin } from './command-release.ts'
+import { type FoundCommand, type CommandRelease, getInlineContentOrigin } from './command-release.ts'
 import type { FoundRelease } from './found-release.ts'
 import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
 import { evaluateInstallCommands, formatReleaseKey } from './script-commands.ts'
 import { readTemplatedValues } from './templates.ts'
-import { createValuesRelease } from './values-file.ts'
+import { wrapValuesAsRelease } from './values-file.ts'
 import { detectValuesFormat, type ValuesFormat } from './values-format.ts'
-import type { WrittenFile } from './written-files.ts'
+import type { InlineFileContent } from './written-files.ts'
 
 // Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
@@ -28,8 +28,13 @@ const pipeToKubectlPattern = /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/
  * values file that the text spells out becomes a release. The list is empty if there is neither.
  * @param isYaml whether the text is YAML, such as a workflow
  */
-export function readScript(text: string, knownSettings: KnownSettingsTree, isYaml: boolean): ScriptResult {
-  const detectFormat = (content: WrittenFile): ValuesFormat => detectContentFormat(content, knownSettings)
+export function readPastedScriptOrGuide(
+  text: string,
+  knownSettings: KnownSettingsTree,
+  isYaml: boolean,
+): ScriptResult {
+  const detectFormat = (content: InlineFileContent): ValuesFormat =>
+    detectContentFormat(content, knownSettings)
   const script = evaluateInstallCommands(text, { isYaml, detectFormat })
   if (!script.ok) return script
   const { installations, valuesContents } = script
@@ -49,28 +54,28 @@ export function readScript(text: string, knownSettings: KnownSettingsTree, isYam
   }
 }
 
-function detectContentFormat({ text }: WrittenFile, knownSettings: KnownSettingsTree): ValuesFormat {
+function detectContentFormat({ text }: InlineFileContent, knownSettings: KnownSettingsTree): ValuesFormat {
   const parsed = readTemplatedValues(text)
   return parsed.ok ? detectValuesFormat(parsed.values, knownSettings) : 'unrelated'
 }
 
 /** Makes a release of each values file in the script. If there are several, each gets a title of its own. */
 function convertContentsToReleases(
-  valuesContents: readonly WrittenFile[],
+  valuesContents: readonly InlineFileContent[],
   scriptText: string,
 ): readonly FoundRelease[] {
   return valuesContents.map((content) => {
     const parsed = readTemplatedValues(content.text)
-    const release = createValuesRelease(
+    const release = wrapValuesAsRelease(
       { text: scriptText, linesBefore: 0 },
       parsed.ok ? parsed.values : {},
       {
         valuesText: parsed.text,
-        valuesOrigin: getWrittenFileOrigin({ ...content, text: parsed.text }),
+        valuesOrigin: getInlineContentOrigin({ ...content, text: parsed.text }),
       },
     )
     if (valuesContents.length === 1) return release
-    return { ...release, title: content.name ?? t`block in line ${content.line + 1}` }
+    return { ...release, title: content.name ?? t`block in line ${content.firstLineIndex + 1}` }
   })
 }
 
@@ -92,16 +97,16 @@ function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonl
 }
 
 function listUnusedValuesNotes(
-  valuesContents: readonly WrittenFile[],
+  valuesContents: readonly InlineFileContent[],
   releases: readonly CommandRelease[],
 ): readonly ImportNote[] {
-  const usedContents = new Set(releases.flatMap((release) => release.read))
+  const usedContents = new Set(releases.flatMap((release) => release.usedFileContents))
   const unusedContents = valuesContents.filter((content) => !usedContents.has(content))
   return unusedContents
     .slice(0, maxUnusedValuesNotes)
     .map((content) =>
       createNotIncludedNote(
-        t`The values in line ${content.line + 1} are not read, because no command in this text installs them.`,
+        t`The values in line ${content.firstLineIndex + 1} are not read, because no command in this text installs them.`,
       ),
     )
 }
@@ -110,7 +115,7 @@ function listUnusedValuesNotes(
  * Returns the releases of the commands that a script really runs. A command that reuses the values of an
  * earlier command replaces that command's release.
  */
-export function findCommandReleases(text: string, isYaml: boolean): readonly FoundRelease[] {
+export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): readonly FoundRelease[] {
   // A file only counts if a command names it, so no file is recognised by its content.
   const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
   if (!script.ok || script.areCommandsOnlyQuoted) return []
@@ -121,7 +126,7 @@ export function findCommandReleases(text: string, isYaml: boolean): readonly Fou
   for (const { command, release } of script.installations) {
     if (!isReallyInstalling(command, lines)) continue
     const releaseKey = formatReleaseKey(command)
-    const reusedRelease = command.mode === 'reuse' ? latestReleasesByKey.get(releaseKey) : undefined
+    const reusedRelease = command.operation === 'reuse' ? latestReleasesByKey.get(releaseKey) : undefined
     if (reusedRelease) releases.delete(reusedRelease)
     const latestRelease = reusedRelease ? includeReusedRelease(release, reusedRelease) : release
     releases.add(latestRelease)
@@ -135,10 +140,10 @@ export function findCommandReleases(text: string, isYaml: boolean): readonly Fou
  * apply.
  */
 function isReallyInstalling(command: FoundCommand, lines: readonly string[]): boolean {
-  if (commentLinePattern.test(lines[command.line] ?? '')) return false
+  if (commentLinePattern.test(lines[command.firstLineIndex] ?? '')) return false
   if (!command.isPreview) return true
-  const nextLineIndex = command.lastLine + 1
-  const lastAndNextLine = lines.slice(command.lastLine, nextLineIndex + 1).join(' ')
+  const nextLineIndex = command.lastLineIndex + 1
+  const lastAndNextLine = lines.slice(command.lastLineIndex, nextLineIndex + 1).join(' ')
   return pipeToKubectlPattern.test(lastAndNextLine)
 }
 

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import {
   applySetAssignment,
@@ -40,7 +40,7 @@ const escapeSetValue = (value: string): string => value.replaceAll(specialCharac
  */
 export function buildSetOption(name: string, value: Json, kind: SetOptionKind = 'auto'): SetOption {
   const valueText = stringifyValue(value)
-  const shouldEscape = isPlaceholder(valueText) && kind !== 'literal'
+  const shouldEscape = hasExternalPlaceholder(valueText) && kind !== 'literal'
   return { kind, text: `${name}=${shouldEscape ? escapeSetValue(valueText) : valueText}` }
 }
 

@@ -4,7 +4,7 @@ import {
   type ShellVariableLookup,
   readShellWords,
 } from './shell-words.ts'
-import { trackScriptVariables } from './variables.ts'
+import { createVariableLookupByLine } from './variables.ts'
 
 // Unrolls shell loops such as `for team in a b; do vcluster create $team; done`, so that each virtual cluster
 // is found. Loops in a Makefile work too, where a recipe can start with `@` and `$` is written as `$$`.
@@ -50,7 +50,7 @@ const literalItemPattern = /^[\w./-]+$/
 export function unrollLoops(text: string): readonly string[] {
   if (text.length > maxScriptLength || !anyLoopPattern.test(text)) return [text]
   const lines = text.split('\n')
-  const getLineVariables = trackScriptVariables(text)
+  const getLineVariables = createVariableLookupByLine(text)
   let scriptCopies: readonly ScriptLines[] = [lines]
   for (const lineIndex of lines.keys()) {
     const loop = parseInstallLoop(lines, lineIndex, getLineVariables(lineIndex))

@@ -1,5 +1,5 @@
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
-import { convertToShellLines } from './command-lines.ts'
+import { rewriteYamlCommandsAsShell } from './command-lines.ts'
 import { parseCommandPrefix, type CommandPrefix } from './command-start.ts'
 import { findPrintedSource, resolveInputName } from './shell-input.ts'
 import {
@@ -17,14 +17,14 @@ export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
   /** The file or variable that standard input comes from; null if the text does not name one. */
-  readonly input: string | null
-  readonly line: number
-  readonly lastLine: number
+  readonly stdinSource: string | null
+  readonly firstLineIndex: number
+  readonly lastLineIndex: number
   /**
    * If a line lacks its final backslash but options follow, they are read anyway. This is the first such line
    * of options.
    */
-  readonly joinedLine: number | null
+  readonly lineAfterMissingBackslash: number | null
 }
 
 /** The text in the syntax of a shell. It has the same line numbers as the original text. */
@@ -105,14 +105,14 @@ export function findShellCommands(
     previousCommandEnd = rawArguments.end
     const command = buildCommand(shellText, call, rawArguments, getLineVariables(call.lineIndex))
     allCommands.push(command)
-    if (!call.prefix.hasHash) commandsWithoutHash.push(command)
+    if (!call.prefix.isAfterLeadingHash) commandsWithoutHash.push(command)
   }
   const isHashRootPrompt = !isHashAlwaysComment && commandsWithoutHash.length === 0
   return isHashRootPrompt ? allCommands : commandsWithoutHash
 }
 
 function createShellText(originalText: string): ShellText {
-  const text = convertToShellLines(originalText)
+  const text = rewriteYamlCommandsAsShell(originalText)
   return {
     text,
     lineStarts: indexTextPositions(text).lineStarts,
@@ -146,8 +146,8 @@ function parseProgramCall(
  * string, as in `sh 'helm …'`.
  */
 function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): RawWords {
-  if (prefix.quote === null) return readShellWords(text, argumentsOffset)
-  const argumentsInString = readShellWords(readRestOfString(text, argumentsOffset, prefix.quote), 0)
+  if (prefix.enclosingQuote === null) return readShellWords(text, argumentsOffset)
+  const argumentsInString = readShellWords(readRestOfString(text, argumentsOffset, prefix.enclosingQuote), 0)
   return { ...argumentsInString, end: argumentsOffset + argumentsInString.end, missingBackslashOffset: null }
 }
 
@@ -168,13 +168,14 @@ function buildCommand(
   const { lineStarts } = shellText
   return {
     words: [call.programName, ...words.flatMap((word) => expandArgument(word, findVariable))],
-    input:
+    stdinSource:
       stdinWord === null
         ? findPipedSource(shellText, call, findVariable)
         : resolveInputName(stdinWord, findVariable),
-    line: call.lineIndex,
-    lastLine: findLineIndex(lineStarts, end),
-    joinedLine: missingBackslashOffset === null ? null : findLineIndex(lineStarts, missingBackslashOffset),
+    firstLineIndex: call.lineIndex,
+    lastLineIndex: findLineIndex(lineStarts, end),
+    lineAfterMissingBackslash:
+      missingBackslashOffset === null ? null : findLineIndex(lineStarts, missingBackslashOffset),
   }
 }
 
@@ -195,7 +196,7 @@ function findPipedSource(
   { prefix, lineIndex }: ProgramCall,
   findVariable: ShellVariableLookup,
 ): string | null {
-  const pipedInCommand = prefix.piped ?? findPipeInPreviousLine(shellText, lineIndex)
+  const pipedInCommand = prefix.pipedInCommand ?? findPipeInPreviousLine(shellText, lineIndex)
   if (pipedInCommand === null) return null
   if (pipedInCommand === '') return ''
   return findPrintedSource(pipedInCommand, findVariable)

@@ -5,9 +5,9 @@ import { decodeBase64Bytes, decodeBase64, decodeUtf8 } from '../../text/go/encod
 import { type JsonObject, isObject, type Json, parseJson } from '../../text/json.ts'
 import { inputLimits } from '../../text/values/limits.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { countNodes, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
+import { countValuesWithinLimits, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
-import { describeHelmRecord } from './helm-facts.ts'
+import { readStoredChartAndName } from './helm-facts.ts'
 import { readDecodedDataKey } from './references.ts'
 import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
 
@@ -23,7 +23,7 @@ const chartLabelPattern = /^"?(?<name>.*?)-(?<version>\d+\.\d+\.\d+.*?)"?$/
  * Reads the Secret `vc-config-<release>` of charts since 0.20. Its `config.yaml` contains all values that the
  * chart was rendered with, including defaults.
  */
-export const configSecretReader: ReleaseReader = (objectInDocument) => {
+export const readConfigSecret: ReleaseReader = (objectInDocument) => {
   const { object } = objectInDocument
   const secretName = readNonEmptyText(object, ['metadata', 'name'])
   if (object['kind'] !== 'Secret' || !secretName?.startsWith('vc-config-')) return null
@@ -119,7 +119,7 @@ export function gunzipText(encoded: string): string | null {
  * Reads the Secret or ConfigMap in which Helm 3 stores a release, with the user's values as given. The data
  * is gzip in base64, and in a Secret base64 again. Source: helm.sh/helm/v3, pkg/storage/driver.
  */
-export const helmReleaseSecretReader: ReleaseReader = (objectInDocument) => {
+export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   const { object } = objectInDocument
   const name = readNonEmptyText(object, ['metadata', 'name'])
   if (!name?.startsWith('sh.helm.release.v1.')) return null
@@ -128,12 +128,15 @@ export const helmReleaseSecretReader: ReleaseReader = (objectInDocument) => {
     object['kind'] === 'Secret' ? decodeBase64(releaseData.replaceAll(/\s/g, '')) : releaseData,
   )
   const userValues = isObject(storedRelease) ? (storedRelease['config'] ?? null) : null
-  if (!isObject(storedRelease) || countNodes(userValues, inputLimits.depth) > inputLimits.expandedValues)
+  if (
+    !isObject(storedRelease) ||
+    countValuesWithinLimits(userValues, inputLimits.depth) > inputLimits.expandedValues
+  )
     return createUnreadableObjectFailure(objectInDocument, t`The release in ${name} cannot be read.`)
   const releaseName = readNonEmptyText(storedRelease, ['name']) ?? ''
   const revision = getAtPath(storedRelease, ['version'])
   return buildRelease(objectInDocument, {
-    ...describeHelmRecord(storedRelease),
+    ...readStoredChartAndName(storedRelease),
     layers: { mainValuesSource: { decodedValues: isObject(userValues) ? userValues : {} } },
     kind: 'helm-release',
     title:

@@ -7,7 +7,7 @@ import { buildRelease, type ReleaseReader } from './value-layers.ts'
 // Imports a values file that is stored in a ConfigMap or Secret, under a key such as `values.yaml`.
 
 /** Returns null unless the object is a ConfigMap or Secret with a values file. */
-export const storedValuesFileReader: ReleaseReader = (objectInDocument) => {
+export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
   const { object } = objectInDocument
   const objectKind = object['kind']
   if (objectKind !== 'ConfigMap' && objectKind !== 'Secret') return null

@@ -1,6 +1,6 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { isLegacyKey } from './legacy/legacy-format.ts'
+import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { isVclusterChart } from './releases.ts'
 import { detectValuesFormat } from './values-format.ts'
 
@@ -11,7 +11,7 @@ import { detectValuesFormat } from './values-format.ts'
 export interface SubchartValues {
   readonly values: JsonObject
   /** The other top-level keys, which belong to other charts. */
-  readonly others: readonly string[]
+  readonly siblingKeys: readonly string[]
   readonly path: Path
 }
 
@@ -28,7 +28,7 @@ const legacyChartSections = ['syncer', 'sync', 'isolation', 'mapServices']
  * `{ vcluster: { sync: … }, redis: … }`, that part is `{ sync: … }`.
  * @param chartName the chart that the outer values are for, if it is known
  */
-export function unwrapSubchart(
+export function findVclusterSubchartValues(
   outerValues: JsonObject,
   knownSettings: KnownSettingsTree,
   chartName: string | null = null,
@@ -46,7 +46,7 @@ export function unwrapSubchart(
   for (const [key, innerValues] of Object.entries(outerValues)) {
     if (!subchartKeyPattern.test(key) || !isObject(innerValues) || !isSubchart(innerValues)) continue
     const siblingKeys = Object.keys(outerValues).filter((outerKey) => outerKey !== key)
-    return { values: innerValues, others: siblingKeys, path: [key] }
+    return { values: innerValues, siblingKeys, path: [key] }
   }
   return null
 }
@@ -62,9 +62,9 @@ function areLegacyTopLevelKeys(keys: readonly string[]): boolean {
 }
 
 function isValidAtTopLevel(key: string): boolean {
-  return isLegacyKey([key])
+  return isLegacySettingPath([key])
 }
 
 function isValidInSection(key: string): boolean {
-  return isLegacyKey(['vcluster', key])
+  return isLegacySettingPath(['vcluster', key])
 }

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { splitLinesCached, type TextOrigin } from './embedded-text.ts'
 import { type ImportNote, createCautionNote, createMissingValuesNote } from './result.ts'
-import { quoteTemplates } from './templates.ts'
+import { convertTemplateToYaml } from './templates.ts'
 
 // Values can be a template of another tool: Go templates, Jinja, Terraform or ERB. The import reads them with
 // the lines that only have template tags commented out. This file tells the user which of these tags were
@@ -35,7 +35,7 @@ const maxShownTagLength = 120
  * Returns notes about the conditions, loops and inserted texts within the values, which only the template's
  * tool can evaluate.
  */
-export function noteTemplateActions(valuesInText: ValuesInText | null): readonly ImportNote[] {
+export function listUnevaluatedTagNotes(valuesInText: ValuesInText | null): readonly ImportNote[] {
   if (!valuesInText || !tagStartPattern.test(valuesInText.text)) return []
   const tags = listCommentedTags(valuesInText)
   const notes: ImportNote[] = []
@@ -68,7 +68,7 @@ function listCommentedTags(valuesInText: ValuesInText): readonly string[] {
  * files, and those lines stay as they are; it has not for Terraform and scripts.
  */
 function commentOutTagLines(text: string): readonly string[] {
-  const convertedLines = splitLinesCached(quoteTemplates(text))
+  const convertedLines = splitLinesCached(convertTemplateToYaml(text))
   return splitLinesCached(text).map((line, index) =>
     commentedTagPattern.test(line) ? line : (convertedLines[index] ?? ''),
   )
@@ -79,7 +79,7 @@ function selectValuesLines(lines: readonly string[], { text, valuesPath }: Value
   if (valuesPath.length === 0) return lines
   const locateKey = createYamlLocator(text)
   const keyPosition = locateKey(valuesPath)
-  const isWholePathFound = keyPosition?.depth === valuesPath.length
+  const isWholePathFound = keyPosition?.foundKeyCount === valuesPath.length
   if (!isWholePathFound) return []
 
   // Positions count from 1, so the number of the key's line is the index of the next line.

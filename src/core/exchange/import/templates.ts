@@ -77,7 +77,7 @@ const textAfterSpacesPattern = /\S.*/
 export function readTemplatedValues(text: string): TemplatedValues {
   const result = readValues(text)
   if (result.ok) return { ...result, text }
-  const yamlText = quoteTemplates(text)
+  const yamlText = convertTemplateToYaml(text)
   if (yamlText === text) return { ...result, text }
   return { ...readValues(yamlText), text: yamlText }
 }
@@ -87,7 +87,7 @@ export function readTemplatedValues(text: string): TemplatedValues {
  * `name: {{ .name }}` becomes `name: '{{ .name }}'`, and `{{ if .x }}` becomes `# {{ if .x }}`. Line numbers
  * and the content of block scalars stay the same.
  */
-export function quoteTemplates(text: string): string {
+export function convertTemplateToYaml(text: string): string {
   const yamlLines: string[] = []
   let blockScalarHeaderIndent: number | null = null
   let isInMultilineTag = false

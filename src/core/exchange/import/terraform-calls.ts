@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import type { LineSpan, TerraformLoopState } from './found-release.ts'
 import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
-import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
+import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import {
   fillTerraformVariables,
   resolveWholeValueReferences,
@@ -23,13 +23,13 @@ export interface ModuleCall extends LineSpan {
    * are unknown.
    */
   readonly inputs: JsonObject
-  readonly loop: TerraformLoopState
+  readonly loopState: TerraformLoopState
 }
 
 /** A `module` block, or the `inputs` of Terragrunt. */
 interface CallBlock extends LineSpan {
   readonly source: string
-  readonly body: Body
+  readonly body: HclBody
 }
 
 /** What the calling file knows, in the two forms that the evaluation needs. */
@@ -51,7 +51,7 @@ const localSourcePattern = /^(?:\.|\$\{get_repo_root\(\)\})/
 const referenceStartPattern = /(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g
 
 /** Matches `${path.module}` and `${get_terragrunt_dir()}`, which stand for the folder of the file. */
-export const currentFolderExpression = /\$\{(?:path\.module|get_terragrunt_dir\(\))\}/g
+export const moduleFolderExpressionPattern = /\$\{(?:path\.module|get_terragrunt_dir\(\))\}/g
 
 /**
  * Returns the calls of local modules in a file, with their inputs evaluated as far as possible.
@@ -82,7 +82,7 @@ function findLocalCallBlocks(text: string): readonly CallBlock[] {
     const isTerragrunt = header.groups?.['terragruntInputs'] !== undefined
     const writtenSource = isTerragrunt ? terragruntSource : parsedBody.body.attributes['source']
     if (typeof writtenSource !== 'string') continue
-    const source = writtenSource.replace(currentFolderExpression, '.')
+    const source = writtenSource.replace(moduleFolderExpressionPattern, '.')
     if (!localSourcePattern.test(source)) continue
     const firstLine = findLineIndex(lineStarts, header.index)
     const lastLine = findLineIndex(lineStarts, parsedBody.end)
@@ -98,13 +98,13 @@ function listCallsOfBlock(
   return expandBlockInstances(body, () => caller.scope).map((instance) => ({
     source,
     inputs: evaluateInputs(body, instance, caller),
-    loop: instance.loopState,
+    loopState: instance.loopState,
     firstLine,
     lastLine,
   }))
 }
 
-function evaluateInputs(body: Body, instance: BlockInstance, caller: CallerContext): JsonObject {
+function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerContext): JsonObject {
   const entries = Object.entries(body.attributes).map(([name, writtenValue]): [string, Json] => [
     name,
     evaluateInput(instance.resolveItemExpressions(writtenValue), caller),
@@ -133,5 +133,7 @@ function bindReferencesToCaller(value: Json, variablesAndLocals: TerraformValues
     return (value as readonly Json[]).map((item) => bindReferencesToCaller(item, variablesAndLocals))
   if (typeof value !== 'string') return value
   const { text } = fillTerraformVariables(value, variablesAndLocals)
-  return text.replaceAll(currentFolderExpression, '${path.root}').replaceAll(referenceStartPattern, 'root.')
+  return text
+    .replaceAll(moduleFolderExpressionPattern, '${path.root}')
+    .replaceAll(referenceStartPattern, 'root.')
 }

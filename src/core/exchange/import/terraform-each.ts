@@ -2,7 +2,7 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import type { TerraformLoopState } from './found-release.ts'
 import { evaluateHcl, type HclScope, extendHclScope } from './hcl-evaluate.ts'
 import { listHclEntries, toHclSet } from './hcl-functions.ts'
-import type { Body } from './hcl.ts'
+import type { HclBody } from './hcl.ts'
 
 // Expands a Terraform block with `for_each` or `count` into its instances.
 
@@ -31,7 +31,7 @@ const itemReferencePattern = /\b(?:each|count)\./
  * Returns the instances of a block. If there are none or they are unknown, it returns the block itself once,
  * so that it is still checked.
  */
-export function expandBlockInstances(body: Body, getScope: () => HclScope): readonly BlockInstance[] {
+export function expandBlockInstances(body: HclBody, getScope: () => HclScope): readonly BlockInstance[] {
   const { for_each: forEachExpression, count: countExpression } = body.attributes
   const loopExpression = forEachExpression ?? countExpression ?? null
   if (loopExpression === null) return [createSoleInstance('none')]
@@ -60,7 +60,7 @@ function createSoleInstance(
 }
 
 /** Searches all arguments and nested blocks. */
-function usesCountIndex(body: Body): boolean {
+function usesCountIndex(body: HclBody): boolean {
   return JSON.stringify(body).includes('count.index')
 }
 

@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
+import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { findReleasesInObjects } from './object-releases.ts'
 import type { ImportOptions } from './result.ts'
 import { resolveWholeValueReferences, type TerraformValuesByName } from './terraform-defaults.ts'
@@ -22,7 +22,7 @@ const platformApiVersion = 'management.loft.sh/v1'
  * Returns the releases of the Kubernetes objects in a Terraform file. Objects with unreadable values are left
  * out.
  */
-export function findTerraformObjectReleases(
+export function findReleasesInTerraformManifests(
   text: string,
   { objectsFromOtherFiles }: Pick<ImportOptions, 'objectsFromOtherFiles'>,
   getVariablesAndLocals: () => TerraformValuesByName,
@@ -62,7 +62,7 @@ function listKubernetesObjects(
 
 function toKubernetesObject(
   resourceType: string,
-  body: Body,
+  body: HclBody,
   getVariablesAndLocals: () => TerraformValuesByName,
 ): Json | undefined {
   if (resourceType === 'kubernetes_manifest') return body.attributes['manifest']
@@ -89,7 +89,7 @@ function toKubernetesObject(
 /**
  * Converts arguments and nested blocks to fields in camel case. The repeated `versions` blocks become a list.
  */
-function toObjectFields({ attributes, blocks }: Body): JsonObject {
+function toObjectFields({ attributes, blocks }: HclBody): JsonObject {
   const fieldsByName = new Map<string, Json>()
   const versions: JsonObject[] = []
   for (const [name, value] of Object.entries(attributes)) fieldsByName.set(toCamelCase(name), value)

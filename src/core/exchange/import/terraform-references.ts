@@ -1,5 +1,5 @@
 import type { Json } from '../../text/json.ts'
-import { type Body, parseHclBody } from './hcl.ts'
+import { type HclBody, parseHclBody } from './hcl.ts'
 
 // Traces which variables, locals and blocks a Terraform expression depends on.
 
@@ -30,7 +30,7 @@ const referencePattern = new RegExp(
   'g',
 )
 
-const emptyBody: Body = { attributes: {}, blocks: [] }
+const emptyBody: HclBody = { attributes: {}, blocks: [] }
 
 /** No definition has this name, so it can stand for the value whose dependencies are collected. */
 const rootValueName = ''
@@ -80,7 +80,7 @@ function listBlockDefinitions(text: string, header: RegExpExecArray): readonly N
  * name. The value itself comes first, with an empty name. For `'${local.a}'`, the names are `''`, `local.a`,
  * `loop.local.a`, and those that `local.a` refers to.
  */
-export function collectTerraformDependencies(
+export function collectDependencyJsonByName(
   rootValue: Json,
   getDefinedValue: (name: string) => Json,
 ): ReadonlyMap<string, string> {

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
-import { mergeValuesFiles } from '../../text/values/coalesce.ts'
+import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import type { Locator } from '../../text/values/locate.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
 import type { TextOrigin } from './embedded-text.ts'
@@ -13,7 +13,7 @@ import {
   toNameAndNamespace,
   type ReleaseInputs,
 } from './found-release.ts'
-import { type Body } from './hcl.ts'
+import { type HclBody } from './hcl.ts'
 import { parseSetOption, type SetOption } from './helm-set.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
@@ -35,7 +35,7 @@ import type { Heredoc } from './hcl-scanner.ts'
 export interface ReleaseBlock {
   readonly type: 'helm_release' | 'module'
   readonly label: string
-  readonly body: Body
+  readonly body: HclBody
   readonly heredocs: readonly Heredoc[]
   readonly span: LineSpan
   /** Which item of a `for_each` or `count` loop this copy of the block stands for. */
@@ -126,7 +126,7 @@ function readReleaseValues(
   const inlineValues = valuesList.layers.filter((layer) => 'values' in layer).map((layer) => layer.values)
   const setOptions = listSetEntries(body).map(convertSetEntry)
   const { values: mergedValues, notes: setNotes } = applySetOptions(
-    mergeValuesFiles(inlineValues),
+    mergeValuesInOrder(inlineValues),
     setOptions,
   )
   return { ok: true, mergedValues, listItems, valuesList, setOptions, setNotes }
@@ -134,7 +134,7 @@ function readReleaseValues(
 
 /** Reads an argument with its known variables filled in, and adds their names to `usedVariables`. */
 function readTextArgument(
-  body: Body,
+  body: HclBody,
   argumentName: string,
   file: TerraformFile,
   usedVariables: Set<string>,
@@ -147,7 +147,7 @@ function readTextArgument(
 }
 
 /** Lists what can change a release besides its names and `values`: `set`, its variants, and nested blocks. */
-function listSetArgumentsAndBlocks({ attributes, blocks }: Body): readonly unknown[] {
+function listSetArgumentsAndBlocks({ attributes, blocks }: HclBody): readonly unknown[] {
   const setArguments = setArgumentNames.map((name) => attributes[name])
   return [...setArguments, ...blocks.filter((block) => block.name !== 'lifecycle')]
 }
@@ -161,7 +161,7 @@ function listExpressionLines(value: unknown): readonly string[] {
 /** An expression counts as enabled, because it may be true. */
 const mayBeEnabled = (argument: Json | undefined): boolean => (argument ?? false) !== false
 
-function readInstallerSettings({ attributes, blocks }: Body): InstalledBy {
+function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
   const preventsDestroy = blocks.some(
     ({ name, body }) => name === 'lifecycle' && mayBeEnabled(body.attributes['prevent_destroy']),
   )
@@ -183,7 +183,7 @@ function locateHeredoc(heredoc: Heredoc, file: TerraformFile): TextOrigin {
  * Creates a function that finds where a setting is written: in a map of `yamlencode`, or in an entry of
  * `set`. The match with the most keys of the path wins, and among equals the last one.
  */
-function createHclLocator(fileText: string, body: Body): Locator {
+function createHclLocator(fileText: string, body: HclBody): Locator {
   const yamlencodeMaps = toListOfOneOrMany(body.attributes['values'] ?? []).filter(isObject)
   const setEntries = listSetEntries(body)
   return (path) => {
@@ -192,10 +192,10 @@ function createHclLocator(fileText: string, body: Body): Locator {
       findSetEntryMatch(setEntries, path),
     ]
     const matches = allMatches.filter((match) => match !== null)
-    const bestMatch = matches.toSorted((a, b) => a.depth - b.depth).at(-1)
+    const bestMatch = matches.toSorted((a, b) => a.matchedKeyCount - b.matchedKeyCount).at(-1)
     if (!bestMatch) return null
-    const textSpan = indexTextPositions(fileText).span(bestMatch.offsets.start, bestMatch.offsets.end)
-    return { ...textSpan, depth: bestMatch.depth }
+    const textSpan = indexTextPositions(fileText).toSpan(bestMatch.offsets.start, bestMatch.offsets.end)
+    return { ...textSpan, foundKeyCount: bestMatch.matchedKeyCount }
   }
 }
 
@@ -208,7 +208,7 @@ function findSetEntryMatch(setEntries: readonly JsonObject[], path: Path): Retur
   const setEntry = setEntries.findLast((entry) => setsValueWithinPath(entry, path))
   if (!setEntry) return null
   const nameMatch = findHclEntry(setEntry, ['name'])
-  return nameMatch ? { ...nameMatch, depth: path.length } : null
+  return nameMatch ? { ...nameMatch, matchedKeyCount: path.length } : null
 }
 
 /** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */
@@ -220,7 +220,7 @@ function setsValueWithinPath(setEntry: JsonObject, path: Path): boolean {
 }
 
 /** Returns notes about the arguments and nested blocks whose effect on the release we cannot know. */
-function listUnknownInputNotes({ attributes, blocks }: Body): readonly ImportNote[] {
+function listUnknownInputNotes({ attributes, blocks }: HclBody): readonly ImportNote[] {
   const blockNotes = blocks.flatMap((block) =>
     block.name === 'postrender' ? [buildPostRendererNote([block.name])] : listDynamicSetNotes(block),
   )

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../text/json.ts'
 import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
-import { toHclSet, type HclValue } from './hcl-functions.ts'
+import { toHclSet, type HclValueOrUnknown } from './hcl-functions.ts'
 import { readSoleTfvarsFile, type TerraformValuesByName } from './terraform-defaults.ts'
 
 // Provides the values of `var.…` and `local.…` to the evaluation of Terraform expressions, such as a
@@ -21,12 +21,12 @@ export function createTerraformScope(
   otherFiles: readonly JsonObject[],
 ): HclScope {
   const tfvarsValues = readSoleTfvarsFile(filePath, otherFiles)
-  const cachedValuesByName = new Map<string, HclValue>()
+  const cachedValuesByName = new Map<string, HclValueOrUnknown>()
   let chainLength = 0
-  const scope: HclScope = { budget: { left: maxEvaluatedCharacters }, lookUp }
+  const scope: HclScope = { budget: { remainingCharacters: maxEvaluatedCharacters }, lookUp }
   return scope
 
-  function lookUp(name: string): HclValue {
+  function lookUp(name: string): HclValueOrUnknown {
     if (cachedValuesByName.has(name)) return cachedValuesByName.get(name)
     if (chainLength === maxLocalChainLength) return undefined
     // The name counts as unknown while it is evaluated, so a local that refers to itself stays unknown.
@@ -38,7 +38,7 @@ export function createTerraformScope(
     return value
   }
 
-  function evaluateName(name: string): HclValue {
+  function evaluateName(name: string): HclValueOrUnknown {
     const writtenValue = findWrittenValue(name, variablesAndLocals, tfvarsValues)
     const isDefinedLocal = writtenValue !== undefined && name.startsWith('local.')
     const value = isDefinedLocal ? evaluateHcl(writtenValue, scope) : writtenValue
@@ -56,13 +56,13 @@ function findWrittenValue(
   name: string,
   variablesAndLocals: TerraformValuesByName,
   tfvarsValues: TerraformValuesByName,
-): HclValue {
+): HclValueOrUnknown {
   const declaredValue = variablesAndLocals.get(name)
   if (!isMissingOrEmpty(declaredValue)) return declaredValue
   return tfvarsValues.get(name) ?? declaredValue
 }
 
-function isMissingOrEmpty(value: HclValue): boolean {
+function isMissingOrEmpty(value: HclValueOrUnknown): boolean {
   if (value === undefined || value === null) return true
   return typeof value === 'object' && Object.keys(value).length === 0
 }

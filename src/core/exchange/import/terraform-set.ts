@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../t
 import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
 import { readNonEmptyText } from './found-release.ts'
-import type { Body, HclBlock } from './hcl.ts'
+import type { HclBody, HclBlock } from './hcl.ts'
 import type { SetOption } from './helm-set.ts'
 import type { ImportNote } from './result.ts'
 import { buildSetOption, formatSetList, stringifyValue } from './set-options.ts'
@@ -24,7 +24,7 @@ const dottedPathPattern = /^[\w.]+$/
 export const setArgumentNames: readonly string[] = ['set', 'set_list', 'set_sensitive', 'set_wo']
 
 /** Lists the entries, which are blocks in version 2 of the provider and lists of maps in version 3. */
-export const listSetEntries = ({ attributes, blocks }: Body): readonly JsonObject[] =>
+export const listSetEntries = ({ attributes, blocks }: HclBody): readonly JsonObject[] =>
   setArgumentNames.flatMap((argumentName) => {
     const plainBlocks = blocks.filter(({ name }) => name === argumentName)
     const dynamicBlocks = blocks.filter(({ name, label }) => name === 'dynamic' && label === argumentName)

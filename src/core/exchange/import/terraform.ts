@@ -2,14 +2,14 @@ import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import { type FoundRelease, readNonEmptyText } from './found-release.ts'
-import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
+import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { isVclusterChart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { stringifyValue } from './set-options.ts'
 import { type TerraformValuesByName, collectVariablesAndLocals } from './terraform-defaults.ts'
 import { expandBlockInstances } from './terraform-each.ts'
 import { createTerraformScope } from './terraform-scope.ts'
-import { findTerraformObjectReleases } from './terraform-objects.ts'
+import { findReleasesInTerraformManifests } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
 import type { TerraformFile } from './terraform-values.ts'
 import { mapHclAttributes } from './hcl-positions.ts'
@@ -67,7 +67,7 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   const file = createTerraformFile(text, options)
   const blockResults = readReleaseBlocks(file, options)
   if (!blockResults.ok) return blockResults
-  const manifestReleases = findTerraformObjectReleases(text, options, file.getVariablesAndLocals)
+  const manifestReleases = findReleasesInTerraformManifests(text, options, file.getVariablesAndLocals)
   const releases = [...blockResults.releases, ...manifestReleases]
   if (releases.length > 0) return { ok: true, releases }
   return blockResults.otherChartFailure ?? readBareArguments(file)
@@ -185,7 +185,7 @@ function expandLoop(
 }
 
 /** Transforms the value of each attribute, also in nested blocks. */
-function mapAttributesDeeply({ attributes, blocks }: Body, transform: (value: Json) => Json): Body {
+function mapAttributesDeeply({ attributes, blocks }: HclBody, transform: (value: Json) => Json): HclBody {
   return {
     attributes: mapHclAttributes(attributes, transform),
     blocks: blocks.map((block) => ({ ...block, body: mapAttributesDeeply(block.body, transform) })),
@@ -205,7 +205,7 @@ function toHelmReleaseBlocks(block: ReleaseBlock): readonly ReleaseBlock[] {
  * module may say `chart_name` and `chart_version` instead of `chart` and `version`.
  * @param parentMap the map that directly contains the value; empty for the item of a list
  */
-function findHelmReleaseBodies(value: Json, parentMap: JsonObject = {}): readonly Body[] {
+function findHelmReleaseBodies(value: Json, parentMap: JsonObject = {}): readonly HclBody[] {
   if (Array.isArray(value)) return (value as readonly Json[]).flatMap((item) => findHelmReleaseBodies(item))
   if (!isObject(value)) return []
   const chart = readNonEmptyText(value, ['chart']) ?? readNonEmptyText(value, ['chart_name'])

@@ -5,8 +5,8 @@ import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type SettingKey, walkSettingKeys } from '../../text/values/walk-keys.ts'
-import { isLegacyKey } from './legacy/legacy-format.ts'
-import { existsInMinor, findSettingLifetimes } from './minors.ts'
+import { isLegacySettingPath } from './legacy/legacy-format.ts'
+import { existsInMinor, findKnownSettingNode } from './minors.ts'
 import type { ImportNote } from './result.ts'
 import { findCurrentPathForLegacyKey, detectValuesFormat } from './values-format.ts'
 
@@ -36,7 +36,7 @@ export function listUnknownKeyNotes(
 ): readonly ImportNote[] {
   const chart: TargetChart = { minor, knownSettings }
   const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'current'
-  const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
+  const isKnown = ({ knownSetting }: SettingKey): boolean => existsInMinor(knownSetting, minor)
   // The walk only descends into known keys, so an unknown section gets a single note.
   const visitedKeys = walkSettingKeys(values, knownSettings, isKnown)
   const notes: ImportNote[] = []
@@ -57,8 +57,8 @@ export function listUnknownKeyNotes(
 /**
  * Checks whether a key exists only in the legacy format, and the chart has its setting under another path.
  */
-function isRenamedLegacyKey({ node, path }: SettingKey, chart: TargetChart): boolean {
-  return !node && findReplacementPath(path, chart) !== null
+function isRenamedLegacyKey({ knownSetting, path }: SettingKey, chart: TargetChart): boolean {
+  return !knownSetting && findReplacementPath(path, chart) !== null
 }
 
 /**
@@ -66,15 +66,15 @@ function isRenamedLegacyKey({ node, path }: SettingKey, chart: TargetChart): boo
  * legacy one.
  */
 function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart): Path | null {
-  if (!isLegacyKey(path)) return null
+  if (!isLegacySettingPath(path)) return null
   const existsInChart = (newPath: Path): boolean =>
-    existsInMinor(findSettingLifetimes(knownSettings, newPath), minor)
+    existsInMinor(findKnownSettingNode(knownSettings, newPath), minor)
   return findCurrentPathForLegacyKey(path, existsInChart)
 }
 
 function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
   const { minor } = chart
-  const setting = key.node
+  const setting = key.knownSetting
   if (!setting?.data) return explainTypoOrLegacyKey(key, chart)
   const firstMinor = setting.data.first
   const lastMinor = setting.data.last ?? ''
@@ -102,7 +102,7 @@ function findNewestChildSetting(
   let newestChild = null
   let newestMinor = sectionFirstMinor
   for (const child of walkSettingKeys(sectionValues, section)) {
-    const firstMinor = child.node?.data?.first
+    const firstMinor = child.knownSetting?.data?.first
     if (firstMinor && compareMinors(firstMinor, newestMinor) > 0) {
       newestChild = { relativePath: child.path, firstMinor }
       newestMinor = firstMinor
@@ -121,7 +121,7 @@ function explainTypoOrLegacyKey(key: SettingKey, chart: TargetChart): string {
     const suggestion = t`Did you mean "${similarName}"?`
     return [t`No chart version has this setting.`, suggestion].join(' ')
   }
-  return isLegacyKey(key.path)
+  return isLegacySettingPath(key.path)
     ? t`This is the format before 0.20, and later charts do not have this setting.`
     : t`No chart version has this setting.`
 }

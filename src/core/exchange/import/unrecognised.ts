@@ -69,7 +69,7 @@ function describeUnknownKeys(keys: readonly string[]): string {
  * Explains the output of a wrong command, or objects without `---` between them. Returns null for other
  * texts.
  */
-export function explainUnusableOutput(documents: readonly SourceDocument[]): ImportFailure | null {
+export function explainCommonPasteMistake(documents: readonly SourceDocument[]): ImportFailure | null {
   const hasMatch = (pattern: RegExp): boolean => documents.some(({ text }) => pattern.test(text))
   if (hasMatch(describedApiVersionPattern) && hasMatch(describedKindPattern))
     return createImportFailure(

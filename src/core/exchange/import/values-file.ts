@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { trimBlankStart } from '../../text/go/line-breaks.ts'
+import { trimLeadingBlankLines } from '../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { mergeValuesFiles } from '../../text/values/coalesce.ts'
+import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
 import type { ObjectInDocument } from './read-documents.ts'
 import type { TextOrigin } from './embedded-text.ts'
-import { unwrapSubchart } from './subchart-values.ts'
+import { findVclusterSubchartValues } from './subchart-values.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
 import { detectValuesFormat } from './values-format.ts'
 
@@ -17,16 +17,16 @@ import { detectValuesFormat } from './values-format.ts'
 interface PlainDocuments {
   readonly documents: readonly SourceDocument[]
   /** The content of each document that is a map, but not a Kubernetes object. */
-  readonly maps: readonly ObjectInDocument[]
+  readonly plainMaps: readonly ObjectInDocument[]
   /** Whether all documents are readable and none is a Kubernetes object. */
-  readonly isFile: boolean
+  readonly canBeValuesFile: boolean
 }
 
 /**
  * Wraps values that have no surrounding object. The third argument gives their YAML text and its position, if
  * they are known.
  */
-export const createValuesRelease = (
+export const wrapValuesAsRelease = (
   document: SourceDocument,
   values: JsonObject,
   { valuesText, valuesOrigin }: Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> = {
@@ -47,8 +47,8 @@ export const createValuesRelease = (
 })
 
 /** Wraps a text that is a values file as a whole. */
-export const createWholeFileRelease = (text: string, values: JsonObject): FoundRelease =>
-  createValuesRelease({ text, linesBefore: 0 }, values, {
+export const wrapWholeTextAsRelease = (text: string, values: JsonObject): FoundRelease =>
+  wrapValuesAsRelease({ text, linesBefore: 0 }, values, {
     valuesText: text,
     valuesOrigin: createTopLevelOrigin(text),
   })
@@ -57,26 +57,31 @@ export const createWholeFileRelease = (text: string, values: JsonObject): FoundR
  * Merges the maps that have vCluster settings into one release, or returns null if there are none. In a
  * values file, Helm merges all documents, so one map with vCluster settings makes all maps count.
  */
-export function findValuesDocuments(
+export function mergeVclusterMapsIntoRelease(
   text: string,
   plainDocuments: PlainDocuments,
   knownSettings: KnownSettingsTree,
 ): FoundRelease | null {
-  const vclusterMaps = plainDocuments.maps.filter(({ object }) => hasVclusterSettings(object, knownSettings))
+  const vclusterMaps = plainDocuments.plainMaps.filter(({ object }) =>
+    hasVclusterSettings(object, knownSettings),
+  )
   if (vclusterMaps.length === 0) return null
-  const selectedMaps = plainDocuments.isFile ? plainDocuments.maps : vclusterMaps
-  return mergeValuesDocuments(text, plainDocuments, selectedMaps)
+  const selectedMaps = plainDocuments.canBeValuesFile ? plainDocuments.plainMaps : vclusterMaps
+  return mergeMapsIntoRelease(text, plainDocuments, selectedMaps)
 }
 
 /** The settings can be at the top level, or below the key of a subchart. */
 function hasVclusterSettings(map: JsonObject, knownSettings: KnownSettingsTree): boolean {
-  return detectValuesFormat(map, knownSettings) !== 'unrelated' || unwrapSubchart(map, knownSettings) !== null
+  return (
+    detectValuesFormat(map, knownSettings) !== 'unrelated' ||
+    findVclusterSubchartValues(map, knownSettings) !== null
+  )
 }
 
 /**
  * Merges the selected maps into one release, as Helm merges values files. Returns null if none is selected.
  */
-export function mergeValuesDocuments(
+export function mergeMapsIntoRelease(
   text: string,
   plainDocuments: PlainDocuments,
   selectedMaps: readonly ObjectInDocument[],
@@ -96,11 +101,11 @@ export function mergeValuesDocuments(
     ? createTopLevelOrigin(text)
     : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
 
-  const values = mergeValuesFiles(selectedMaps.map(({ object }) => object))
+  const values = mergeValuesInOrder(selectedMaps.map(({ object }) => object))
   return {
-    ...createValuesRelease(firstDocument, values, { valuesText, valuesOrigin }),
+    ...wrapValuesAsRelease(firstDocument, values, { valuesText, valuesOrigin }),
     notes: isTemplate ? [createConvertedTemplateNote()] : [],
-    isValuesFile: plainDocuments.isFile && !isTemplate,
+    isValuesFile: plainDocuments.canBeValuesFile && !isTemplate,
   }
 }
 
@@ -116,7 +121,7 @@ function hasConvertedDocument(
 }
 
 function joinDocuments(documents: readonly SourceDocument[]): string {
-  return documents.map(({ text }) => trimBlankStart(text)).join('---\n')
+  return documents.map(({ text }) => trimLeadingBlankLines(text)).join('---\n')
 }
 
 /**

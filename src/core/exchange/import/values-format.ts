@@ -2,7 +2,7 @@ import { findSimilarName } from '../../chart/catalog/fields.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from '../../text/values/pattern-tree.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { isLegacyKey, legacyKeyRenames } from './legacy/legacy-format.ts'
+import { isLegacySettingPath, legacyKeyRenames } from './legacy/legacy-format.ts'
 
 // vCluster 0.20 changed the format of its values completely. This file detects whether values have the legacy
 // format from before 0.20 or the current one, and finds where a legacy key has moved. `knownSettings` is
@@ -61,7 +61,7 @@ function addKeyCounts(
   for (const [key, childValue] of Object.entries(value)) {
     const childPath = [...path, key]
     const currentSetting = findChildForSegment(settingsAtPath, key)
-    const isLegacy = isLegacyKey(childPath)
+    const isLegacy = isLegacySettingPath(childPath)
     if (currentSetting && isLegacy) {
       keyCounts.shared++
       addKeyCounts(childPath, childValue, currentSetting, keyCounts)
@@ -83,12 +83,12 @@ export function hasMostlyKnownKeys(values: JsonObject, knownSettings: KnownSetti
 /** The key must be known. If its value is a map with keys, one of these must be known too. */
 function isKnownTopLevelEntry(key: string, value: Json, knownSettings: KnownSettingsTree): boolean {
   const currentSetting = findChildForSegment(knownSettings, key)
-  if (!currentSetting && !isLegacyKey([key])) return false
+  if (!currentSetting && !isLegacySettingPath([key])) return false
   const childKeys = isObject(value) ? Object.keys(value) : []
   if (childKeys.length === 0) return true
   return childKeys.some((childKey) => {
     const currentChild = currentSetting ? findChildForSegment(currentSetting, childKey) : null
-    return Boolean(currentChild) || isLegacyKey([key, childKey])
+    return Boolean(currentChild) || isLegacySettingPath([key, childKey])
   })
 }
 

@@ -1,5 +1,5 @@
 import { inputLimits } from '../../text/values/limits.ts'
-import { countLeading } from '../../text/basics.ts'
+import { countLeadingMatches } from '../../text/basics.ts'
 import { type ParsedAssignment, parseLineAssignments } from './script-assignments.ts'
 import { type IndentedBlock, type ScriptLine, scanScriptLines } from './script-lines.ts'
 import {
@@ -50,7 +50,7 @@ const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
  * Reads all assignments of a script, and returns a function that gives the lookup of variables for a line,
  * counted from 0. A variable that has different values in different branches is unknown after those branches.
  */
-export function trackScriptVariables(scriptText: string): (lineIndex: number) => ShellVariableLookup {
+export function createVariableLookupByLine(scriptText: string): (lineIndex: number) => ShellVariableLookup {
   const history = createEmptyHistory(scriptText)
   for (const line of scanScriptLines(scriptText)) {
     // Later lines are not recorded yet, so this lookup only sees earlier assignments.
@@ -87,7 +87,7 @@ function findApplicableAssignment(
   lineIndex: number,
 ): RecordedAssignment | undefined {
   const assignments = history.assignmentsByName.get(name) ?? []
-  const nextIndex = countLeading(assignments, (assignment) => assignment.lineIndex <= lineIndex)
+  const nextIndex = countLeadingMatches(assignments, (assignment) => assignment.lineIndex <= lineIndex)
   const previousAssignment = assignments[nextIndex - 1]
   if (previousAssignment && lineIndex < previousAssignment.block.lineAfter) return previousAssignment
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { InstallCommand } from './command.ts'
 import {
   collectSetOptions,
@@ -52,14 +52,17 @@ export function parseVclusterCreateCommand(
   const version = options.getLastValue('chart-version') ?? (isVersionChosenByPlatform ? null : cliVersion)
   const isLegacy = isLegacyChart({ name: null, version })
   return {
-    files: options.listValues('values', 'f', 'extra-values').flatMap((fileList) => fileList.split(',')),
-    sets: [...convertShortcutOptions(options, isLegacy), ...collectSetOptions(options)],
+    valuesFileNames: options
+      .listValues('values', 'f', 'extra-values')
+      .flatMap((fileList) => fileList.split(',')),
+    setOptions: [...convertShortcutOptions(options, isLegacy), ...collectSetOptions(options)],
     chart: { name: getChartName(options, isLegacy), version },
     release: toNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
-    writtenName: releaseName,
-    mode: options.isSwitchOn('upgrade') ? 'upgrade' : 'install',
+    rawReleaseName: releaseName,
+    operation: options.isSwitchOn('upgrade') ? 'upgrade' : 'install',
     isPreview: false,
-    hasOtherOptions: isPlatformCommand || extraVariables.length > 0 || hasUnreproducibleOption(options),
+    hasUnreproducibleOptions:
+      isPlatformCommand || extraVariables.length > 0 || hasUnreproducibleOption(options),
     notes: [...extraVariables.map(createUnknownArgumentsNote), ...listUnreadOptionNotes(options)],
   }
 }
@@ -83,7 +86,7 @@ function findReleaseName(operands: readonly string[]): string | null {
  * options.
  */
 function canHoldOptions(operand: string, releaseName: string | null): boolean {
-  if (!isPlaceholder(operand)) return false
+  if (!hasExternalPlaceholder(operand)) return false
   return operand !== releaseName || shellArrayPattern.test(operand)
 }
 

@@ -1,4 +1,4 @@
-import { trimBlankEnd } from '../../text/go/line-breaks.ts'
+import { trimTrailingAsciiWhitespace } from '../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isBlankLine } from '../../text/paste/paste-repair.ts'
 import { patchValuesText } from '../../text/values/patch-text.ts'
@@ -12,13 +12,13 @@ import { replaceEmbeddedText } from './transplant.ts'
 // Writes changed values back into the file from which they were imported, such as a HelmRelease, and keeps
 // the rest of the file as it is.
 
-export interface ReplacedValues {
+export interface TextWithNewValues {
   readonly text: string
   /**
    * Whether `text` can replace the imported file. If not, it has only the values, without the file around
    * them.
    */
-  readonly isExact: boolean
+  readonly isWholeFile: boolean
 }
 
 const lineBreakPattern = /\r\n?|\n/
@@ -32,15 +32,15 @@ const expandableSyntaxPattern = /[$`\\]|%\{/g
  * values file instead.
  * @param options the options with which the file was imported
  */
-export async function replaceValues(
+export async function writeValuesBackOrExtract(
   fileText: string,
   { isValuesFile, convertedFromDistro, valuesFileText }: ImportedRelease,
   newValues: JsonObject,
   options: ImportOptions,
-): Promise<ReplacedValues> {
+): Promise<TextWithNewValues> {
   if (!isValuesFile) {
-    const patchedFileText = await rewriteValues(fileText, newValues, options)
-    if (patchedFileText !== null) return { text: patchedFileText, isExact: true }
+    const patchedFileText = await patchEmbeddedValues(fileText, newValues, options)
+    if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
   }
   // Values that were converted from the format before 0.20 have no `valuesFileText`, so the original file is
   // patched.
@@ -48,7 +48,7 @@ export async function replaceValues(
   const oldValuesText = isConverted ? fileText : (valuesFileText ?? '')
   const newValuesText = patchValuesText(oldValuesText, newValues)
   // A values file has nothing around its values, so its new text is the whole file.
-  return { text: newValuesText, isExact: isValuesFile }
+  return { text: newValuesText, isWholeFile: isValuesFile }
 }
 
 /**
@@ -56,7 +56,7 @@ export async function replaceValues(
  * Returns null if the file does not contain the values as YAML, or if something else in it overrides them.
  * @param newValues the new values, as `importText` returns them
  */
-export async function rewriteValues(
+export async function patchEmbeddedValues(
   fileText: string,
   newValues: JsonObject,
   options: ImportOptions,
@@ -114,7 +114,7 @@ export function swapValuesText(
   const blockLines = allLines.slice(startIndex, endIndex)
   const firstContentIndex = startIndex + blockLines.findIndex((line) => !isBlankLine(line))
   const lastContentIndex = startIndex + blockLines.findLastIndex((line) => !isBlankLine(line))
-  const indentedLines = trimBlankEnd(valuesText)
+  const indentedLines = trimTrailingAsciiWhitespace(valuesText)
     .split(lineBreakPattern)
     .map((line) => (isBlankLine(line) ? '' : ' '.repeat(indent) + line))
   const newLines = [

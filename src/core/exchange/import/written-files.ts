@@ -1,14 +1,14 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
-import { findEchoedFiles, type WrittenFile } from './echoed-files.ts'
+import { findEchoedFiles, type InlineFileContent } from './echoed-files.ts'
 import {
   expandShellVariables,
   fillCiTemplateVariables,
   unquoteShellWord,
   type ShellVariableLookup,
 } from './shell-words.ts'
-import { trackScriptVariables } from './variables.ts'
+import { createVariableLookupByLine } from './variables.ts'
 
-export type { WrittenFile } from './echoed-files.ts'
+export type { InlineFileContent } from './echoed-files.ts'
 
 // Finds the files whose content is written inline in a script or guide: here-documents
 // (`cat > values.yaml <<EOF`), fenced code blocks, and the strings of `echo`. A here-string of PowerShell
@@ -70,32 +70,32 @@ const yamlFileNamePattern = /(?<![\w./-])[\w./-]+\.ya?ml\b/
 const lineBreakPattern = /\r?\n/
 
 /** Finds the inline files of a text, in the order of their lines. */
-export function findWrittenFiles(
+export function findInlineFiles(
   text: string,
-  getLineVariables = trackScriptVariables(text),
-): readonly WrittenFile[] {
+  getLineVariables = createVariableLookupByLine(text),
+): readonly InlineFileContent[] {
   const files = [
     ...findHereDocumentsAndCodeBlocks(text.split(lineBreakPattern), getLineVariables),
     ...findEchoedFiles(text, getLineVariables),
   ]
-  return files.toSorted((a, b) => a.line - b.line)
+  return files.toSorted((a, b) => a.firstLineIndex - b.firstLineIndex)
 }
 
 /**
  * Returns the here-documents and code blocks as the YAML documents of one text, in which every line keeps its
  * number. Returns null if there are none.
  */
-export function joinEmbeddedFiles(text: string): string | null {
-  const files = findWrittenFiles(text).filter((file) => !file.isEchoed)
+export function joinInlineFilesAsYaml(text: string): string | null {
+  const files = findInlineFiles(text).filter((file) => !file.isQuotedString)
   if (files.length === 0) return null
   const joinedLines = text.split(lineBreakPattern).map(() => '')
   for (const file of files) {
-    const openingLineIndex = file.line - 1
+    const openingLineIndex = file.firstLineIndex - 1
     joinedLines[openingLineIndex] = '---'
     // The content ends with a line break, so the last piece of the split is not a line.
     const contentLines = file.text.split('\n').slice(0, -1)
     for (const [offset, line] of contentLines.entries()) {
-      joinedLines[file.line + offset] = line === '' ? '' : ' '.repeat(file.indent) + line
+      joinedLines[file.firstLineIndex + offset] = line === '' ? '' : ' '.repeat(file.indent) + line
     }
   }
   return joinedLines.join('\n')
@@ -104,8 +104,8 @@ export function joinEmbeddedFiles(text: string): string | null {
 function findHereDocumentsAndCodeBlocks(
   lines: readonly string[],
   getLineVariables: (lineIndex: number) => ShellVariableLookup,
-): readonly WrittenFile[] {
-  const files: WrittenFile[] = []
+): readonly InlineFileContent[] {
+  const files: InlineFileContent[] = []
   let currentBlock: CodeBlockOpening | null = null
   for (let index = 0; index < lines.length; index++) {
     if (currentBlock?.isClosingLine(lines[index] ?? '')) {
@@ -209,7 +209,7 @@ function getCodeBlockIntroduction(lines: readonly string[], fenceIndex: number):
   return [fence, comment, sentenceAbove].join(' ').slice(0, maxIntroductionLength)
 }
 
-function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): WrittenFile {
+function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): InlineFileContent {
   const { introduction, contentStartIndex, isCodeBlock } = opening
   const contentLines = lines.slice(contentStartIndex, closingIndex)
   // PowerShell names the destination on the closing line: `"@ | Out-File values.yaml`.
@@ -218,12 +218,12 @@ function buildFile(opening: FileOpening, lines: readonly string[], closingIndex:
   const resolvedLines = contentLines.map((line) => resolveVariables(line.slice(indent), opening))
   return {
     name: isCodeBlock ? findYamlFileName(introduction) : findHereDocumentDestination(opening, closingLine),
-    isBlock: isCodeBlock,
+    isCodeBlock,
     isAppended: !isCodeBlock && appendPattern.test(`${introduction} ${closingLine}`),
-    isShown: !isCodeBlock && printOnlyPattern.test(introduction),
+    isOnlyPrinted: !isCodeBlock && printOnlyPattern.test(introduction),
     text: resolvedLines.map((line) => `${line}\n`).join(''),
     indent,
-    line: contentStartIndex,
+    firstLineIndex: contentStartIndex,
   }
 }
 

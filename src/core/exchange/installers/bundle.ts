@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
-import { resolveDeploymentMode } from '../../cluster/assumptions/assume.ts'
-import type { TargetFile } from './shared/target-file.ts'
+import { resolveHostlessMode } from '../../cluster/assumptions/assume.ts'
+import type { DownloadFile } from './shared/target-file.ts'
 import type { DownloadInput } from './shared/target.ts'
-import { buildTargetFiles, type TargetId, targetIds, getTarget } from './targets.ts'
+import { buildDownloadFiles, type DownloadFormatId, downloadFormatIds, getDownloadFormat } from './targets.ts'
 
 // Builds the zip with which a user downloads a virtual cluster in all formats at once, such as Helm, Flux and
 // plain manifests. The zip has a README with one section for each format.
@@ -12,7 +12,7 @@ interface FormatSection {
   readonly title: string
   readonly description: string
   /** The files, with their paths within the zip. */
-  readonly files: readonly TargetFile[]
+  readonly files: readonly DownloadFile[]
   readonly notes: readonly string[]
   /** Why the format is not in the zip; null if it is. */
   readonly omissionReason: string | null
@@ -29,26 +29,30 @@ const markdownSyntaxPattern = /[\\`*_<>[\]#|!]/g
  * Formats that cannot be created, such as manifests for rejected values, are omitted, and the README says
  * why.
  */
-export function buildBundleFiles(input: DownloadInput): readonly TargetFile[] {
+export function buildBundleFiles(input: DownloadInput): readonly DownloadFile[] {
   const sections = listBundledFormatIds(input).map((id) => buildSection(id, input))
   // Formats in the same folder can have the same file, such as `values.yaml`. The map keeps it once.
-  const filesByName = new Map<string, TargetFile>()
+  const filesByName = new Map<string, DownloadFile>()
   for (const file of sections.flatMap(({ files }) => files)) filesByName.set(file.name, file)
-  const readme: TargetFile = { name: 'README.md', text: formatReadme(input, sections), language: 'markdown' }
+  const readme: DownloadFile = {
+    name: 'README.md',
+    text: formatReadme(input, sections),
+    language: 'markdown',
+  }
   return [readme, ...filesByName.values()]
 }
 
-function listBundledFormatIds({ config }: DownloadInput): readonly TargetId[] {
+function listBundledFormatIds({ config }: DownloadInput): readonly DownloadFormatId[] {
   // Standalone and Docker run without a host cluster. Each has a single format, whose ID is that of the mode.
-  const deploymentMode = resolveDeploymentMode(config)
+  const deploymentMode = resolveHostlessMode(config)
   if (deploymentMode) return [deploymentMode]
-  return targetIds.filter((id) => getTarget(id).folderInZip !== null)
+  return downloadFormatIds.filter((id) => getDownloadFormat(id).folderInZip !== null)
 }
 
-function buildSection(id: TargetId, input: DownloadInput): FormatSection {
-  const { title, description, folderInZip } = getTarget(id)
+function buildSection(id: DownloadFormatId, input: DownloadInput): FormatSection {
+  const { title, description, folderInZip } = getDownloadFormat(id)
   const heading = { title, description: description() }
-  const result = buildTargetFiles(id, input)
+  const result = buildDownloadFiles(id, input)
   if (!result.ok) return { ...heading, files: [], notes: [], omissionReason: result.message }
   const files = result.files.map((file) => ({ ...file, name: `${folderInZip ?? ''}${file.name}` }))
   return { ...heading, files, notes: result.notes, omissionReason: null }
@@ -77,7 +81,7 @@ function findSharedNotes(sections: readonly FormatSection[]): ReadonlySet<string
 function formatIntroduction({ config, catalog }: DownloadInput): string {
   const { name, namespace, isUpgrade } = config.release
   // Without a host cluster, there is no namespace, and only one format.
-  const hasHostCluster = !resolveDeploymentMode(config)
+  const hasHostCluster = !resolveHostlessMode(config)
   const sentences = [
     isUpgrade ? t`These files upgrade one virtual cluster.` : t`These files install one virtual cluster.`,
   ]
@@ -105,7 +109,7 @@ function formatSection(section: FormatSection, sharedNotes: ReadonlySet<string>)
   return `## ${title}\n\n${description}\n\n${filesLine}\n${notesBlock}`
 }
 
-function formatFileList(files: readonly TargetFile[]): string {
+function formatFileList(files: readonly DownloadFile[]): string {
   const listedNames = files
     .slice(0, maxListedFiles)
     .map(({ name }) => `\`${name}\``)

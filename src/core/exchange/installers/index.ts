@@ -1,9 +1,9 @@
 // The entry point for the files and commands of all installers. The page loads it on demand.
 export { buildShellScript, joinScriptParts, type Script, type Shell } from '../../text/shell/script.ts'
 export { listHostRemedies } from './shared/check-host.ts'
-export { buildDeployIntoSteps } from './shared/deploy-into.ts'
+export { buildGitOpsRegistrationSteps } from './shared/deploy-into.ts'
 export {
-  createLocalCluster,
+  buildKindClusterScript,
   formatProgramInstallScript,
   listRequiredPrograms,
   formatProgramTitles,
@@ -12,10 +12,16 @@ export {
 export { chooseValuesDelivery, type ValuesDelivery } from './shared/values-delivery.ts'
 export type { ChecklistRow, InstallStep } from './shared/install-step.ts'
 export { buildInstallSteps } from './shared/install.ts'
-export { isPrivateFile, privateFolder } from './shared/private-files.ts'
-export { buildFillInSecretsSteps, buildSecretsSteps } from './shared/secret-steps.ts'
-export { findHostlessInstaller, type TargetFile, type DownloadInput } from './shared/target.ts'
+export { isInSecretsFolder, secretsFolder } from './shared/private-files.ts'
+export { listStepsToReplacePlaceholders, listStepsToStoreSecrets } from './shared/secret-steps.ts'
+export { findHostlessInstaller, type DownloadFile, type DownloadInput } from './shared/target.ts'
 export { buildBundleFiles } from './bundle.ts'
-export { getFleetSupport, buildTargetFiles, type TargetId, targetIds, getTarget } from './targets.ts'
+export {
+  findFleetSupport,
+  buildDownloadFiles,
+  type DownloadFormatId,
+  downloadFormatIds,
+  getDownloadFormat,
+} from './targets.ts'
 export { isGitOps, getInstallerOperations } from './tools.ts'
 export { buildDownloadValues } from './shared/download-values.ts'

@@ -1,16 +1,16 @@
 import { t } from '../../../i18n/index.ts'
 import { isInstallerId, type InstallerId, installerIds, installerTraitsById } from '../../tool-names.ts'
 import type { FleetSupport } from './fleet/writer.ts'
-import { kustomizeTarget, manifestFilesTarget, manifestsTarget } from './shared/manifests.ts'
+import { kustomizeFormat, filePerObjectFormat, singleManifestFileFormat } from './shared/manifests.ts'
 import {
-  isPrivateFile,
-  createPrivateFile,
-  privateFolder,
-  addPrivateIgnoreFile,
+  isInSecretsFolder,
+  createFileWithSecretsWarning,
+  secretsFolder,
+  addGitignoreToSecretsFolder,
 } from './shared/private-files.ts'
 import { type DownloadFormat, type DownloadInput, type DownloadResult } from './shared/target.ts'
 import { helmTool } from './helm/index.ts'
-import { tools } from './tools.ts'
+import { installerSupportById } from './tools.ts'
 import { listInstallWarnings } from './shared/install-warnings.ts'
 import { buildDownloadValues } from './shared/download-values.ts'
 
@@ -34,46 +34,46 @@ const formatsWithoutInstaller = {
     }),
     folderInZip: null,
   },
-  manifests: manifestsTarget,
-  'manifest-files': manifestFilesTarget,
-  kustomize: kustomizeTarget,
+  manifests: singleManifestFileFormat,
+  'manifest-files': filePerObjectFormat,
+  kustomize: kustomizeFormat,
 } satisfies Record<string, DownloadFormat>
 
 /** The ID of an installer, or of a format whose files are applied by hand. */
-export type TargetId = InstallerId | keyof typeof formatsWithoutInstaller
+export type DownloadFormatId = InstallerId | keyof typeof formatsWithoutInstaller
 
 /**
  * All formats in display order. The installers that can install a fleet (several virtual clusters with shared
  * values) come first, because they are also the most common.
  */
-export const targetIds: readonly TargetId[] = [
+export const downloadFormatIds: readonly DownloadFormatId[] = [
   ...installerIds.filter((id) => installerTraitsById[id].hasFleet),
-  ...(Object.keys(formatsWithoutInstaller) as TargetId[]),
+  ...(Object.keys(formatsWithoutInstaller) as DownloadFormatId[]),
   ...installerIds.filter((id) => !installerTraitsById[id].hasFleet),
 ]
 
-export function getTarget(id: TargetId): DownloadFormat {
+export function getDownloadFormat(id: DownloadFormatId): DownloadFormat {
   if (!isInstallerId(id)) return formatsWithoutInstaller[id]
-  const installerSupport = tools[id]
+  const installerSupport = installerSupportById[id]
   return { ...installerSupport, title: installerSupport.names.title }
 }
 
 /** Returns the functions that write a fleet in this format, or null if the format has no fleets. */
-export function getFleetSupport(id: TargetId): FleetSupport | null {
-  return isInstallerId(id) ? tools[id].fleetSupport : null
+export function findFleetSupport(id: DownloadFormatId): FleetSupport | null {
+  return isInstallerId(id) ? installerSupportById[id].fleetSupport : null
 }
 
 /**
  * Returns the files of a format. If there are secrets and the format has no separate file for them, all its
  * files go into the private folder, which Git ignores.
  */
-export function buildTargetFiles(id: TargetId, input: DownloadInput): DownloadResult {
-  const result = getTarget(id).buildFiles(input)
+export function buildDownloadFiles(id: DownloadFormatId, input: DownloadInput): DownloadResult {
+  const result = getDownloadFormat(id).buildFiles(input)
   const secretSettings = input.secrets?.redactedSecrets ?? []
   if (!result.ok || secretSettings.length === 0) return result
-  const hasSeparateSecretsFile = result.files.some(({ name }) => isPrivateFile(name))
+  const hasSeparateSecretsFile = result.files.some(({ name }) => isInSecretsFolder(name))
   const files = hasSeparateSecretsFile
     ? result.files
-    : result.files.map(({ name, text }) => createPrivateFile(`${privateFolder}/${name}`, text))
-  return { ...result, files: addPrivateIgnoreFile(files) }
+    : result.files.map(({ name, text }) => createFileWithSecretsWarning(`${secretsFolder}/${name}`, text))
+  return { ...result, files: addGitignoreToSecretsFolder(files) }
 }

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { chaptersOf } from '../../operate/runbook/stores/stand-ins.fixture.ts'
 import { targetInput } from './shared/target-input.fixture.ts'
 import { buildArgoFiles } from './argo-cd/files.ts'
-import { tools } from './tools.ts'
+import { installerSupportById } from './tools.ts'
 
 test('the names for the first page are those of the tools (npm run generate:tools)', async () => {
-  const names = Object.entries(tools).map(([id, tool]) => [
+  const names = Object.entries(installerSupportById).map(([id, tool]) => [
     id,
     {
       ...tool.names,

@@ -1,5 +1,5 @@
 import { resolveInstaller } from '../../cluster/assumptions/assume.ts'
-import { getActiveFleet } from '../../cluster/assumptions/fleet.ts'
+import { getFleetIfSupported } from '../../cluster/assumptions/fleet.ts'
 import { redact } from '../../cluster/secrets/redact.ts'
 import type { Config, InstallerDetails, Release } from '../../config.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
@@ -7,17 +7,17 @@ import type { JsonObject } from '../../text/json.ts'
 import { splitSecrets } from '../../text/values/split-secrets.ts'
 import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import type { InstallerOperations } from './shared/operations.ts'
-import { privateFolder } from './shared/private-files.ts'
-import { argoTool } from './argo-cd/index.ts'
-import { clusterApiTool } from './cluster-api/index.ts'
-import { dockerTool } from './docker/index.ts'
+import { secretsFolder } from './shared/private-files.ts'
+import { argoCdInstaller } from './argo-cd/index.ts'
+import { clusterApiInstaller } from './cluster-api/index.ts'
+import { dockerDriverInstaller } from './docker/index.ts'
 import { fluxTool } from './flux/index.ts'
 import { helmTool } from './helm/index.ts'
 import { platformTool } from './platform/index.ts'
-import { standaloneTool } from './standalone/index.ts'
-import { terraformTool } from './terraform/index.ts'
+import { standaloneInstaller } from './standalone/index.ts'
+import { terraformInstaller } from './terraform/index.ts'
 import type { InstallerSupport } from './tool.ts'
-import { cliTool } from './vcluster/index.ts'
+import { vclusterCliInstaller } from './vcluster/index.ts'
 
 // The registry of the installers of vCluster, such as Helm and Flux. `InstallerSupport` describes an
 // installer in general. `InstallerDetails` describes how one release is installed: `tool` is the ID of its
@@ -25,16 +25,16 @@ import { cliTool } from './vcluster/index.ts'
 // HelmRelease.
 
 /** After a change of this list or of an installer's `names`, run `npm run generate:tools`. */
-export const tools: Readonly<Record<InstallerId, InstallerSupport>> = {
+export const installerSupportById: Readonly<Record<InstallerId, InstallerSupport>> = {
   helm: helmTool,
-  vcluster: cliTool,
-  'argo-cd': argoTool,
+  vcluster: vclusterCliInstaller,
+  'argo-cd': argoCdInstaller,
   flux: fluxTool,
-  terraform: terraformTool,
-  'cluster-api': clusterApiTool,
+  terraform: terraformInstaller,
+  'cluster-api': clusterApiInstaller,
   platform: platformTool,
-  standalone: standaloneTool,
-  docker: dockerTool,
+  standalone: standaloneInstaller,
+  docker: dockerDriverInstaller,
 }
 
 /**
@@ -44,13 +44,13 @@ export const tools: Readonly<Record<InstallerId, InstallerSupport>> = {
 export function getInstallerOperations(
   installer: Pick<InstallerDetails, 'tool' | 'wrapper' | 'isRendered'>,
 ): InstallerOperations {
-  const { operations } = tools[installer.tool]
+  const { operations } = installerSupportById[installer.tool]
   return operations.findWrapperOperations?.(installer) ?? operations
 }
 
 /** Checks whether an installer undoes manual changes, as Flux and Argo CD do. */
 export function isGitOps({ tool }: Pick<InstallerDetails, 'tool'>): boolean {
-  return tools[tool].operations.pauseAndResume !== null
+  return installerSupportById[tool].operations.pauseAndResume !== null
 }
 
 /**
@@ -61,7 +61,7 @@ export function findHelmRecordNamespace(
   installer: InstallerDetails,
   release: Pick<Release, 'namespace'>,
 ): string | null {
-  const { names: traits, operations } = tools[installer.tool]
+  const { names: traits, operations } = installerSupportById[installer.tool]
   // Argo CD only renders the chart for every release. With other installers, Kustomize may render this one.
   const isOnlyRendered = traits.onlyRenders || installer.isRendered
   if (isOnlyRendered) return null
@@ -76,17 +76,17 @@ export function findHelmRecordNamespace(
  * example, a virtual cluster in an Argo CD fleet is the Application `vcluster-NAME`, which an ApplicationSet
  * owns.
  */
-export const getInstallerOfDownload = memoizePerObject((config: Config): InstallerDetails => {
+export const getConfiguredInstaller = memoizePerObject((config: Config): InstallerDetails => {
   const isNewRelease = !config.cluster.previous
   const baseInstaller = resolveInstaller(config)
   // For a new release, the wizard writes all files, so no unknown file or option can change the values.
   const installer: InstallerDetails = isNewRelease
     ? { ...baseInstaller, areInputsKnown: true }
     : { ...baseInstaller }
-  const { fleetSupport, keepsSecretsInMainFile } = tools[installer.tool]
+  const { fleetSupport, keepsSecretsInMainFile } = installerSupportById[installer.tool]
   const secrets = findSecretValues(config)
 
-  const fleet = getActiveFleet(config.cluster)
+  const fleet = getFleetIfSupported(config.cluster)
   if (fleet) {
     const fleetFields = fleetSupport?.getClusterInstallerFields({
       name: config.release.name,
@@ -97,7 +97,7 @@ export const getInstallerOfDownload = memoizePerObject((config: Config): Install
   }
   const hasSecretsInGeneratedFile = isNewRelease && secrets !== null && keepsSecretsInMainFile
   if (!hasSecretsInGeneratedFile) return installer
-  return { ...installer, fileName: `${privateFolder}/${toYamlFileName(installer)}` }
+  return { ...installer, fileName: `${secretsFolder}/${toYamlFileName(installer)}` }
 })
 
 /** Returns the overrides that must stay out of Git, or null if there are none. */

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { findMarkedValues } from '../../checks/values-to-fill.ts'
+import { findValuesToFillFromComments } from '../../checks/values-to-fill.ts'
 import { isChangeImpactUnknown, listSettingsMissingFromUrl } from '../../cluster/secrets/left-out.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import {
-  describeMissing,
-  formatMissingContent,
-  markMissing,
-  type MissingContent,
-  reduceToAddress,
-  findStillMissingContent,
+  listIncompleteUrlWarnings,
+  formatOmittedContentList,
+  recordOmittedContent,
+  type OmittedContent,
+  omitFreeTextForUrl,
+  findUnrestoredContent,
 } from './address.ts'
 import { writeFragment } from './codecs.ts'
 import { decodeLink, encodeAddressBarFragment, encodeLink } from './index.ts'
@@ -49,9 +49,9 @@ test('an address says what it lacks, without keys of the user', () => {
 
 test('missing settings count as values to fill in, and the next address still names them', () => {
   const opened = open(encodeAddressBarFragment(config, defaultConfig))
-  const marked = markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] })
+  const marked = recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] })
   expect(readValues(marked.text)).toMatchObject({ values: safe })
-  expect(findMarkedValues(safe, marked.text).map(({ path }) => path.join('.'))).toEqual([env])
+  expect(findValuesToFillFromComments(safe, marked.text).map(({ path }) => path.join('.'))).toEqual([env])
   expect(open(encodeAddressBarFragment(marked, defaultConfig)).missingContent?.settings).toEqual([env])
 })
 
@@ -59,9 +59,9 @@ test('settings with a chart default, and those that arrive in part, are named to
   const annotations = { 'cert-manager.io/issuer': 'own', door: 'Open Sesame' }
   const overrides = { controlPlane: { ingress: { annotations }, statefulSet: { image: { tag: 'Mine' } } } }
   const opened = open(encodeAddressBarFragment({ ...defaultConfig, overrides }, defaultConfig))
-  const marked = markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] })
+  const marked = recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] })
   const names = ['controlPlane.statefulSet.image.tag', 'controlPlane.ingress.annotations']
-  expect(findMarkedValues(overrides, marked.text).map(({ title }) => title)).toEqual(names)
+  expect(findValuesToFillFromComments(overrides, marked.text).map(({ title }) => title)).toEqual(names)
   expect(open(encodeLink(marked, defaultConfig).fragment).missingContent?.settings).toEqual(names)
 })
 
@@ -70,7 +70,7 @@ test('running values stay incomplete in later addresses and links, also without 
   const opened = open(encodeAddressBarFragment({ ...defaultConfig, cluster }, defaultConfig))
   expect(opened.warnings).toContain('The effect on the running cluster is unknown.')
   const edited = {
-    ...markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] }),
+    ...recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] }),
     text: '',
   }
   for (const fragment of [
@@ -100,8 +100,8 @@ test.each<[Partial<Config>, string]>([
   [{ invalidText: 'a: [' }, 'text with errors'],
   [{ text: '# Ask Ana\n' }, 'comments'],
 ])('an address of %j lacks %s', (parts, words) => {
-  const { missing } = reduceToAddress({ ...defaultConfig, ...parts })
-  expect(missing && formatMissingContent(missing)).toBe(words)
+  const { omittedContent } = omitFreeTextForUrl({ ...defaultConfig, ...parts })
+  expect(omittedContent && formatOmittedContentList(omittedContent)).toBe(words)
 })
 
 test.each([
@@ -109,7 +109,7 @@ test.each([
   [23, /s19, 3 more$/],
 ])('at most 20 of %i missing settings are listed', (length, end) => {
   const settings = Array.from({ length }, (_, index) => `s${index}`)
-  expect(formatMissingContent({ settings, parts: [] })).toMatch(end)
+  expect(formatOmittedContentList({ settings, parts: [] })).toMatch(end)
 })
 
 const running: Config = {
@@ -117,7 +117,7 @@ const running: Config = {
   cluster: { ...defaultConfig.cluster, previous: { chart: '0.36', values: {} } },
 }
 
-describe.each<[MissingContent, 'values' | 'other text' | 'remarks']>([
+describe.each<[OmittedContent, 'values' | 'other text' | 'remarks']>([
   [{ settings: [env], parts: [] }, 'values'],
   [{ settings: [], parts: ['unknown', 'comments'] }, 'values'],
   [{ settings: [], parts: ['running'] }, 'values'],
@@ -125,47 +125,50 @@ describe.each<[MissingContent, 'values' | 'other text' | 'remarks']>([
   [{ settings: [], parts: ['mutes', 'comments'] }, 'remarks'],
 ])('an address that lacks %j', (missing, lack) => {
   test('makes the effect on a running cluster unknown only if it lacks values', () => {
-    expect(isChangeImpactUnknown(markMissing(running, missing))).toBe(lack === 'values')
-    expect(describeMissing(missing, running)).toHaveLength(lack === 'values' ? 2 : 1)
-    expect(describeMissing(missing, defaultConfig)).toHaveLength(1)
+    expect(isChangeImpactUnknown(recordOmittedContent(running, missing))).toBe(lack === 'values')
+    expect(listIncompleteUrlWarnings(missing, running)).toHaveLength(lack === 'values' ? 2 : 1)
+    expect(listIncompleteUrlWarnings(missing, defaultConfig)).toHaveLength(1)
   })
 
   test('gets one warning in its file, unless it lacks only remarks', () => {
-    const once = markMissing(defaultConfig, missing)
+    const once = recordOmittedContent(defaultConfig, missing)
     expect(once.text.includes('# Incomplete: opened from an address')).toBe(lack !== 'remarks')
     expect(once.confirmedChecks).toEqual([])
-    expect(markMissing(once, missing)).toEqual(once)
+    expect(recordOmittedContent(once, missing)).toEqual(once)
   })
 })
 
 test('a configuration is complete again when its missing setting is filled in', () => {
-  const marked = markMissing(running, { settings: [env], parts: [] })
-  expect(findStillMissingContent(marked)).toEqual({ settings: [env], parts: [] })
-  expect(findStillMissingContent({ ...marked, overrides: config.overrides })).toBeNull()
+  const marked = recordOmittedContent(running, { settings: [env], parts: [] })
+  expect(findUnrestoredContent(marked)).toEqual({ settings: [env], parts: [] })
+  expect(findUnrestoredContent({ ...marked, overrides: config.overrides })).toBeNull()
 })
 
 test('running values are no longer missing when the running cluster is removed', () => {
-  const marked = markMissing(running, { settings: [], parts: ['running'] })
-  expect(findStillMissingContent({ ...marked, cluster: defaultConfig.cluster })).toBeNull()
+  const marked = recordOmittedContent(running, { settings: [], parts: ['running'] })
+  expect(findUnrestoredContent({ ...marked, cluster: defaultConfig.cluster })).toBeNull()
 })
 
 test('the next address adds new gaps to the earlier ones', () => {
-  const marked = markMissing(running, { settings: [env], parts: ['running'] })
+  const marked = recordOmittedContent(running, { settings: [env], parts: ['running'] })
   const overrides = { controlPlane: { statefulSet: { args: ['Open Sesame'] } } }
-  expect(reduceToAddress({ ...marked, overrides }).missing).toEqual({
+  expect(omitFreeTextForUrl({ ...marked, overrides }).omittedContent).toEqual({
     settings: ['controlPlane.statefulSet.args', env],
     parts: expect.arrayContaining(['running']),
   })
 })
 
 test("the comments begin on a new line after the user's text", () => {
-  const { text } = markMissing({ ...defaultConfig, text: '# Mine' }, { settings: [], parts: ['release'] })
+  const { text } = recordOmittedContent(
+    { ...defaultConfig, text: '# Mine' },
+    { settings: [], parts: ['release'] },
+  )
   expect(text).toMatch(/^# Mine\n# Incomplete/)
 })
 
 test('beyond 20 missing settings, the others are still named, without a to-do comment', () => {
   const settings = Array.from({ length: 22 }, (_, index) => `s${index}`)
-  const { text } = markMissing(defaultConfig, { settings, parts: [] })
+  const { text } = recordOmittedContent(defaultConfig, { settings, parts: [] })
   expect(listSettingsMissingFromUrl(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
     settings.map((setting, index) => [setting, index >= 20]),
   )

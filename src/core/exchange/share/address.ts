@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { splitOffFreeText } from '../../cluster/secrets/by-place.ts'
+import { separatePossibleSecrets } from '../../cluster/secrets/by-place.ts'
 import {
   listSettingsMissingFromUrl,
   leftOutTodoText,
@@ -13,16 +13,16 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { addTodoComment, findTodoComments } from '../../text/values/todo-comments.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments } from '../../text/values/wrap-comment.ts'
-import { missingParts } from './config-schema.ts'
+import { omittablePartNames } from './config-schema.ts'
 
 // The page keeps the configuration in the URL of the address bar. Free text could be a secret, so the URL
 // omits it. This file works out what a URL omits, and tells whoever opens that URL.
 
 /** Something other than a known setting that a URL can omit, such as `comments`. URLs store these names. */
-type PartName = (typeof missingParts)[number]
+type PartName = (typeof omittablePartNames)[number]
 
 /** Names what a URL omits. It contains no text of the user. */
-export interface MissingContent {
+export interface OmittedContent {
   /** The dotted paths of the settings whose value is omitted, entirely or partly. */
   readonly settings: readonly string[]
   readonly parts: readonly PartName[]
@@ -30,9 +30,9 @@ export interface MissingContent {
 
 interface ConfigForUrl {
   /** The config without its free text. */
-  readonly safe: Config
+  readonly safeConfig: Config
   /** Null if the URL omits nothing. */
-  readonly missing: MissingContent | null
+  readonly omittedContent: OmittedContent | null
 }
 
 const titlesByPart: Readonly<Record<PartName, () => string>> = {
@@ -58,17 +58,21 @@ const unwrappedIncompleteFileComment = unwrapComments(`\n${incompleteFileComment
 const maxNamedSettings = 20
 
 /** Returns the config as it may appear in the address bar, and what is omitted from it. */
-export function reduceToAddress(config: Config): ConfigForUrl {
-  const { safe: safeConfig, freeText, missing: newlyOmittedSettings } = splitOffFreeText(config)
-  const omittedEarlier = findStillMissingContent(config)
-  if (freeText.length === 0) return { safe: safeConfig, missing: omittedEarlier }
+export function omitFreeTextForUrl(config: Config): ConfigForUrl {
+  const {
+    safeConfig,
+    possibleSecrets,
+    omittedSettings: newlyOmittedSettings,
+  } = separatePossibleSecrets(config)
+  const omittedEarlier = findUnrestoredContent(config)
+  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: omittedEarlier }
 
-  const newlyOmittedParts = new Set(freeText.map(({ path }) => toPartName(path)))
-  const parts = missingParts.filter(
+  const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => toPartName(path)))
+  const parts = omittablePartNames.filter(
     (part) => newlyOmittedParts.has(part) || omittedEarlier?.parts.includes(part),
   )
   const settings = [...newlyOmittedSettings, ...(omittedEarlier?.settings ?? [])]
-  return { safe: safeConfig, missing: normalizeMissingContent({ settings, parts }) }
+  return { safeConfig, omittedContent: normalizeOmittedContent({ settings, parts }) }
 }
 
 /**
@@ -87,33 +91,35 @@ function toPartName([configField, nestedField]: Path): Path[number] | undefined 
  * For a config that was opened from an incomplete URL, returns what the user has not filled in yet. Returns
  * null if the config is complete.
  */
-export function findStillMissingContent({
+export function findUnrestoredContent({
   text,
   overrides,
   confirmedChecks,
   cluster,
-}: Config): MissingContent | null {
+}: Config): OmittedContent | null {
   const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
   const hasRunningRelease = cluster.previous !== null
   // The marker is no check. It is stored among the confirmed checks so that it outlasts edits of the file.
   const areRunningValuesIncomplete =
     hasRunningRelease && confirmedChecks.includes(incompletePreviousValuesMarker)
-  if (areRunningValuesIncomplete) return normalizeMissingContent({ settings, parts: ['running'] })
-  if (settings.length > 0) return normalizeMissingContent({ settings, parts: [] })
+  if (areRunningValuesIncomplete) return normalizeOmittedContent({ settings, parts: ['running'] })
+  if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
   return null
 }
 
 /** Removes duplicates, and replaces the settings that no chart version has with the part `unknown`. */
-export function normalizeMissingContent({ settings, parts }: MissingContent): MissingContent {
+export function normalizeOmittedContent({ settings, parts }: OmittedContent): OmittedContent {
   const hasUnknownSetting = !settings.every(isKnownSetting)
   return {
     settings: [...new Set(settings.filter(isKnownSetting))],
-    parts: missingParts.filter((part) => parts.includes(part) || (part === 'unknown' && hasUnknownSetting)),
+    parts: omittablePartNames.filter(
+      (part) => parts.includes(part) || (part === 'unknown' && hasUnknownSetting),
+    ),
   }
 }
 
 /** Names everything that a URL omits, separated by commas. */
-export function formatMissingContent({ settings, parts }: MissingContent): string {
+export function formatOmittedContentList({ settings, parts }: OmittedContent): string {
   const names = settings.slice(0, maxNamedSettings)
   if (settings.length > maxNamedSettings) names.push(t`${settings.length - maxNamedSettings} more`)
   names.push(...parts.map((part) => titlesByPart[part]()))
@@ -121,9 +127,9 @@ export function formatMissingContent({ settings, parts }: MissingContent): strin
 }
 
 /** Returns the warnings for whoever opens an incomplete URL, which may be their own or somebody else's. */
-export function describeMissing(omitted: MissingContent, { cluster }: Config): readonly string[] {
+export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: Config): readonly string[] {
   const warnings = [
-    t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatMissingContent(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
+    t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatOmittedContentList(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ]
   const areValuesOmitted = omitted.settings.length > 0 || hasUnnamedValues(omitted.parts)
   if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
@@ -139,7 +145,7 @@ function hasUnnamedValues(parts: readonly PartName[]): boolean {
  * Records in the config what its URL omitted. The omitted settings then count as still to fill in, and the
  * effect of a change as unknown.
  */
-export function markMissing(config: Config, { settings, parts }: MissingContent): Config {
+export function recordOmittedContent(config: Config, { settings, parts }: OmittedContent): Config {
   const isOnlyProseOmitted =
     settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')
   if (isOnlyProseOmitted) return config

@@ -4,7 +4,7 @@ import { type Json, isObject, type JsonObject, type Path, parseJson } from '../.
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import dictionaryLines from './dictionary-2.json'
 import knownTextLines from './passages-5.json'
-import { type PassageCoder, createPassageCoder } from './passages.ts'
+import { type KnownTextShortener, createKnownTextShortener } from './passages.ts'
 
 // Encodes the content of a shared link as the URL fragment `VERSION.PAYLOAD`, and decodes it. VERSION is the
 // number of a codec. Every codec must stay, so that old links still open.
@@ -13,7 +13,7 @@ import { type PassageCoder, createPassageCoder } from './passages.ts'
  * The chart, and all differences from a new visitor's configuration. The keys are part of the link format,
  * and have one letter to keep links short.
  */
-export interface SparseConfig {
+export interface LinkContent {
   /** The chart version. */
   readonly c: string
   /** The release. */
@@ -51,7 +51,7 @@ export type LinkBase = Pick<Config, 'release' | 'cluster'>
  */
 export interface LinkCodec {
   readonly version: string
-  write(content: SparseConfig): string
+  write(content: LinkContent): string
   /** Returns the decoded payload, of any shape; undefined if it is damaged. Never throws. */
   read(payload: string): Json | undefined
 }
@@ -60,7 +60,7 @@ interface ListCodecOptions {
   readonly version: string
   /** The last of `optionalKeys` that the codec knows. It does not accept a longer list when it reads. */
   readonly lastKey: OptionalKey
-  readonly getTextShortener?: () => PassageCoder
+  readonly getTextShortener?: () => KnownTextShortener
 }
 
 /** Limits of a link: characters of the fragment, and bytes after decompression. */
@@ -82,8 +82,8 @@ const chartMinorPattern = /^0\.(?<minor>[1-9]\d*)$/
 const dictionary = strToU8(dictionaryLines.join(''))
 const checksumByteCount = 3
 
-const noShortening: PassageCoder = { shorten: (json) => json, expand: (text) => text }
-let cachedTextShortener: PassageCoder | undefined
+const noShortening: KnownTextShortener = { shorten: (json) => json, expand: (text) => text }
+let cachedTextShortener: KnownTextShortener | undefined
 
 /** Raw deflate of the JSON, in base64url. Used by the first links; no longer written. */
 const codec1: LinkCodec = {
@@ -114,7 +114,7 @@ export const linkCodecs: readonly LinkCodec[] = [codec5, codec4, codec3, codec2,
  * Returns the fragment of a new link. It uses the oldest suitable codec, so that an older wizard can open the
  * link too, unless that makes it too long.
  */
-export function writeFragment(content: SparseConfig): string {
+export function writeFragment(content: LinkContent): string {
   const encode = (codec: LinkCodec): string => `${codec.version}.${codec.write(content)}`
   const oldestCodec = chooseOldestCodec(content)
   const compatibleFragment = encode(oldestCodec)
@@ -124,7 +124,7 @@ export function writeFragment(content: SparseConfig): string {
   return shortFragment.length < compatibleFragment.length / 2 ? shortFragment : compatibleFragment
 }
 
-function chooseOldestCodec(content: SparseConfig): LinkCodec {
+function chooseOldestCodec(content: LinkContent): LinkCodec {
   const { n: senderTexts, x: omittedContent, s: notSecretPaths } = content
   // A whole values file always gets the codec that can shorten the wizard's texts in it.
   const hasValuesFile = Boolean(senderTexts?.['file'])
@@ -137,8 +137,8 @@ function chooseOldestCodec(content: SparseConfig): LinkCodec {
  * Returns the shortener that refers to a frozen copy of the long texts of wizard 1.3.0. A line that has
  * changed since is stored in full, so the link is longer but still correct.
  */
-function getWizardTextShortener(): PassageCoder {
-  cachedTextShortener ??= createPassageCoder(knownTextLines.join(''))
+function getWizardTextShortener(): KnownTextShortener {
+  cachedTextShortener ??= createKnownTextShortener(knownTextLines.join(''))
   return cachedTextShortener
 }
 
@@ -176,7 +176,7 @@ function createListCodec({
  * For example, `{ c: '0.36', k: { zones: 3 } }` becomes `[{}, 36, 0, { zones: 3 }]`. Unset fields at the end
  * are omitted. The values come first, because the dictionary contains their usual start.
  */
-function convertContentToList(content: SparseConfig): readonly Json[] {
+function convertContentToList(content: LinkContent): readonly Json[] {
   const { v: values, c: chart } = content
   const chartMinor = chartMinorPattern.exec(chart)?.groups?.['minor']
   const storedChart = chartMinor === undefined ? chart : Number(chartMinor)

@@ -4,7 +4,7 @@ import { fleetNamePattern, fleetRepositoryPattern, maxFleetSize } from '../../cl
 import type { Json, JsonObject } from '../../text/json.ts'
 import { installerIds } from '../../tool-names.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
-import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
+import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 
 // Validates configurations that come from outside the program: shared links, and drafts in the browser's
@@ -28,10 +28,10 @@ const draftLimits: TreeLimits = {
 }
 
 /** The maximum number of characters in the sender's message (`note`) and values file in a link. */
-export const noteLimits = { note: 500, file: 131_072 } as const
+export const senderTextLimits = { note: 500, file: 131_072 } as const
 
 /** The URL in the address bar may leave out known settings, and these other parts of a configuration. */
-export const missingParts = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
+export const omittablePartNames = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
 
 /**
  * Matches a minor version (`0.36`), or the user's own chart package: its version, `@`, and 16 hex digits of
@@ -196,16 +196,16 @@ const placeToOpenSchema = z.strictObject({
   tab: z.optional(wizardIdSchema),
 })
 const senderTextsSchema = z.strictObject({
-  note: z.optional(z.string().check(z.maxLength(noteLimits.note))),
-  file: z.optional(z.string().check(z.maxLength(noteLimits.file))),
+  note: z.optional(z.string().check(z.maxLength(senderTextLimits.note))),
+  file: z.optional(z.string().check(z.maxLength(senderTextLimits.file))),
 })
 const omittedContentSchema = z.strictObject({
   settings: z.array(z.string().check(z.maxLength(200))).check(z.maxLength(2000)),
-  parts: z.array(z.enum(missingParts)).check(z.maxLength(missingParts.length)),
+  parts: z.array(z.enum(omittablePartNames)).check(z.maxLength(omittablePartNames.length)),
 })
 
 /** The content of a link. Its keys have one letter to keep links short. */
-export const sparseSchema = z.strictObject({
+export const linkContentSchema = z.strictObject({
   c: chartSchema,
   r: z.optional(z.partial(releaseSchema)),
   k: z.optional(z.partial(clusterSchema)),
@@ -223,13 +223,13 @@ export function readConfig(value: unknown): Config | null {
   if (!success) return null
   const config = fromStoredConfig({ ...draft, host: readStoredHost(draft.host) })
   // The "Not a secret" marks of older drafts do not say which part of a text they are for.
-  return restoreMarks(config)
+  return completeNotSecretMarks(config)
 }
 
 /**
  * Checks whether an object from an external source is within the limits that apply to the values in a link.
  */
-export const areValuesWithinLimits = (candidate: JsonObject): boolean =>
+export const isWithinLinkSizeLimits = (candidate: JsonObject): boolean =>
   linkValuesSchema.safeParse(candidate).success
 
 function createValuesSchema(limits: TreeLimits) {

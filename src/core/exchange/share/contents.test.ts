@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig } from '../../config.ts'
-import { findLinkContents } from './contents.ts'
+import { findHumanWrittenText } from './contents.ts'
 import { encodeLink } from './index.ts'
 
 const overrides = { own: { greeting: 'Hello', password: 'hunter2x' } }
@@ -11,7 +11,7 @@ const freeText = [
 ]
 
 const contentsOf = (given: Config, note = '') =>
-  findLinkContents(encodeLink(given, defaultConfig, {}, { note }).fragment, given)
+  findHumanWrittenText(encodeLink(given, defaultConfig, {}, { note }).fragment, given)
 
 test('lists the free text and the note as the reader gets them', () =>
   expect(contentsOf(config, 'We rotate hunter2x soon')).toEqual({
@@ -28,4 +28,4 @@ test('text of the starting point is not free text', () => {
 })
 
 test('a link that cannot be opened still reveals its free text, without secrets', () =>
-  expect(findLinkContents('damaged', config)).toEqual({ freeText, note: '' }))
+  expect(findHumanWrittenText('damaged', config)).toEqual({ freeText, note: '' }))

@@ -1,17 +1,17 @@
-import { type FreeText, splitOffFreeText } from '../../cluster/secrets/by-place.ts'
+import { type PossibleSecret, separatePossibleSecrets } from '../../cluster/secrets/by-place.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { decodeLink, redactConfig } from './index.ts'
 
 /** The text in a shared link that a person wrote. It may therefore contain a secret that was not detected. */
-export interface LinkContents {
+export interface HumanWrittenLinkText {
   /** The values that the user typed, as opposed to switches, numbers, names and the like. */
-  readonly freeText: readonly FreeText[]
+  readonly freeText: readonly PossibleSecret[]
   /** The sender's message to the recipient; empty if there is none. */
   readonly note: string
 }
 
 /** Decodes a link to find the text in it that a person wrote, and that its recipient can read. */
-export function findLinkContents(fragment: string, senderConfig: Config): LinkContents {
+export function findHumanWrittenText(fragment: string, senderConfig: Config): HumanWrittenLinkText {
   const offeredMinors = [senderConfig.chart]
   const baseConfig = defaultConfig
   const decodedLink = decodeLink(fragment, baseConfig, offeredMinors)
@@ -25,6 +25,6 @@ export function findLinkContents(fragment: string, senderConfig: Config): LinkCo
   return { freeText: listFreeText(configWithStartingPoint), note: decodedLink.senderNote ?? '' }
 }
 
-function listFreeText(config: Config): readonly FreeText[] {
-  return splitOffFreeText(config).freeText
+function listFreeText(config: Config): readonly PossibleSecret[] {
+  return separatePossibleSecrets(config).possibleSecrets
 }

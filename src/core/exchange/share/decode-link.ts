@@ -2,16 +2,16 @@ import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { emptyStartingPoint, type StatedClusterFacts, type Config, type Release } from '../../config.ts'
-import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
+import { compareMinors, isUploadedChartId } from '../../text/formats/minor.ts'
 import type { Json } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { findOmittedSecrets } from '../../text/values/placeholders.ts'
 import { linkCodecs, linkLimits, type LinkBase, type LinkPlace } from './codecs.ts'
-import { describeMissing, normalizeMissingContent, type MissingContent } from './address.ts'
-import { areValuesWithinLimits, sparseSchema } from './config-schema.ts'
+import { listIncompleteUrlWarnings, normalizeOmittedContent, type OmittedContent } from './address.ts'
+import { isWithinLinkSizeLimits, linkContentSchema } from './config-schema.ts'
 import { createNotSecretMark } from '../../cluster/secrets/marks.ts'
-import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
+import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 
 // Restores a config from the URL fragment of a shared link. A link stores only what differs from a base
 // config, under one-letter keys. It may come from a stranger, so all of it is validated.
@@ -27,7 +27,7 @@ interface OpenedLink {
   /** The sender's note, which is untrusted plain text. Unset if there is none. */
   readonly senderNote?: string
   /** Set if the link was copied from the address bar, and lacks a part of the configuration. */
-  readonly missingContent?: MissingContent
+  readonly missingContent?: OmittedContent
   /** One sentence for each difference from the original configuration, including missing parts. */
   readonly warnings: readonly string[]
 }
@@ -84,7 +84,7 @@ export function decodeLink(
 }
 
 function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly string[]): DecodedLink {
-  const result = sparseSchema.safeParse(json)
+  const result = linkContentSchema.safeParse(json)
   if (!result.success) return createFailure('invalid', describeSchemaIssue(result.error.issues[0]))
   const {
     c: linkChart,
@@ -102,12 +102,12 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
   // A link has either the values, or a whole values file with its comments.
   const parsed =
     valuesFileText === '' ? { ok: true as const, values: linkValues } : readValues(valuesFileText)
-  if (!parsed.ok || !areValuesWithinLimits(parsed.values))
+  if (!parsed.ok || !isWithinLinkSizeLimits(parsed.values))
     return createFailure('invalid', describeInvalidValues())
   // The sender can mark a value as "Not a secret". The marks are rebuilt from paths alone, so they can cover
   // only values that the link contains anyway.
   const notSecret = notSecretPaths.flatMap((path) => createNotSecretMark(parsed.values, path) ?? [])
-  const config = restoreMarks({
+  const config = completeNotSecretMarks({
     chart,
     release: { ...base.release, ...releaseFields } as Release,
     cluster: { ...base.cluster, ...clusterFields } as StatedClusterFacts,
@@ -121,7 +121,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     aside: [],
     ...(notSecret.length > 0 && { notSecret }),
   })
-  const missing = missingContent && normalizeMissingContent(missingContent)
+  const missing = missingContent && normalizeOmittedContent(missingContent)
   return {
     ok: true,
     config,
@@ -129,7 +129,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     ...(note.trim() && { senderNote: note.trim() }),
     ...(missing && { missingContent: missing }),
     warnings: [
-      ...(missing ? describeMissing(missing, config) : []),
+      ...(missing ? listIncompleteUrlWarnings(missing, config) : []),
       ...explainChartChange(linkChart, chart),
       ...explainOmittedSecrets(config),
     ],
@@ -142,7 +142,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
  */
 function findNearestMinor(minor: string, offeredMinors: readonly string[]): string | null {
   // Instead of a version, a config can name the user's own chart package. The recipient has to provide it.
-  if (offeredMinors.includes(minor) || isPackageId(minor)) return minor
+  if (offeredMinors.includes(minor) || isUploadedChartId(minor)) return minor
   const sorted = offeredMinors.toSorted(compareMinors)
   return sorted.find((candidate) => compareMinors(candidate, minor) > 0) ?? sorted.at(-1) ?? null
 }

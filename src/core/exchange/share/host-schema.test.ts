@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig } from '../../config.ts'
-import { type HostFacts, readHost } from '../../cluster/host/index.ts'
+import { type HostFacts, parseKubectlOutput } from '../../cluster/host/index.ts'
 import { readConfig } from './config-schema.ts'
 import { encodeLink } from './index.ts'
 import { toStoredConfig } from './stored-keys.ts'
@@ -17,7 +17,7 @@ const recorded = gunzipSync(
   .map((line) => JSON.parse(line) as { readonly id: string; readonly text: string })
 
 function factsIn(text: string): HostFacts {
-  const read = readHost(text)
+  const read = parseKubectlOutput(text)
   if (!read.ok) throw new Error(read.message)
   return read.facts
 }

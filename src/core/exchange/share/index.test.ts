@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, emptyStartingPoint } from '../../config.ts'
 import type { Json } from '../../text/json.ts'
-import { decodeLink, encodeLink, noteLimits, redact, toSparseConfig } from './index.ts'
+import { decodeLink, encodeLink, senderTextLimits, redact, toSparseConfig } from './index.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)
@@ -203,7 +203,7 @@ describe('notes of the sender', () => {
   })
 
   test('lose a password even if the limit of a note would cut it in two', () => {
-    const note = `${'x'.repeat(noteLimits.note - 8)} newZebra42x`
+    const note = `${'x'.repeat(senderTextLimits.note - 8)} newZebra42x`
     const given = { ...defaultConfig, overrides: withPassword('newZebra42x') }
     const { fragment, replacedSecrets } = encodeLink(given, defaultConfig, {}, { note })
     expect(open(fragment)).toMatchObject({ senderNote: expect.stringMatching(/ REPLACE$/) })

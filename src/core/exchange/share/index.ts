@@ -6,18 +6,18 @@ import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type SparseConfig } from './codecs.ts'
-import { reduceToAddress, findStillMissingContent } from './address.ts'
-import { noteLimits, sparseSchema } from './config-schema.ts'
+import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type LinkContent } from './codecs.ts'
+import { omitFreeTextForUrl, findUnrestoredContent } from './address.ts'
+import { senderTextLimits, linkContentSchema } from './config-schema.ts'
 import {
   redactTextAndCopies,
   redact,
   redactConfig,
   type RedactedSecret,
 } from '../../cluster/secrets/redact.ts'
-import { listCurrentMarks, redactMarks } from '../../cluster/secrets/marks.ts'
+import { listValidNotSecretMarks, redactNotSecretMarks } from '../../cluster/secrets/marks.ts'
 export { type DecodedLink, decodeLink, type LinkProblem } from './decode-link.ts'
-export { noteLimits } from './config-schema.ts'
+export { senderTextLimits } from './config-schema.ts'
 export {
   redactTextAndCopies,
   redact,
@@ -26,7 +26,7 @@ export {
   redactConfig,
   type RedactedConfig,
 } from '../../cluster/secrets/redact.ts'
-export { listCurrentMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
+export { listValidNotSecretMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 const omitIfEmpty = (map: JsonObject): JsonObject | undefined =>
@@ -49,10 +49,10 @@ export function toSparseConfig(
   base: LinkBase,
   place: LinkPlace,
   extras: JsonObject = {},
-): SparseConfig {
+): LinkContent {
   // The user can mark parts of a value as "Not a secret". Its path is listed once for each marked part,
   // because decoding counts them.
-  const notSecretPaths = listCurrentMarks(config).map(({ path }) => path)
+  const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
   const parts = {
     r: findDifferences(config.release, base.release),
     k: findDifferences(config.cluster, base.cluster),
@@ -101,7 +101,7 @@ function redactLinkContent(config: Config): {
   readonly omitted: readonly RedactedSecret[]
 } {
   const { previous } = config.cluster
-  const marks = listCurrentMarks(config)
+  const marks = listValidNotSecretMarks(config)
   const redactedOverrides = redact(config.overrides, config.notSecret)
   const redactedRunningValues = previous && redact(previous.values, marks)
   const reasons = Object.entries(config.mutes).map(([rule, reason]) => ({
@@ -112,7 +112,7 @@ function redactLinkContent(config: Config): {
     config: {
       ...config,
       overrides: redactedOverrides.values,
-      notSecret: redactMarks(marks, redactedOverrides.values),
+      notSecret: redactNotSecretMarks(marks, redactedOverrides.values),
       cluster: {
         ...config.cluster,
         previous:
@@ -149,10 +149,10 @@ function redactProse(
   return { text, omitted: [{ path, reason: omission?.reason ?? 'name says secret' }] }
 }
 
-function describeExceededLimit(sparse: SparseConfig, fragment: string): string | null {
+function describeExceededLimit(sparse: LinkContent, fragment: string): string | null {
   if (fragment.length > linkLimits.fragment)
     return t`The link has ${fragment.length} characters; the limit is ${linkLimits.fragment}.`
-  return sparseSchema.safeParse(sparse).success
+  return linkContentSchema.safeParse(sparse).success
     ? null
     : t`The configuration is too large or too deeply nested, or contains names that links do not allow.`
 }
@@ -163,7 +163,7 @@ function describeExceededLimit(sparse: SparseConfig, fragment: string): string |
  */
 function buildSharedFile(config: Config, overrides: JsonObject): string | null {
   const text = writeOverridesIntoText(redactConfig(config).config.text, overrides)
-  if (text.trim() === '' || text.length > noteLimits.file) return null
+  if (text.trim() === '' || text.length > senderTextLimits.file) return null
   const parsed = readValues(text)
   return parsed.ok && isSameJson(parsed.values, overrides) ? text : null
 }
@@ -180,9 +180,9 @@ export function encodeLink(
 ): EncodedLink {
   const { config: safeConfig, omitted } = redactLinkContent(config)
   const { text, omitted: omittedFromNote } = redactProse(senderNote.trim(), ['note'], config)
-  const note = text.slice(0, noteLimits.note)
+  const note = text.slice(0, senderTextLimits.note)
   const file = withComments ? buildSharedFile(config, safeConfig.overrides) : null
-  const missing = findStillMissingContent(config)
+  const missing = findUnrestoredContent(config)
   const sparse = {
     ...toSparseConfig(safeConfig, base, place, { ...(note && { note }), ...(file !== null && { file }) }),
     // `x` lists what the link lacks.
@@ -202,10 +202,10 @@ export function encodeLink(
  * null if it exceeds the limits of a link.
  */
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
-  const { safe, missing } = reduceToAddress(config)
+  const { safeConfig, omittedContent } = omitFreeTextForUrl(config)
   const sparse = {
-    ...toSparseConfig(redactLinkContent(safe).config, base, {}),
-    ...(missing && { x: { ...missing } }),
+    ...toSparseConfig(redactLinkContent(safeConfig).config, base, {}),
+    ...(omittedContent && { x: { ...omittedContent } }),
   }
   const fragment = writeFragment(sparse)
   return describeExceededLimit(sparse, fragment) === null ? fragment : null

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readConfig } from './config-schema.ts'
 import { decodeLink, encodeLink, redactConfig } from './index.ts'
 import { toStoredConfig } from './stored-keys.ts'
 
 const notSecret = [{ path: ['apps', '0', 'token'], value: 'Public123' }]
-const marked = apply(defaultConfig, {
+const marked = applyPatch(defaultConfig, {
   overrides: { apps: [{ token: 'Public123' }], password: 'Hidden456' },
   text: '# Ours\napps:\n  - token: Public123\npassword: Hidden456\n',
   notSecret,
@@ -26,7 +26,7 @@ test.each([throughDraft, throughLink])('a mark holds for one value, until it cha
     text: marked.text.replace('Hidden456', 'REPLACE-ME'),
     notSecret,
   })
-  const changed = send(apply(marked, { overrides: { apps: [{ token: 'Hidden789' }] } }))
+  const changed = send(applyPatch(marked, { overrides: { apps: [{ token: 'Hidden789' }] } }))
   expect(changed?.overrides).toEqual({ apps: [{ token: 'REPLACE-ME' }] })
   expect(JSON.stringify(changed)).not.toMatch(/Public|Hidden/)
 })
@@ -35,7 +35,7 @@ const path = ['args']
 const command = 'run --token=Abcd1234 --password=Efgh5678'
 const hidden = 'run --token=REPLACE-ME --password=REPLACE-ME'
 const withCommand = (...parts: readonly string[]): Config =>
-  apply(defaultConfig, {
+  applyPatch(defaultConfig, {
     overrides: { args: command },
     notSecret: parts.map((part) => ({ path, value: command, part })),
   })
@@ -60,6 +60,6 @@ test.each([throughDraft, throughLink])(
 
 test('an old mark is dropped if one secret includes another', () => {
   const value = '--token=Abcd1234 --password=Efgh5678'
-  const old = apply(defaultConfig, { overrides: { args: value }, notSecret: [{ path, value }] })
+  const old = applyPatch(defaultConfig, { overrides: { args: value }, notSecret: [{ path, value }] })
   expect(readConfig(toStoredConfig(old))).not.toHaveProperty('notSecret')
 })

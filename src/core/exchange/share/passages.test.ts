@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createPassageCoder } from './passages.ts'
+import { createKnownTextShortener } from './passages.ts'
 
 const line = 'a line that the wizard writes\n'
-const { shorten, expand } = createPassageCoder(JSON.stringify(`\n${line}x,{${line}`))
+const { shorten, expand } = createKnownTextShortener(JSON.stringify(`\n${line}x,{${line}`))
 
 test('any JSON returns as it was', () => {
   const piece = fc.oneof(fc.constantFrom(line, 'x,{', '\u00011.1\u0001', '\\n', '\n'), fc.string())
@@ -22,7 +22,7 @@ test.each(['1.99', '-1.1', '1.1x', 'x', '1.1\u0001\u00011.1'])(
 
 describe('with a known text of 5 tokens', () => {
   const [long, short] = ['a'.repeat(19) + ',', 'b'.repeat(18) + ',']
-  const coder = createPassageCoder(`${long}${short}${long}c,d`)
+  const coder = createKnownTextShortener(`${long}${short}${long}c,d`)
 
   test.each([
     ['a passage of 20 characters', `x,${long}y`, 'x,|0.1|y'],

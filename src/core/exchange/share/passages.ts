@@ -3,7 +3,7 @@
  * text. Deflate cannot do that for long texts such as a backup job: it looks back only 32 KiB, and a match
  * ends after 258 bytes.
  */
-export interface PassageCoder {
+export interface KnownTextShortener {
   /** `a,b,c,x` becomes `␁0.3␁x` if the known text begins with the three tokens `a,b,c,`. */
   readonly shorten: (json: string) => string
   /** Reverses `shorten`. Returns null if a position does not exist, or the result would exceed the limit. */
@@ -28,7 +28,7 @@ const tokenEndPattern = /(?<=[,{]|\\n)/
 const splitTokens = (json: string): readonly string[] => json.split(tokenEndPattern)
 
 /** Creates the shortener for a known text. */
-export function createPassageCoder(knownText: string): PassageCoder {
+export function createKnownTextShortener(knownText: string): KnownTextShortener {
   const knownTokens = splitTokens(knownText)
   const positionsByToken = new Map<string | undefined, number[]>(knownTokens.map((token) => [token, []]))
   for (const [position, token] of knownTokens.entries()) positionsByToken.get(token)?.push(position)

@@ -1,6 +1,6 @@
-import { unreachableCidr } from '../../chart/facts/cloud-networks.ts'
+import { allowNothingCidr } from '../../chart/facts/cloud-networks.ts'
 import { affinityListKeys } from '../../cluster/topology/anti-affinity.ts'
-import { paths } from '../../cluster/topology/paths.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
@@ -11,7 +11,7 @@ import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
  */
 export interface FileComment {
   /** The path of the key above which the comment stands. */
-  readonly above: Path
+  readonly keyPath: Path
   /** Returns its text for these effective values; null if it is not true for them. */
   readonly getText: (values: JsonObject) => string | null
 }
@@ -30,38 +30,38 @@ export const fileComments = {
     'DNS keeps working when a node fails',
     hasRedundantDnsPods,
   ),
-  drain: createComment(
+  controlPlaneDisruptionBudget: createComment(
     'controlPlane.advanced.podDisruptionBudget',
     'A drain evicts one control-plane pod at a time',
     (values) =>
-      read.isTrue(values, [...paths.podDisruptionBudget, 'enabled']) &&
-      read.scalarAsString(values, [...paths.podDisruptionBudget, 'maxUnavailable']) === '1',
+      read.isTrue(values, [...valuePaths.podDisruptionBudget, 'enabled']) &&
+      read.scalarAsString(values, [...valuePaths.podDisruptionBudget, 'maxUnavailable']) === '1',
   ),
-  budgets: createComment(
+  extraDisruptionBudgets: createComment(
     'experimental.deploy.host.manifestsTemplate',
     'Disruption budgets that the chart has no setting for',
     areHostManifestsForBudgets,
   ),
-  etcd: createComment(
+  deployedEtcd: createComment(
     `${etcdPath}.deploy`,
     'etcd stores the state; more than half of its members must run',
-    (values) => read.isTrue(values, paths.deployedEtcdEnabled),
+    (values) => read.isTrue(values, valuePaths.deployedEtcdEnabled),
   ),
   embeddedEtcd: createComment(
     `${etcdPath}.embedded`,
     'etcd runs in the control-plane pods; this needs vCluster Platform',
-    (values) => read.isTrue(values, paths.embeddedEtcdEnabled),
+    (values) => read.isTrue(values, valuePaths.embeddedEtcdEnabled),
   ),
   /** The members of a new embedded etcd must not start together, so the installation has two stages. */
-  members: {
-    above: paths.controlPlaneReplicas,
+  embeddedEtcdMembers: {
+    keyPath: valuePaths.controlPlaneReplicas,
     getText: (values) => {
-      const replicaCount = read.number(values, paths.controlPlaneReplicas) ?? 1
-      if (!read.isTrue(values, paths.embeddedEtcdEnabled) || replicaCount < 2) return null
+      const replicaCount = read.number(values, valuePaths.controlPlaneReplicas) ?? 1
+      if (!read.isTrue(values, valuePaths.embeddedEtcdEnabled) || replicaCount < 2) return null
       return `Each pod is an etcd member: install with 1 replica first, then with ${replicaCount}`
     },
   },
-  eksClass: createComment(
+  eksStorageClass: createComment(
     `${persistencePath}.volumeClaim.storageClass`,
     'New EKS clusters have no default storage class',
     isSet,
@@ -71,12 +71,12 @@ export const fileComments = {
     'No volume: all data is lost with the pod',
     hasNoVolume,
   ),
-  garbage: createComment(
+  garbageCollection: createComment(
     `${statefulSetPath}.env`,
     'Fewer garbage collections, at the cost of memory',
     (values, keyPath) => containsText(values, keyPath, 'GOGC'),
   ),
-  requests: createComment(
+  apiRequestLimit: createComment(
     'controlPlane.distro.k8s.apiServer.extraArgs',
     'Allows more concurrent requests than the default',
     (values, keyPath) => containsText(values, keyPath, 'requests-inflight'),
@@ -96,27 +96,27 @@ export const fileComments = {
     'Must not overlap with the pod and node networks',
     isNonEmptyString,
   ),
-  ownDatabase: createComment(
+  externalDatabase: createComment(
     'controlPlane.backingStore.database.external',
     'Every virtual cluster needs its own database',
-    (values) => read.isTrue(values, paths.externalDatabaseEnabled),
+    (values) => read.isTrue(values, valuePaths.externalDatabaseEnabled),
   ),
   databaseSecret: createComment(
     `${persistencePath}.addVolumes`,
     'Create this Secret first; it contains the database CA',
     (values) => mountsSecretWithSuffix(values, '-db-tls'),
   ),
-  ownEtcd: createComment(
+  externalEtcd: createComment(
     'controlPlane.backingStore.etcd.external',
     'Every virtual cluster needs its own etcd',
-    (values) => read.isTrue(values, paths.externalEtcdEnabled),
+    (values) => read.isTrue(values, valuePaths.externalEtcdEnabled),
   ),
   etcdSecret: createComment(
     `${persistencePath}.addVolumes`,
     'Create this Secret first; it contains the client certificate',
     (values) => mountsSecretWithSuffix(values, '-etcd-client'),
   ),
-  ownVolume: createComment(
+  existingVolume: createComment(
     `${persistencePath}.dataVolume`,
     'Scale to zero before each upgrade',
     hasExistingVolume,
@@ -146,7 +146,7 @@ export const fileComments = {
     'Limits what tenants and the control plane can use on the host',
     isSectionEnabled,
   ),
-  network: createComment(
+  networkPolicy: createComment(
     'policies.networkPolicy',
     'Tenant pods can reach the internet, but no private addresses',
     (values, keyPath) => isSectionEnabled(values, keyPath) && !blocksInternetAccess(values),
@@ -170,17 +170,17 @@ const formerComments: readonly FileComment[] = [
   createComment(
     'controlPlane.backingStore.database.external.dataSource',
     'Enter your server and password; every virtual cluster needs its own database',
-    (values) => containsText(values, paths.externalDataSource, 'CHANGE_ME'),
+    (values) => containsText(values, valuePaths.externalDataSource, 'CHANGE_ME'),
   ),
   createComment(
     'controlPlane.backingStore.etcd.external.endpoint',
     'Enter your endpoint; every virtual cluster needs its own etcd',
-    (values) => containsText(values, [...paths.externalEtcd, 'endpoint'], 'etcd-client.etcd.svc'),
+    (values) => containsText(values, [...valuePaths.externalEtcd, 'endpoint'], 'etcd-client.etcd.svc'),
   ),
   createComment(
     `${persistencePath}.dataVolume`,
     'Enter your claim name; scale to zero before each upgrade',
-    (values) => containsText(values, paths.dataVolume, 'my-existing-pvc'),
+    (values) => containsText(values, valuePaths.dataVolume, 'my-existing-pvc'),
   ),
   createComment(
     'controlPlane.advanced.defaultImageRegistry',
@@ -192,10 +192,10 @@ const formerComments: readonly FileComment[] = [
 /** Earlier versions of the wizard put these comments above a section that contains their key. */
 const commentsAtFormerPositions: readonly FileComment[] = [
   moveComment(fileComments.onePerNode, statefulSetPath),
-  moveComment(fileComments.members, statefulSetPath),
-  moveComment(fileComments.etcd, 'controlPlane.backingStore'),
+  moveComment(fileComments.embeddedEtcdMembers, statefulSetPath),
+  moveComment(fileComments.deployedEtcd, 'controlPlane.backingStore'),
   moveComment(fileComments.embeddedEtcd, 'controlPlane.backingStore'),
-  moveComment(fileComments.requests, 'controlPlane.distro.k8s.apiServer'),
+  moveComment(fileComments.apiRequestLimit, 'controlPlane.distro.k8s.apiServer'),
   moveComment(fileComments.nodeAccess, 'controlPlane.service'),
   moveComment(fileComments.databaseSecret, persistencePath),
   moveComment(fileComments.etcdSecret, persistencePath),
@@ -205,7 +205,7 @@ const commentsAtFormerPositions: readonly FileComment[] = [
 ]
 
 /** All comments that any version of the wizard has written above a key. */
-export const writtenComments: readonly FileComment[] = [
+export const allKnownFileComments: readonly FileComment[] = [
   ...Object.values(fileComments),
   ...formerComments,
   ...commentsAtFormerPositions,
@@ -218,7 +218,7 @@ function createComment(
   isAccurate: (values: JsonObject, keyPath: Path) => boolean,
 ): FileComment {
   const keyPath = splitDottedPath(dottedPath)
-  return { above: keyPath, getText: (values) => (isAccurate(values, keyPath) ? text : null) }
+  return { keyPath, getText: (values) => (isAccurate(values, keyPath) ? text : null) }
 }
 
 function createOnePerNodeComment(workloadPath: string): FileComment {
@@ -231,14 +231,14 @@ function createOnePerNodeComment(workloadPath: string): FileComment {
 }
 
 function moveComment({ getText }: FileComment, dottedPath: string): FileComment {
-  return { above: splitDottedPath(dottedPath), getText }
+  return { keyPath: splitDottedPath(dottedPath), getText }
 }
 
 /**
  * Checks whether a component has several replicas, and a mandatory rule that keeps them apart if there are
  * enough nodes.
  */
-export function hasStrictlySpreadReplicas(
+export function hasReplicasOnSeparateNodes(
   values: JsonObject,
   { replicasPath, schedulingPath }: { readonly replicasPath: Path; readonly schedulingPath: Path },
 ): boolean {
@@ -252,18 +252,18 @@ export function hasStrictlySpreadReplicas(
 }
 
 export function hasRedundantDnsPods(values: JsonObject): boolean {
-  return hasStrictlySpreadReplicas(values, {
-    replicasPath: paths.corednsReplicas,
-    schedulingPath: [...paths.coredns, 'deployment'],
+  return hasReplicasOnSeparateNodes(values, {
+    replicasPath: valuePaths.corednsReplicas,
+    schedulingPath: [...valuePaths.coredns, 'deployment'],
   })
 }
 
 export function hasNoVolume(values: JsonObject): boolean {
-  return getAtPath(values, paths.volumeClaimEnabled) === false
+  return getAtPath(values, valuePaths.volumeClaimEnabled) === false
 }
 
 export function hasExistingVolume(values: JsonObject): boolean {
-  return read.list(values, paths.dataVolume).length > 0
+  return read.list(values, valuePaths.dataVolume).length > 0
 }
 
 export function hasDockerVolumeForLocalData(values: JsonObject): boolean {
@@ -272,7 +272,7 @@ export function hasDockerVolumeForLocalData(values: JsonObject): boolean {
 
 /** Checks whether the host manifests have disruption budgets, and no backup job or alerts beside them. */
 function areHostManifestsForBudgets(values: JsonObject): boolean {
-  const hasKind = (kind: string): boolean => containsText(values, paths.hostManifestsTemplate, kind)
+  const hasKind = (kind: string): boolean => containsText(values, valuePaths.hostManifestsTemplate, kind)
   return hasKind('PodDisruptionBudget') && !hasKind('CronJob') && !hasKind('PrometheusRule')
 }
 
@@ -286,11 +286,11 @@ function blocksInternetAccess(values: JsonObject): boolean {
     values,
     splitDottedPath('policies.networkPolicy.outgoingConnections.ipBlock.cidr'),
   )
-  return egressSwitch === false || allowedCidr === unreachableCidr
+  return egressSwitch === false || allowedCidr === allowNothingCidr
 }
 
 function mountsSecretWithSuffix(values: JsonObject, nameSuffix: string): boolean {
-  const volumes = read.objectList(values, paths.addVolumes)
+  const volumes = read.objectList(values, valuePaths.addVolumes)
   return volumes.some((volume) => read.string(volume, ['secret', 'secretName']).endsWith(nameSuffix))
 }
 

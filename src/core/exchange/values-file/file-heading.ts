@@ -1,4 +1,4 @@
-import { paths } from '../../cluster/topology/paths.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import { getDnsLocation } from '../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
@@ -7,7 +7,7 @@ import {
   hasExistingVolume,
   hasNoVolume,
   hasRedundantDnsPods,
-  hasStrictlySpreadReplicas,
+  hasReplicasOnSeparateNodes,
 } from './file-comments.ts'
 
 // The values file of a starting point begins with a heading such as `# Highly available, vCluster 0.38`. This
@@ -20,10 +20,11 @@ const isEnabled =
   (values) =>
     read.isTrue(values, path)
 
-const hasAtMostOneReplica: Condition = (values) => (read.number(values, paths.controlPlaneReplicas) ?? 1) <= 1
-const hasEmbeddedEtcd = isEnabled(paths.embeddedEtcdEnabled)
-const hasExternalDatabase = isEnabled(paths.externalDatabaseEnabled)
-const hasExternalEtcd = isEnabled(paths.externalEtcdEnabled)
+const hasAtMostOneReplica: Condition = (values) =>
+  (read.number(values, valuePaths.controlPlaneReplicas) ?? 1) <= 1
+const hasEmbeddedEtcd = isEnabled(valuePaths.embeddedEtcdEnabled)
+const hasExternalDatabase = isEnabled(valuePaths.externalDatabaseEnabled)
+const hasExternalEtcd = isEnabled(valuePaths.externalEtcdEnabled)
 const hasPrivateNodes = isEnabled(splitDottedPath('privateNodes.enabled'))
 const isStandalone = isEnabled(splitDottedPath('controlPlane.standalone.enabled'))
 /** Every starting point for Docker mounts this volume. */
@@ -37,21 +38,21 @@ const hasWorkers =
 /** Neither SQLite nor fewer than 3 etcd members survive the loss of a pod. */
 const hasRedundantStore: Condition = (values) => {
   const hasEnoughMembers = (replicasPath: Path): boolean => (read.number(values, replicasPath) ?? 1) > 2
-  if (read.isTrue(values, paths.deployedEtcdEnabled)) {
+  if (read.isTrue(values, valuePaths.deployedEtcdEnabled)) {
     const etcdPaths = {
-      replicasPath: paths.etcdReplicas,
-      schedulingPath: [...paths.etcdStatefulSet, 'scheduling'],
+      replicasPath: valuePaths.etcdReplicas,
+      schedulingPath: [...valuePaths.etcdStatefulSet, 'scheduling'],
     }
-    return hasEnoughMembers(paths.etcdReplicas) && hasStrictlySpreadReplicas(values, etcdPaths)
+    return hasEnoughMembers(valuePaths.etcdReplicas) && hasReplicasOnSeparateNodes(values, etcdPaths)
   }
-  if (hasEmbeddedEtcd(values)) return hasEnoughMembers(paths.controlPlaneReplicas)
+  if (hasEmbeddedEtcd(values)) return hasEnoughMembers(valuePaths.controlPlaneReplicas)
   return hasExternalDatabase(values) || hasExternalEtcd(values)
 }
 
 const hasRedundantControlPlane: Condition = (values) =>
-  hasStrictlySpreadReplicas(values, {
-    replicasPath: paths.controlPlaneReplicas,
-    schedulingPath: [...paths.controlPlaneStatefulSet, 'scheduling'],
+  hasReplicasOnSeparateNodes(values, {
+    replicasPath: valuePaths.controlPlaneReplicas,
+    schedulingPath: [...valuePaths.controlPlaneStatefulSet, 'scheduling'],
   })
 
 /** DNS needs replicas of its own only if it runs in separate pods. */
@@ -107,7 +108,7 @@ const unnamedHeadingPattern = /^# For vCluster \d+\.\d+(?:\.\d+)?$/
  * Checks whether a line is the heading of a starting point, such as `# Small, vCluster 0.38`. Includes the
  * headings of earlier wizard versions.
  */
-export function isHeading(line: string): boolean {
+export function isStartingPointHeading(line: string): boolean {
   const { name = '' } = namedHeadingPattern.exec(line)?.groups ?? {}
   return conditionsByName.has(name) || unnamedHeadingPattern.test(line)
 }
@@ -116,7 +117,7 @@ export function isHeading(line: string): boolean {
  * Drops the name from a heading once the values contradict it: `# Small, vCluster 0.38` becomes
  * `# For vCluster 0.38` with 3 replicas. Null if the line can stay.
  */
-export function reviseHeading(line: string, values: JsonObject): string | null {
+export function dropOutdatedHeadingName(line: string, values: JsonObject): string | null {
   const { name = '', version } = namedHeadingPattern.exec(line)?.groups ?? {}
   const conditions = conditionsByName.get(name) ?? []
   const isNameAccurate = conditions.every((isMet) => isMet(values))

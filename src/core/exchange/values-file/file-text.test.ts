@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { loadCatalog } from '../../chart/catalog/catalog.ts'
 import { defaultConfig, type Edit } from '../../config.ts'
 import { buildValuesFileText } from './file-text.ts'
@@ -19,7 +19,7 @@ function edited(text: string, ...changes: readonly (readonly [path: string, valu
       ? { op: 'unset', path: splitDottedPath(path) }
       : { op: 'set', path: splitDottedPath(path), value },
   )
-  const config = apply(defaultConfig, { text, overrides: read.values, edits })
+  const config = applyPatch(defaultConfig, { text, overrides: read.values, edits })
   return buildValuesFileText(config, catalog, minimiseOverrides(catalog.defaults, config.overrides))
 }
 

@@ -5,11 +5,11 @@ import {
   type UserInputAtPath,
 } from '../../cluster/topology/missing-values.ts'
 import type { Config } from '../../config.ts'
-import { writtenComments } from './file-comments.ts'
-import { reviseHeading } from './file-heading.ts'
+import { allKnownFileComments } from './file-comments.ts'
+import { dropOutdatedHeadingName } from './file-heading.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts'
-import { pairCommentsWithKeys } from '../../text/values/comments.ts'
+import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coalesce.ts'
+import { listCommentCandidatesAboveKeys } from '../../text/values/comments.ts'
 import { readFileHeader, setFileHeader } from '../../text/values/file-header.ts'
 import {
   addTodoComment,
@@ -74,7 +74,11 @@ export function buildValuesFileText(config: Config, catalog: Catalog, minimalOve
 }
 
 /** Adds a to-do comment to a generated file for each missing value, and for the values at `optionalPaths`. */
-export function markValuesToFill(text: string, values: JsonObject, optionalPaths: readonly Path[]): string {
+export function addTodoCommentsToNewFile(
+  text: string,
+  values: JsonObject,
+  optionalPaths: readonly Path[],
+): string {
   let newText = addNewTodoComments(text, { valuesBefore: {}, valuesAfter: values })
   for (const { path, todoCommentText } of optionalUserInputs) {
     const isRequested = optionalPaths.some((optionalPath) => isSamePath(optionalPath, path))
@@ -89,7 +93,7 @@ function listStartingPointIds({ presetId, presetOptions }: Config['start']): rea
 
 function generateText(catalog: Catalog, minimalOverrides: JsonObject): string {
   const yaml = dumpValuesYaml(catalog, minimalOverrides)
-  const effectiveValues = coalesceValues(catalog.defaults, minimalOverrides)
+  const effectiveValues = computeEffectiveValues(catalog.defaults, minimalOverrides)
   return addNewTodoComments(yaml, { valuesBefore: catalog.defaults, valuesAfter: effectiveValues })
 }
 
@@ -107,8 +111,8 @@ function updateText({ text, overrides }: Config, defaults: JsonObject): string {
   if (isUpToDate) return text
 
   const edit = {
-    valuesBefore: coalesceValues(defaults, document.values),
-    valuesAfter: coalesceValues(defaults, overrides),
+    valuesBefore: computeEffectiveValues(defaults, document.values),
+    valuesAfter: computeEffectiveValues(defaults, overrides),
   }
   const todoChanges = findDocumentTodos(document).map((todo) => ({
     todo,
@@ -117,7 +121,7 @@ function updateText({ text, overrides }: Config, defaults: JsonObject): string {
   const textWithNewComments = updateComments(document, edit, todoChanges)
   let newText = writeOverridesIntoText(textWithNewComments, overrides, defaults)
   for (const { todo, action } of todoChanges) {
-    if (action === 'move') newText = addTodoComment(newText, todo.path, todo.words)
+    if (action === 'move') newText = addTodoComment(newText, todo.path, todo.description)
   }
   return addNewTodoComments(newText, edit)
 }
@@ -218,7 +222,7 @@ function listFirstLineReplacements(
   const [firstComment] = comments
   if (firstComment?.start !== 0) return []
   const firstLine = source.slice(0, firstComment.end).trimEnd()
-  const newLine = reviseHeading(firstLine, values)
+  const newLine = dropOutdatedHeadingName(firstLine, values)
   return newLine === null ? [] : [{ ...firstComment, text: newLine }]
 }
 
@@ -227,7 +231,7 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
   const newTextsByCommentId = findNewCommentTexts(edit)
   if (newTextsByCommentId.size === 0) return []
   const replacements: TextReplacement[] = []
-  for (const { comment, path } of pairCommentsWithKeys(document)) {
+  for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
     const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
     const newText = newTextsByCommentId.get(getCommentId(path, commentLine))
     if (newText === null) {
@@ -247,11 +251,11 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
  */
 function findNewCommentTexts({ valuesBefore, valuesAfter }: ValuesEdit): ReadonlyMap<string, string | null> {
   const newTextsByCommentId = new Map<string, string | null>()
-  for (const comment of writtenComments) {
+  for (const comment of allKnownFileComments) {
     const oldText = comment.getText(valuesBefore)
     const newText = comment.getText(valuesAfter)
     if (oldText === null || oldText === newText) continue
-    newTextsByCommentId.set(getCommentId(comment.above, `# ${oldText}`), newText)
+    newTextsByCommentId.set(getCommentId(comment.keyPath, `# ${oldText}`), newText)
   }
   return newTextsByCommentId
 }

@@ -5,13 +5,13 @@ import type { Finding } from '../../checks/engine/rule.ts'
 import type { ValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import { findFindingsOnlyInState, hasSimilarFinding } from './findings.ts'
+import { findFindingsOnlyInRelease, hasSimilarFinding } from './findings.ts'
 import { type PlanInput, renderWithOverrides } from './input.ts'
 
 // Values that work with the running chart version may have lint findings with a later one. This file finds
 // the corrections (edits of the values) that remove such findings without a decision of the user.
 
-export interface Repair extends ValueCorrection {
+export interface CorrectionWithReason extends ValueCorrection {
   /** The message of the finding that the correction removes. */
   readonly reason: string
 }
@@ -25,16 +25,16 @@ const versionBugRules: ReadonlySet<string> = new Set(['version-defect', 'netpol-
 const maxCorrections = 20
 
 /** Lists the corrections for the findings that `release` has and the running release does not. */
-export function findStateRepairs(
+export function findAutomaticCorrections(
   input: PlanInput,
   release: RenderedRelease,
   shouldCorrect: (finding: Finding) => boolean = () => true,
-): readonly Repair[] {
-  const corrections: Repair[] = []
+): readonly CorrectionWithReason[] {
+  const corrections: CorrectionWithReason[] = []
   let correctedRelease = release
   // The values are linted again after each correction, because it may change a list that the next one edits.
   while (corrections.length < maxCorrections) {
-    const findings = findFindingsOnlyInState(input, correctedRelease, input.runningRelease).filter(
+    const findings = findFindingsOnlyInRelease(input, correctedRelease, input.runningRelease).filter(
       shouldCorrect,
     )
     const correction = findFirstCorrection(input, correctedRelease, findings)
@@ -50,7 +50,7 @@ function findFirstCorrection(
   input: PlanInput,
   release: RenderedRelease,
   findings: readonly Finding[],
-): Repair | null {
+): CorrectionWithReason | null {
   for (const finding of findings) {
     const correction = copySettingFromNewValues(input, release, finding) ?? convertFixToCorrection(finding)
     if (correction) return { ...correction, reason: finding.message }

@@ -3,7 +3,7 @@ import { defaultConfig, type InstallerDetails } from '../../config.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
 import { chaptersOf, commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { runbookBlock } from '../runbook/write.ts'
-import { buildPauseAndResumeSteps, repeatPauseAfterSyncs } from './automation.ts'
+import { buildPauseAndResumeSteps, keepArgoCdPaused } from './automation.ts'
 import { blocksOfStep, inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
 
@@ -97,7 +97,7 @@ test.each([
       stepOf('restore', 'kubectl scale'),
       stop,
     ]
-    const held = repeatPauseAfterSyncs(await inputFor({ tool }, { hasInstallerFile: hasOwnFile }), steps).map(
+    const held = keepArgoCdPaused(await inputFor({ tool }, { hasInstallerFile: hasOwnFile }), steps).map(
       ({ blocks }) => commandsIn(blocks),
     )
     expect(held.map((commands) => commands.filter((text) => text.includes('paused')).length)).toEqual(pauses)

@@ -112,7 +112,7 @@ function buildResumeBlocks(input: PlanInput, { text, commands }: InstallerStep):
  * the pause. For example, a rollback applies the old Application, which may still have selfHeal. Argo CD
  * would then restart the control plane in the middle of the restore, on an empty volume.
  */
-export function repeatPauseAfterSyncs<Step extends PlanStep>(
+export function keepArgoCdPaused<Step extends PlanStep>(
   input: PlanInput,
   steps: readonly Step[],
 ): readonly Step[] {

@@ -41,7 +41,7 @@ const buildImpossibleChangeStep = ({ name }: ChangeEffect): PlanStep => ({
  * Returns the steps that explain why the virtual cluster cannot be upgraded to `newRelease`.
  * @param unavoidableEffects the harmful effects that no change of the values removes
  */
-export function buildDeadEndSteps(
+export function buildImpossibleUpgradeSteps(
   newRelease: RenderedRelease,
   unavoidableEffects: readonly ChangeEffect[],
   errors: readonly Finding[],

@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
-import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
+import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/steps.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
-import { commandTakesValuesFile } from './files.ts'
+import { canPlanPassValuesFile } from './files.ts'
 import {
   listRequiredStepNames,
   findRunbookContextOfState,
@@ -16,8 +16,8 @@ import {
   getInstallerForCommands,
 } from './input.ts'
 import { buildEditFilesSteps } from './patch-steps.ts'
-import { warnOfPointOfNoReturn, buildRollbackBlocks } from './recovery-steps.ts'
-import { findChangedVersions } from './upgrades.ts'
+import { buildPointOfNoReturnWarning, buildRollbackBlocks } from './recovery-steps.ts'
+import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
 
 // Orders the steps that carry out one upgrade of a plan. The main step applies the new chart and values. The
@@ -28,7 +28,7 @@ import { buildHostlessApplyBlocks } from './without-host.ts'
  * Shell variables that replace the versions and the file in commands, so that several upgrades can share
  * them.
  */
-export type CommandVariables = Pick<AppliedChange, 'version' | 'kubernetes' | 'file'>
+export type CommandVariables = Pick<AppliedChange, 'chartVersionVariable' | 'kubernetesTag' | 'valuesFile'>
 
 /** Writes the commands of an upgrade. Without variables, they have the real version and file. */
 export type UpgradeCommandBuilder = (variables: CommandVariables) => readonly RunbookBlock[]
@@ -42,7 +42,7 @@ export interface ChangeStep extends PlanStep {
  * After these manual steps, the cluster differs from Git, so a GitOps tool must be paused before the first of
  * them.
  */
-const stepsThatDepartFromGit: ReadonlySet<StepName> = new Set([
+const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
   'move-data-first',
   'retain-claims',
   'expand-claims',
@@ -55,7 +55,7 @@ const stepsThatDepartFromGit: ReadonlySet<StepName> = new Set([
  * The new files must be ready before any of these steps. After the manual ones, something is stopped or
  * missing until the main step.
  */
-const stepsThatNeedNewFiles: ReadonlySet<StepName> = new Set([
+const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
   'move-data-first',
   'orphan-statefulset',
   'orphan-service',
@@ -74,9 +74,9 @@ export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): rea
 /** Standalone and the Docker driver have no manual steps. */
 function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const change = { oldRelease: upgrade.from, newRelease: upgrade.to }
-  const files: Pick<AppliedChange, 'file' | 'laterFiles'> = {
-    file: upgrade.file,
-    laterFiles: listSecretValuesFiles(input, upgrade),
+  const files: Pick<AppliedChange, 'valuesFile' | 'overridingValuesFiles'> = {
+    valuesFile: upgrade.file,
+    overridingValuesFiles: listSecretValuesFiles(input, upgrade),
   }
   const buildCommands: UpgradeCommandBuilder = (variables) =>
     buildHostlessApplyBlocks(input, change, { ...files, ...variables })
@@ -96,7 +96,7 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
   const firstManualChange = orderedStepNames.find((name) => stepsThatDepartFromGit.has(name))
   const firstStepWithNewFiles = orderedStepNames.find((name) => stepsThatNeedNewFiles.has(name))
   const pauseSteps = firstManualChange ? buildGitOpsPauseSteps(contextWithoutPause) : []
-  const context = { ...contextWithoutPause, isPaused: pauseSteps.length > 0 }
+  const context = { ...contextWithoutPause, isInstallerPaused: pauseSteps.length > 0 }
 
   const steps: ChangeStep[] = []
   for (const name of orderedStepNames) {
@@ -115,10 +115,10 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
   return steps
 }
 
-function listStepNamesInOrder(upgrade: PlannedUpgrade): readonly StepName[] {
+function listStepNamesInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
   const requiredStepNames = listRequiredStepNames(upgrade)
   // The step for a maintenance window is left out, because the plan has one for all upgrades.
-  return stepNames.filter(
+  return remedyStepIds.filter(
     (name) => name === mainStepName || (requiredStepNames.has(name) && name !== 'choose-the-time'),
   )
 }
@@ -127,7 +127,7 @@ function listStepNamesInOrder(upgrade: PlannedUpgrade): readonly StepName[] {
 function buildUpgradeContext(
   input: PlanInput,
   upgrade: PlannedUpgrade,
-): Omit<UpgradeContext, 'isPaused'> | null {
+): Omit<UpgradeContext, 'isInstallerPaused'> | null {
   const { from, to, effects, file, undoMethod } = upgrade
   const oldInstallation = findRunbookContextOfState(input, from)
   const newInstallation = findRunbookContextOfState(input, to)
@@ -136,14 +136,14 @@ function buildUpgradeContext(
     undoMethod.kind === 'roll-back' && listRequiredStepNames(upgrade).has('finish-or-roll-back')
   return {
     before: oldInstallation,
-    after: newInstallation,
+    contextAfterChange: newInstallation,
     effects,
     installer: getInstallerForCommands(input),
-    file,
-    laterFiles: listSecretValuesFiles(input, upgrade),
-    ...findChangedVersions(from, to),
+    valuesFile: file,
+    overridingValuesFiles: listSecretValuesFiles(input, upgrade),
+    ...chooseDeploymentEvidence(from, to),
     rollback: hasOwnRollback ? buildRollbackBlocks(input, [upgrade]) : [],
-    obsolete: findObsoleteObjects(oldInstallation.view.manifests, newInstallation.view.manifests),
+    obsoleteObjects: findObsoleteObjects(oldInstallation.view.manifests, newInstallation.view.manifests),
   }
 }
 
@@ -154,7 +154,7 @@ function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): r
 }
 
 /** Returns null for a step that another part of the plan writes, such as a backup. */
-function buildNamedStep(input: PlanInput, name: StepName, context: UpgradeContext): ChangeStep | null {
+function buildNamedStep(input: PlanInput, name: RemedyStepId, context: UpgradeContext): ChangeStep | null {
   const writer = effectStepWriters[name]
   if (!writer) return null
   if (name !== mainStepName) return { id: name, title: writer.title(context), blocks: writer.blocks(context) }
@@ -186,7 +186,7 @@ function buildRestartHint({ effects }: PlannedUpgrade): readonly RunbookBlock[] 
 function buildPatchStepsWithWarning(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
   return buildEditFilesSteps(input, upgrade).map((step) => ({
     ...step,
-    blocks: [...warnOfPointOfNoReturn(upgrade), ...step.blocks],
+    blocks: [...buildPointOfNoReturnWarning(upgrade), ...step.blocks],
   }))
 }
 
@@ -194,7 +194,7 @@ function buildPrepareFilesWarning(input: PlanInput): readonly RunbookBlock[] {
   const areFilesReady =
     input.patchesByUpgradeId !== undefined ||
     input.files?.newStateFile !== undefined ||
-    commandTakesValuesFile(input)
+    canPlanPassValuesFile(input)
   if (areFilesReady) return []
   return [runbookBlock.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
 }

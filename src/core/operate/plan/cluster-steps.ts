@@ -1,4 +1,4 @@
-import { buildPauseAndResumeSteps, repeatPauseAfterSyncs } from './automation.ts'
+import { buildPauseAndResumeSteps, keepArgoCdPaused } from './automation.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import { markStepOptional, type MergeableStep, buildUpgradeSteps } from './upgrade-steps.ts'
 import { buildRecoverySteps } from './recovery-steps.ts'
@@ -8,7 +8,7 @@ import { buildRecoverySteps } from './recovery-steps.ts'
  * those of the optional ones. The user may stop after the required upgrades, so each group pauses and resumes
  * the installer's automatic syncs or rollbacks by itself.
  */
-export function buildClusterSteps(
+export function buildUpgradeAndRecoverySteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly MergeableStep[] {
@@ -64,7 +64,7 @@ function surroundWithPause(
   if (!addedSteps) return steps
   const { pauseStep, resumeStep } = addedSteps
   // A step that syncs the user's file may end the pause, which must then be repeated.
-  const allSteps = [adaptAddedStep(pauseStep), ...repeatPauseAfterSyncs(input, steps)]
+  const allSteps = [adaptAddedStep(pauseStep), ...keepArgoCdPaused(input, steps)]
   if (resumeStep) allSteps.push(adaptAddedStep(resumeStep))
   return allSteps
 }

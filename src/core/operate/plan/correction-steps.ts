@@ -9,9 +9,9 @@ import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
 import { runbookBlock } from '../runbook/write.ts'
-import { findStateRepairs, type Repair } from './automatic-corrections.ts'
+import { findAutomaticCorrections, type CorrectionWithReason } from './automatic-corrections.ts'
 import { type PlanInput, type PlanStep, renderWithOverrides } from './input.ts'
-import { findAddedErrors } from './findings.ts'
+import { findErrorsNotInRunningRelease } from './findings.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
 // The first steps of an upgrade plan, in which the user corrects the new values before anything changes in
@@ -45,7 +45,8 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
     severity === 'error' && versionErrorRules.has(rule)
 
   const versionCorrections = [...findImageTagCorrections(input)]
-  if (hasVersionErrors) versionCorrections.push(...findStateRepairs(input, newRelease, isVersionError))
+  if (hasVersionErrors)
+    versionCorrections.push(...findAutomaticCorrections(input, newRelease, isVersionError))
   const releaseForNewVersion = applyCorrections(input, versionCorrections)
 
   const lastUpgrade = applyValueCorrections(precedingRelease, releaseForNewVersion, renderNewChart)
@@ -58,7 +59,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
     correctionSteps: corrections.map((correction, index) => buildCorrectionStep(input, correction, index)),
     lastUpgrade,
     remainingErrors: hasVersionErrors
-      ? findAddedErrors(input, lastUpgrade.release).filter(isVersionError)
+      ? findErrorsNotInRunningRelease(input, lastUpgrade.release).filter(isVersionError)
       : [],
   }
 }
@@ -72,24 +73,28 @@ function findVersionErrorRules(input: PlanInput): ReadonlySet<string> {
   if (runningRelease.catalog.minor === newRelease.catalog.minor) return new Set()
   const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, newRelease.catalog)
   const newChartWithRunningValues = renderWithOverrides(input, newRelease, runningValues)
-  const errors = findAddedErrors(input, newChartWithRunningValues)
+  const errors = findErrorsNotInRunningRelease(input, newChartWithRunningValues)
   return new Set(errors.map(({ rule }) => rule))
 }
 
-function findImageTagCorrections({ runningRelease, newRelease }: PlanInput): readonly Repair[] {
+function findImageTagCorrections({ runningRelease, newRelease }: PlanInput): readonly CorrectionWithReason[] {
   const reason = t`The image tag is pinned to the running version, so vCluster itself would not be upgraded.`
   return correctPinnedImageTag(runningRelease, newRelease).map((correction) => ({ ...correction, reason }))
 }
 
 /** Returns the new release with the corrections made to its values. */
-function applyCorrections(input: PlanInput, corrections: readonly Repair[]): RenderedRelease {
+function applyCorrections(input: PlanInput, corrections: readonly CorrectionWithReason[]): RenderedRelease {
   const { newRelease } = input
   const edits = corrections.flatMap((correction) => correction.edits)
   if (edits.length === 0) return newRelease
   return renderWithOverrides(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
 }
 
-function buildCorrectionStep(input: PlanInput, { title, edits, reason }: Repair, index: number): PlanStep {
+function buildCorrectionStep(
+  input: PlanInput,
+  { title, edits, reason }: CorrectionWithReason,
+  index: number,
+): PlanStep {
   const editLines = edits.map((edit) => formatPlanEdit(input, edit))
   return {
     id: `correct-${index + 1}`,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
-import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
+import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/steps.ts'
 import { commandsIn, factsOf, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'
-import { effectStepWriters, warnOfRecreatedObjects, type UpgradeContext } from './effect-steps.ts'
+import { effectStepWriters, buildRecreatedObjectsWarning, type UpgradeContext } from './effect-steps.ts'
 
 const [sqlite, deployed, embedded] = [
   await factsOf('embedded SQLite'),
@@ -13,18 +13,18 @@ const [sqlite, deployed, embedded] = [
 ]
 const usual: UpgradeContext = {
   before: sqlite,
-  after: sqlite,
+  contextAfterChange: sqlite,
   installer: { tool: 'helm', name: 'shop', namespace: 'team' },
-  isPaused: false,
+  isInstallerPaused: false,
   effects: [],
   rollback: [],
 }
-const blocksOf = (step: StepName, more: Partial<UpgradeContext>) =>
+const blocksOf = (step: RemedyStepId, more: Partial<UpgradeContext>) =>
   effectStepWriters[step]?.blocks({ ...usual, ...more }) ?? []
 const callsOf = (...step: Parameters<typeof blocksOf>): readonly string[] =>
   listProgramCalls(blocksOf(...step)).map(({ program, args }) => [program, ...args].join(' '))
 
-test.each(stepNames.filter((name) => name in effectStepWriters))(
+test.each(remedyStepIds.filter((name) => name in effectStepWriters))(
   'the step %s has a title, and something to do',
   (name) => {
     const context = {
@@ -62,7 +62,9 @@ test('the claims of etcd get the size of etcd', async () => {
     nestedValues({ 'controlPlane.backingStore.etcd.deploy': { enabled: true, statefulSet } }),
   )
   const effects = [createEffect('claims-grow-by-hand', [], { affectedComponent: 'etcd' })]
-  const script = commandsIn(blocksOf('expand-claims', { before: deployed, after, effects })).join()
+  const script = commandsIn(
+    blocksOf('expand-claims', { before: deployed, contextAfterChange: after, effects }),
+  ).join()
   expect(script.match(/"storage":"\w+"/g)).toEqual([0, 1, 2].map(() => '"storage":"20Gi"'))
   expect(callsOf('expand-claims', { before: deployed, effects })).toEqual([
     expect.stringContaining('get pvc/'),
@@ -117,9 +119,9 @@ test.each([
   ['cluster-ip-fixed', 1],
   ['half-applied', 0],
 ] as const)('a rollback after %s must delete an object again: %i', (name, count) => {
-  expect(warnOfRecreatedObjects({ effects: [createEffect('api-away'), createEffect(name)] })).toHaveLength(
-    count,
-  )
+  expect(
+    buildRecreatedObjectsWarning({ effects: [createEffect('api-away'), createEffect(name)] }),
+  ).toHaveLength(count)
 })
 
 test('a failure that only a restore undoes is not offered a rollback', () => {
@@ -128,7 +130,11 @@ test('a failure that only a restore undoes is not offered a rollback', () => {
 
 test('the last upgrade of a migration neither waits for the old etcd nor resumes Flux again', () => {
   const installer = { ...usual.installer, tool: 'flux' } as const
-  const calls = callsOf('drop-flag', { after: deployed, installer, isPaused: true }).join('\n')
+  const calls = callsOf('drop-flag', {
+    contextAfterChange: deployed,
+    installer,
+    isInstallerPaused: true,
+  }).join('\n')
   expect(calls).toContain('rollout status deployment/shop')
   expect(calls).not.toMatch(/shop-etcd|flux resume/)
   expect(blocksOf('delete-old-claims', {})).toEqual([])
@@ -136,7 +142,7 @@ test('the last upgrade of a migration neither waits for the old etcd nor resumes
 
 test('Argo CD prunes only the objects of the old etcd', () => {
   const installer = { ...usual.installer, tool: 'argo-cd' } as const
-  const script = commandsIn(blocksOf('drop-flag', { after: deployed, installer })).join()
+  const script = commandsIn(blocksOf('drop-flag', { contextAfterChange: deployed, installer })).join()
   const names = script.match(/(?<=--resource=\S*:)[\w-]+(?![\w:-])/g)
   expect(new Set(names)).toEqual(new Set(['shop-etcd', 'shop-etcd-headless']))
 })

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { ChangeEffect } from '../../cluster/changes/effect.ts'
-import type { StepName } from '../../cluster/changes/steps.ts'
+import type { RemedyStepId } from '../../cluster/changes/steps.ts'
 import {
   buildShellCommand,
   type PrintedCommand,
@@ -10,7 +10,7 @@ import {
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
-import { type AppliedChange, buildApplyChangeBlocks, getUpgradeTitle } from '../runbook/installers.ts'
+import { type AppliedChange, buildApplyAndVerifyBlocks, getUpgradeTitle } from '../runbook/installers.ts'
 import {
   listVolumeClaimRefs,
   isEffectiveSettingTrue,
@@ -50,7 +50,7 @@ const etcdPath = 'controlPlane.backingStore.etcd'
  * The title and commands of each step in the cluster; corrections of the values are not included. Sources of
  * the commands: documentation of Kubernetes, Helm, Flux, Argo CD and vCluster.
  */
-export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> = {
+export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter>>> = {
   'check-zones': {
     title: () => t`Check that nodes match the volumes`,
     blocks: () => [
@@ -175,28 +175,28 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
         t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`,
       ),
       ...buildTwoControlPlanesWarning(context),
-      ...warnOfRecreatedObjects(context),
+      ...buildRecreatedObjectsWarning(context),
       ...context.rollback,
     ],
   },
   'check-nodes': {
     title: () => t`Check the private nodes`,
-    blocks: ({ after }) => [
+    blocks: ({ contextAfterChange }) => [
       runbookBlock.titledCommand(
         t`List the nodes`,
-        buildConnectCommand(after.config, commandAfterDoubleDash('kubectl', 'get', 'nodes')),
+        buildConnectCommand(contextAfterChange.config, commandAfterDoubleDash('kubectl', 'get', 'nodes')),
         t`You should see all nodes Ready, with the new Kubernetes version under VERSION. Wait until you do.`,
       ),
     ],
   },
   'check-copied': {
     title: () => t`Check that the data was copied`,
-    blocks: ({ after }) => [
+    blocks: ({ contextAfterChange }) => [
       runbookBlock.titledCommand(
         t`Show the log of the control plane`,
-        kubectl(after, 'logs', `pod/${after.controlPlane.pods[0] ?? ''}`, [
+        kubectl(contextAfterChange, 'logs', `pod/${contextAfterChange.controlPlane.pods[0] ?? ''}`, [
           '--container',
-          after.controlPlane.containerName,
+          contextAfterChange.controlPlane.containerName,
         ]),
         t`You should see that the etcd database was migrated, and the virtual cluster should still have its objects. Otherwise, stop here: the old etcd still has the data.`,
       ),
@@ -242,19 +242,19 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
 
 function listEffectsNeedingStep(
   effects: readonly ChangeEffect[],
-  stepName: StepName,
+  stepName: RemedyStepId,
 ): readonly ChangeEffect[] {
   return effects.filter(({ remedySteps }) => remedySteps.includes(stepName))
 }
 
-function needsStep(effects: readonly ChangeEffect[], stepName: StepName): boolean {
+function needsStep(effects: readonly ChangeEffect[], stepName: RemedyStepId): boolean {
   return listEffectsNeedingStep(effects, stepName).length > 0
 }
 
 /** Lists the running workloads (control plane, etcd) that a step applies to. */
 function findAffectedWorkloads(
   { before, effects }: UpgradeContext,
-  stepName: StepName,
+  stepName: RemedyStepId,
 ): readonly NamedWorkload[] {
   const components = listEffectsNeedingStep(effects, stepName).map(
     ({ affectedComponent }) => affectedComponent,
@@ -302,8 +302,13 @@ function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): 
 }
 
 /** Returns the new claim sizes of a workload, by the name of the claim template. */
-function readNewClaimSizes({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
-  const newWorkload = [after.controlPlane, after.deployedEtcd].find((workload) => workload?.name === name)
+function readNewClaimSizes(
+  { contextAfterChange }: UpgradeContext,
+  { name }: NamedWorkload,
+): ReadonlyMap<string, string> {
+  const newWorkload = [contextAfterChange.controlPlane, contextAfterChange.deployedEtcd].find(
+    (workload) => workload?.name === name,
+  )
   const templates = newWorkload?.claimTemplates ?? []
   return new Map(
     templates.map((template) => [
@@ -329,11 +334,15 @@ function buildDeleteServiceBlocks({ before }: UpgradeContext): readonly RunbookB
 
 /** Returns the instructions for the upgrade itself, followed by a restart if the Service was recreated. */
 function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBlock[] {
-  const applyBlocks = buildApplyChangeBlocks(context)
+  const applyBlocks = buildApplyAndVerifyBlocks(context)
   if (!needsStep(context.effects, 'orphan-service')) return applyBlocks
   const restartBlock = runbookBlock.titledCommand(
     t`Restart the control plane`,
-    kubectl(context.after, 'rollout restart', context.after.controlPlane.kindAndName),
+    kubectl(
+      context.contextAfterChange,
+      'rollout restart',
+      context.contextAfterChange.controlPlane.kindAndName,
+    ),
     t`Skip this if the upgrade has already restarted the control plane. It reads the new Service only when it starts.`,
   )
   return [...applyBlocks, restartBlock]
@@ -343,11 +352,14 @@ function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBl
  * Helm deletes the old workload only after everything else was accepted, so a rejected change leaves two
  * control planes. Neither a rollback nor an upgrade with the old values deletes the new one.
  */
-function buildTwoControlPlanesWarning({ before, after }: UpgradeContext): readonly RunbookBlock[] {
-  if (before.controlPlane.kind === after.controlPlane.kind) return []
+function buildTwoControlPlanesWarning({
+  before,
+  contextAfterChange,
+}: UpgradeContext): readonly RunbookBlock[] {
+  if (before.controlPlane.kind === contextAfterChange.controlPlane.kind) return []
   return [
     runbookBlock.warning(
-      t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${after.controlPlane.kindAndName} before you roll back.`,
+      t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${contextAfterChange.controlPlane.kindAndName} before you roll back.`,
     ),
   ]
 }
@@ -356,7 +368,7 @@ function buildTwoControlPlanesWarning({ before, after }: UpgradeContext): readon
  * A rollback fails once an object has been recreated: Kubernetes rejects the old value of an immutable field
  * like the new one. Measured with Kubernetes 1.34 and Helm 4.
  */
-export function warnOfRecreatedObjects({
+export function buildRecreatedObjectsWarning({
   effects,
 }: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] {
   const recreatesObject = needsStep(effects, 'orphan-statefulset') || needsStep(effects, 'orphan-service')
@@ -372,22 +384,26 @@ export function warnOfRecreatedObjects({
  * Finishes the migration from deployed to embedded etcd. The first upgrade has kept the deployed etcd to copy
  * its data, and this second one removes it.
  */
-function buildRemoveMigrationFlagBlocks({ after, installer, file }: UpgradeContext): readonly RunbookBlock[] {
-  const installationWithoutEtcd = { ...after, deployedEtcd: null }
-  const etcdObjects = after.view.manifests
+function buildRemoveMigrationFlagBlocks({
+  contextAfterChange,
+  installer,
+  valuesFile,
+}: UpgradeContext): readonly RunbookBlock[] {
+  const installationWithoutEtcd = { ...contextAfterChange, deployedEtcd: null }
+  const etcdObjects = contextAfterChange.view.manifests
     .filter(({ source }) => source.includes('templates/etcd-'))
     .flatMap(({ object }) => (object ? [object] : []))
   return [
     runbookBlock.text(
       t`Remove ${`${etcdPath}.embedded.migrateFromDeployedEtcd`} and ${`${etcdPath}.deploy`} from the values. The upgrade deletes the old etcd.`,
     ),
-    ...buildApplyChangeBlocks({
-      after: installationWithoutEtcd,
+    ...buildApplyAndVerifyBlocks({
+      contextAfterChange: installationWithoutEtcd,
       installer,
-      file,
-      isPaused: false,
-      keepsVersions: true,
-      obsolete: etcdObjects,
+      valuesFile,
+      isInstallerPaused: false,
+      shouldCheckPodAge: true,
+      obsoleteObjects: etcdObjects,
     }),
   ]
 }

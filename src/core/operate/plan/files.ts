@@ -18,8 +18,8 @@ type UpgradeFile = Pick<PlannedUpgrade, 'file' | 'addedFileName'>
 
 export interface StateFiles {
   /** Has one entry for each upgrade, in order. */
-  readonly each: readonly UpgradeFile[]
-  readonly added: readonly PlanFile[]
+  readonly perUpgrade: readonly UpgradeFile[]
+  readonly filesToCreate: readonly PlanFile[]
 }
 
 type FileWithState = Pick<PlanFile, 'name' | 'state'>
@@ -40,8 +40,8 @@ export function chooseStateFiles(
 ): StateFiles {
   const editsFilesWithGitPatches = input.patchesByUpgradeId !== undefined
   if (editsFilesWithGitPatches)
-    return { each: states.map(() => ({ file: getNewStateFile(input) })), added: [] }
-  if (commandTakesValuesFile(input)) return chooseValuesFiles(input, states, options)
+    return { perUpgrade: states.map(() => ({ file: getNewStateFile(input) })), filesToCreate: [] }
+  if (canPlanPassValuesFile(input)) return chooseValuesFiles(input, states, options)
   return chooseFilesToEdit(input, states)
 }
 
@@ -65,7 +65,7 @@ function chooseValuesFiles(
       perUpgrade.push({ file: newFile.name, addedFileName: newFile.name })
     }
   }
-  return { each: perUpgrade, added: filesToCreate }
+  return { perUpgrade, filesToCreate }
 }
 
 /**
@@ -124,7 +124,7 @@ function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[])
     }
     previousState = state
   }
-  return { each: perUpgrade, added: filesToCreate }
+  return { perUpgrade, filesToCreate }
 }
 
 /** Describes a new file for a state, such as `values-0.31.yaml` or `helmrelease-0.31.yaml`. */
@@ -163,7 +163,7 @@ export function getNewStateFile(input: PlanInput): string {
   // own.
   const { valuesFileInSourceFolder } = getInstallerOperations(installer)
   if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
-  const usesValuesFile = commandTakesValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
+  const usesValuesFile = canPlanPassValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
   if (usesValuesFile) return chooseUnusedFileName(input, 'values', 'yaml')
   return toYamlFileName(getInstallerForCommands(input))
 }
@@ -181,7 +181,7 @@ export function getRunningStateFile(input: PlanInput): string {
  * Returns the file name that a plan assumes for an installer if it does not know the real one, such as
  * `helmrelease.yaml` or `values.yaml`.
  */
-export function getUsualFileName(tool: InstallerId): string {
+export function getDefaultInstallerFileName(tool: InstallerId): string {
   return getInstallerOperations({ tool }).definitionFile?.usualName ?? 'values.yaml'
 }
 
@@ -189,7 +189,7 @@ export function getUsualFileName(tool: InstallerId): string {
  * Checks whether the plan can print a command that passes a values file and a version, such as
  * `helm upgrade`. Otherwise, the user changes both in their own files.
  */
-export function commandTakesValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
+export function canPlanPassValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
   // The command would be incomplete if the release is also deployed from files that we do not know.
   const hasUnknownFiles = installer.areInputsKnown === false
   return getInstallerOperations(installer).takesValuesFile && !hasUnknownFiles
@@ -202,6 +202,6 @@ export function commandTakesValuesFile({ installer }: Pick<PlanInput, 'installer
 export function buildFileNameHint(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
   const isNameKnown = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
-  if (isNameKnown || !commandTakesValuesFile(input)) return []
+  if (isNameKnown || !canPlanPassValuesFile(input)) return []
   return [runbookBlock.text(t`Save the new values as ${getNewStateFile(input)} in the current directory.`)]
 }

@@ -17,7 +17,7 @@ export type FindingsInput = Pick<
 >
 
 /** A warning that a change introduces. */
-export interface NewWarning {
+export interface PlanReportWarning {
   readonly rule: string
   /** The exact chart version that the warning applies to, such as `0.31.2`. */
   readonly chart: string
@@ -26,9 +26,9 @@ export interface NewWarning {
 }
 
 /** The findings that `lint` reports for the new values, but not for the running ones. */
-export interface AddedFindings {
+export interface PlanReportFindings {
   readonly errors: readonly Finding[]
-  readonly warnings: readonly NewWarning[]
+  readonly warnings: readonly PlanReportWarning[]
 }
 
 const rulesWithoutSteps: ReadonlySet<string> = new Set([
@@ -45,7 +45,7 @@ const flagRulePattern = /^(?:flag-unknown|feature-gate)/
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
 /** Lists the findings of a release for which none of the other releases has a similar one. */
-export function findFindingsOnlyInState(
+export function findFindingsOnlyInRelease(
   input: PlanInput,
   release: RenderedRelease,
   ...otherReleases: readonly RenderedRelease[]
@@ -58,8 +58,11 @@ export function findFindingsOnlyInState(
   return isIntermediateVersion ? findings.filter(({ rule }) => rule !== 'certificates-not-renewed') : findings
 }
 
-export function findAddedErrors(input: PlanInput, release: RenderedRelease): readonly Finding[] {
-  return findFindingsOnlyInState(input, release, input.runningRelease).filter(
+export function findErrorsNotInRunningRelease(
+  input: PlanInput,
+  release: RenderedRelease,
+): readonly Finding[] {
+  return findFindingsOnlyInRelease(input, release, input.runningRelease).filter(
     ({ severity }) => severity === 'error',
   )
 }
@@ -73,11 +76,11 @@ export function hasSimilarFinding(input: PlanInput, release: RenderedRelease, fi
  * Lists the errors and warnings that the change introduces.
  * @param intermediateReleases they run only briefly, so only the known bugs of their versions count
  */
-export function findNewFindings(
+export function collectFindingsForReport(
   input: FindingsInput,
   newRelease: RenderedRelease,
   intermediateReleases: readonly RenderedRelease[] = [],
-): AddedFindings {
+): PlanReportFindings {
   const findings = [newRelease, ...intermediateReleases].flatMap((release) =>
     lintRelease(input, release)
       .filter(({ rule }) => release === newRelease || rule === 'version-defect')

@@ -1,4 +1,4 @@
-import { addHostGuardsToBlocks } from '../runbook/host-guard.ts'
+import { addWrongClusterGuards } from '../runbook/host-guard.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import { type PlanInput, type PlanStep, getReleaseForCommands } from './input.ts'
 
@@ -6,8 +6,10 @@ import { type PlanInput, type PlanStep, getReleaseForCommands } from './input.ts
  * Prepares the steps of an upgrade plan for output: it guards their commands against the wrong cluster, and
  * removes repeated texts.
  */
-export const finishPlanSteps = (input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] =>
-  removeRepeatedTexts(addHostGuards(input, steps))
+export const addGuardsAndRemoveRepeats = (
+  input: PlanInput,
+  steps: readonly PlanStep[],
+): readonly PlanStep[] => removeRepeatedTexts(addHostGuards(input, steps))
 
 /**
  * Adds the checks that kubectl points to the host cluster. Standalone and the Docker driver have no host
@@ -16,7 +18,7 @@ export const finishPlanSteps = (input: PlanInput, steps: readonly PlanStep[]): r
 function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
   if (input.runningRelease.deploymentMode) return steps
   const commandTarget = { config: { release: getReleaseForCommands(input) } }
-  return steps.map((step) => ({ ...step, blocks: addHostGuardsToBlocks(commandTarget, step.blocks) }))
+  return steps.map((step) => ({ ...step, blocks: addWrongClusterGuards(commandTarget, step.blocks) }))
 }
 
 /** Shows each paragraph, warning and note below a command only the first time that it occurs in the plan. */

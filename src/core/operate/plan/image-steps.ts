@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { hasSeenChart } from '../../chart/catalog/seen-releases.ts'
-import { listUnseenCharts } from '../../cluster/changes/image-versions.ts'
+import { canRenderChartExactly } from '../../chart/catalog/seen-releases.ts'
+import { listApproximatedChartVersions } from '../../cluster/changes/image-versions.ts'
 import { migrateRunningOverrides } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import { imagePaths, listMirroredImages, registryPath } from '../../cluster/topology/images.ts'
-import { paths } from '../../cluster/topology/paths.ts'
+import { imagePaths, listMirroredImages, privateImageRegistryPath } from '../../cluster/topology/images.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 import { formatMirrorCommands } from '../../exchange/installers/shared/own-registry.ts'
 import type { Path } from '../../text/json.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'
@@ -25,7 +25,7 @@ interface TagSetting {
 /** The settings that hold an image tag, to which a digest can be appended. */
 const tagPaths: readonly Path[] = [
   ...imagePaths.map((path) => [...path, 'tag']),
-  [...paths.k8sDistro, 'version'],
+  [...valuePaths.k8sDistro, 'version'],
 ]
 
 /**
@@ -33,7 +33,7 @@ const tagPaths: readonly Path[] = [
  * changes.
  * @param releases the chart versions with their values that the plan applies, in order
  */
-export function buildDigestSteps(
+export function buildDigestReplacementSteps(
   input: PlanInput,
   releases: readonly RenderedRelease[],
 ): readonly PlanStep[] {
@@ -104,7 +104,7 @@ function buildMirrorBlocks(
 
   const blocks: RunbookBlock[] = []
   let imagesToCopy = listImages(input, to)
-  const hasUnknownChart = listUnseenCharts(from, to).length > 0
+  const hasUnknownChart = listApproximatedChartVersions(from, to).length > 0
   if (hasUnknownChart) {
     blocks.push(buildCopyAllImagesAdvice(from, to))
   } else {
@@ -120,20 +120,22 @@ function buildMirrorBlocks(
 }
 
 /** Checks whether the values take all images, or one of them, from another registry than the chart does. */
-function usesOwnRegistry({ effective, catalog }: RenderedRelease): boolean {
-  const registryPaths = [registryPath, ...imagePaths.map((path) => [...path, 'registry'])]
-  return registryPaths.some((path) => read.string(effective, path) !== read.string(catalog.defaults, path))
+function usesOwnRegistry({ effectiveValues, catalog }: RenderedRelease): boolean {
+  const registryPaths = [privateImageRegistryPath, ...imagePaths.map((path) => [...path, 'registry'])]
+  return registryPaths.some(
+    (path) => read.string(effectiveValues, path) !== read.string(catalog.defaults, path),
+  )
 }
 
 function listImages({ config: { cluster } }: PlanInput, release: RenderedRelease) {
-  return listMirroredImages({ ...release, values: release.effective, cluster })
+  return listMirroredImages({ ...release, values: release.effectiveValues, cluster })
 }
 
 /** Each release on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster. */
 function buildCopyAllImagesAdvice(from: RenderedRelease, to: RenderedRelease): RunbookBlock {
   const oldVersion = from.catalog.chartVersion
   const newVersion = to.catalog.chartVersion
-  const isNewChartKnown = hasSeenChart(to.catalog)
+  const isNewChartKnown = canRenderChartExactly(to.catalog)
   if (isNewChartKnown) {
     return runbookBlock.text(
       t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,

@@ -1,14 +1,14 @@
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { ChangeEffect } from '../../cluster/changes/effect.ts'
-import type { Upgrade, WayBack } from '../../cluster/changes/upgrade.ts'
+import type { Upgrade, RollbackAnalysis } from '../../cluster/changes/upgrade.ts'
 import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import type { StepName } from '../../cluster/changes/steps.ts'
-import { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
+import type { RemedyStepId } from '../../cluster/changes/steps.ts'
+import { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
 import type { Config, Edit, InstallerDetails, Release } from '../../config.ts'
 import type { DeriveOptions } from '../../derive.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
-import type { FastEncodings } from '../../text/go/encodings.ts'
+import type { ChartRenderEncoders } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type RunbookContext, collectRunbookContext } from '../runbook/runbook-context.ts'
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
@@ -79,7 +79,7 @@ export interface PlanInput {
   readonly chart: LoadedChart
   readonly installer: InstallerDetails
   /** Faster implementations of the encodings that rendering the chart needs. */
-  readonly codec?: FastEncodings | undefined
+  readonly codec?: ChartRenderEncoders | undefined
   /** The date and the team's rules with which a state is linted. */
   readonly getLintEnvironment?: (state: RenderedRelease) => DeriveOptions
   /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
@@ -119,7 +119,7 @@ export interface PlannedUpgrade extends Upgrade {
   /** Set if only Kubernetes is upgraded, and the chart stays: the change of the values that does it. */
   readonly kubernetesOnlyEdit?: Edit
   /** How to undo the upgrade: by a rollback, a restore, or a new installation. */
-  readonly undoMethod: WayBack
+  readonly undoMethod: RollbackAnalysis
   readonly isOptional?: true
 }
 
@@ -127,7 +127,7 @@ export interface PlannedUpgrade extends Upgrade {
  * Returns the names of the steps that the effects of an upgrade ask for. Effects that a correction of the
  * values must remove are left out.
  */
-export const listRequiredStepNames = ({ effects }: Upgrade): ReadonlySet<StepName> =>
+export const listRequiredStepNames = ({ effects }: Upgrade): ReadonlySet<RemedyStepId> =>
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state of the plan. */
@@ -152,7 +152,7 @@ export const renderChartForPlan = (
   overrides: JsonObject,
   release = config.release,
 ): RenderedRelease => ({
-  ...renderReleaseWithExactChart({ ...config, release }, chart, overrides, codec),
+  ...renderReleaseWithGivenPatchVersion({ ...config, release }, chart, overrides, codec),
   deploymentMode: runningRelease.deploymentMode,
 })
 

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { type DefectId, defects, listNewerFixedReleases, hasDefect } from '../../chart/facts/defects.ts'
-import { appendFixedReleases } from '../../checks/engine/wording.ts'
+import { type DefectId, defects, listNewerFixedVersions, hasDefect } from '../../chart/facts/defects.ts'
+import { appendVersionsWithFix } from '../../checks/engine/wording.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput } from './input.ts'
@@ -17,18 +17,18 @@ interface DescribedDefect {
  * Returns a warning for each defect of the new vCluster version that a later version fixes. A defect that the
  * running version has too is reported only if a patch release fixes it.
  */
-export function warnOfKnownDefects({ runningRelease, newRelease }: PlanInput): readonly RunbookBlock[] {
+export function buildKnownDefectWarnings({ runningRelease, newRelease }: PlanInput): readonly RunbookBlock[] {
   const runningVersion = runningRelease.catalog.chartVersion
   const newVersion = newRelease.catalog.chartVersion
   if (runningVersion === newVersion) return []
   const warnings: RunbookBlock[] = []
   for (const { id, description } of listDescribedDefects()) {
-    const [fixedVersion] = listNewerFixedReleases(newVersion, defects[id])
+    const [fixedVersion] = listNewerFixedVersions(newVersion, defects[id])
     if (fixedVersion === undefined || !hasDefect(newVersion, id)) continue
     const isFixedByPatchRelease = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
     if (hasDefect(runningVersion, id) && !isFixedByPatchRelease) continue
     const text = t`vCluster ${newVersion} has a known defect. ${description}`
-    warnings.push(runbookBlock.warning(appendFixedReleases(text, fixedVersion)))
+    warnings.push(runbookBlock.warning(appendVersionsWithFix(text, fixedVersion)))
   }
   return warnings
 }

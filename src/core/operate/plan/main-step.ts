@@ -2,15 +2,15 @@ import { t } from '../../../i18n/index.ts'
 import {
   describeEtcdChange,
   describeKubernetesChange,
-  describeUnseenCharts,
+  describeApproximatedCharts,
 } from '../../cluster/changes/image-versions.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import { commandTakesValuesFile } from './files.ts'
+import { canPlanPassValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade } from './input.ts'
 import { buildCommentPatchBlocks, buildEditFilesSteps } from './patch-steps.ts'
-import { warnOfPointOfNoReturn } from './recovery-steps.ts'
+import { buildPointOfNoReturnWarning } from './recovery-steps.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
 // The main step of an upgrade applies the new chart and values. This file writes its title, and the text
@@ -32,7 +32,7 @@ export function chooseMainStepTitle(
 ): string {
   const { id, targetVersionLabel, kubernetesOnlyEdit } = upgrade
   const changesOnlyValues = targetVersionLabel === ''
-  const editsFilesByHand = !commandTakesValuesFile(input) && !input.patchesByUpgradeId
+  const editsFilesByHand = !canPlanPassValuesFile(input) && !input.patchesByUpgradeId
   if (changesOnlyValues || (editsFilesByHand && isDirectUpgrade(input, upgrade))) return installerTitle
   if (!kubernetesOnlyEdit) return t`Upgrade to ${targetVersionLabel}`
   const kubeMinor = id.slice(kubernetesIdPrefix.length)
@@ -46,7 +46,7 @@ export function buildMainStepIntroduction(
 ): readonly RunbookBlock[] {
   // If an earlier step applies a Git patch to the user's files, that step has the warning.
   const hasPatchStep = buildEditFilesSteps(input, upgrade).length > 0
-  const warningBlocks = hasPatchStep ? [] : warnOfPointOfNoReturn(upgrade)
+  const warningBlocks = hasPatchStep ? [] : buildPointOfNoReturnWarning(upgrade)
   return [
     ...warningBlocks,
     ...buildImageChangeBlocks(input, upgrade),
@@ -75,7 +75,7 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
   const sentences = [
     ...describeKubernetesChange(from, to),
     ...describeEtcdChange(from, to),
-    ...describeUnseenCharts(from, to),
+    ...describeApproximatedCharts(from, to),
   ]
   return sentences.length > 0 ? [runbookBlock.text(sentences.join(' '))] : []
 }
@@ -102,7 +102,7 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   if (kubernetesOnlyEdit) {
     return [runbookBlock.introduction(t`In ${fileLabel}, set ${formatPlanEdit(input, kubernetesOnlyEdit)}`)]
   }
-  if (commandTakesValuesFile(input)) return []
+  if (canPlanPassValuesFile(input)) return []
 
   const { chartVersion } = to.catalog
   const changesChart = input.hasLegacyValuesFormat === true || chartVersion !== from.catalog.chartVersion
@@ -117,7 +117,7 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
  * changed in it.
  */
 function getFileLabel(input: PlanInput, { file }: PlannedUpgrade): string {
-  if (commandTakesValuesFile(input)) return file
+  if (canPlanPassValuesFile(input)) return file
   const isFileKnown = input.files?.newStateFile !== undefined
   const isValuesFile = getInstallerOperations(input.installer).takesValuesFile
   return isFileKnown && !isValuesFile ? file : t`your file`

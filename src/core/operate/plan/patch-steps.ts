@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { isGitOps, tools } from '../../exchange/installers/tools.ts'
-import { isPrivateFile, secretObjectsFile } from '../../exchange/installers/shared/private-files.ts'
+import { isGitOps, installerSupportById } from '../../exchange/installers/tools.ts'
+import { isInSecretsFolder, secretObjectsFile } from '../../exchange/installers/shared/private-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 import {
   type PrintedCommand,
@@ -203,7 +203,7 @@ function buildCommitBlocks(
     ...patches.flatMap(({ files }) => files),
     ...charts.map(({ lockFile }) => lockFile),
   ])
-  const trackedFiles = [...changedFiles].filter((name) => !isPrivateFile(name))
+  const trackedFiles = [...changedFiles].filter((name) => !isInSecretsFolder(name))
 
   const blocks: RunbookBlock[] = []
   const mayHaveUnknownLockFile =
@@ -216,7 +216,7 @@ function buildCommitBlocks(
     )
   }
   // An installer has no commit effect if its files are not meant for Git.
-  const keepsFilesInGit = tools[input.installer.tool].commitEffect !== null
+  const keepsFilesInGit = installerSupportById[input.installer.tool].commitEffect !== null
   if (trackedFiles.length === 0 || !keepsFilesInGit) return blocks
 
   if (charts.some(({ hasPackedDependencies }) => hasPackedDependencies)) {

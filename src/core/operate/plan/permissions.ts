@@ -68,7 +68,7 @@ function buildPermissionBlocks(
     [...permissions].map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`),
   )
   // The user's rules are either in the values, or in a role of their own if the chart's role is disabled.
-  const areRulesInValues = !isRoleDisabled(installation.view.effective, role)
+  const areRulesInValues = !isRoleDisabled(installation.view.effectiveValues, role)
   if (areRulesInValues) {
     const rulesPath = `rbac.${role.valuesKey}.overwriteRules`
     return [
@@ -143,10 +143,10 @@ function isAllowed(permissions: VerbsByResource, resource: string, verb: string)
 }
 
 /** Checks whether the user maintains the rules of a role, instead of the chart. */
-function isMaintainedByUser({ effective }: RenderedRelease, role: ChartRole): boolean {
+function isMaintainedByUser({ effectiveValues }: RenderedRelease, role: ChartRole): boolean {
   return (
-    isRoleDisabled(effective, role) ||
-    read.list(effective, ['rbac', role.valuesKey, 'overwriteRules']).length > 0
+    isRoleDisabled(effectiveValues, role) ||
+    read.list(effectiveValues, ['rbac', role.valuesKey, 'overwriteRules']).length > 0
   )
 }
 

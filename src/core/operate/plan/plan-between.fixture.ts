@@ -2,7 +2,7 @@ import { getCatalogOfExactVersion } from '../../chart/catalog/catalog.ts'
 import { defaultConfig, type InstallerDetails, type Release } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import type { PlannedUpgrade } from './input.ts'
@@ -20,7 +20,7 @@ export async function inputBetween(
   more: Partial<PlanInput> = {},
 ): Promise<PlanInput> {
   const minor = chart.split('.').slice(0, 2).join('.')
-  const version = await loadVersion(next, minor)
+  const version = await loadChartOfMinor(next, minor)
   if (!version) throw new Error(`no chart ${next}`)
   const running = version.runningChart ?? version
   const catalog = getCatalogOfExactVersion(running.catalog, minor === chart ? undefined : chart)

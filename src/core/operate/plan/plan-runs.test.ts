@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { apply } from '../../apply.ts'
+import { applyPatch } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { renderedState, nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig } from '../../config.ts'
-import { getTarget } from '../../exchange/installers/targets.ts'
+import { getDownloadFormat } from '../../exchange/installers/targets.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
@@ -13,7 +13,7 @@ import { planBetween } from './plan-between.fixture.ts'
 import { callFaults, commandFaults } from '../../text/shell/call-faults.fixture.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
-const tools = installerIds.filter((tool) => !findHostlessInstaller(getTarget(tool)))
+const tools = installerIds.filter((tool) => !findHostlessInstaller(getDownloadFormat(tool)))
 
 const { release } = defaultConfig
 
@@ -34,13 +34,13 @@ describe.each(tools)('with %s', (tool) => {
         { tool, ...release, areInputsKnown: true },
       )
       const edits = steps.flatMap((step) => step.edits ?? [])
-      const { overrides } = apply({ ...defaultConfig, overrides: wanted }, { edits })
+      const { overrides } = applyPatch({ ...defaultConfig, overrides: wanted }, { edits })
       const [first, last] = await Promise.all([
         renderedState(from[0], before),
         renderedState(to[0], overrides),
       ])
       const etcd = 'controlPlane.backingStore.etcd'
-      const migrated = apply(
+      const migrated = applyPatch(
         { ...defaultConfig, overrides },
         {
           edits: ['deploy', 'embedded.migrateFromDeployedEtcd'].map((key) => ({

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import type { RecordedHelmCase } from '../../chart/corpus/compare-case.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { getEffectGroup } from '../../cluster/changes/effect.ts'
 import { listChangeEffects } from '../../cluster/changes/effects.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
@@ -23,14 +23,14 @@ function recordedValues(minor: string): readonly (readonly [string, JsonObject])
   const file = join(import.meta.dirname, `../../chart/corpus/cases/${minor}.jsonl.gz`)
   const lines = gunzipSync(readFileSync(file)).toString('utf8').split('\n').filter(Boolean)
   return lines.flatMap((line) => {
-    const { id, values } = JSON.parse(line) as CorpusCase
+    const { id, values } = JSON.parse(line) as RecordedHelmCase
     const read = typeof values === 'string' ? readValues(values) : { ok: true, values }
     return read.ok ? [[id, read.values] as const] : []
   })
 }
 
 async function errorsOf(chart: string, overrides: JsonObject): Promise<readonly string[]> {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   const { findings, helmRejections } = derive({ ...defaultConfig, chart, overrides }, version)
   return [

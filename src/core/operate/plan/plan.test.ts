@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest'
-import { apply } from '../../apply.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { applyPatch } from '../../apply.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { nestedValues, renderedState } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
@@ -9,7 +9,7 @@ import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
-import { findNewFindings } from './findings.ts'
+import { collectFindingsForReport } from './findings.ts'
 import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
 import { endsOf, isExhaustive, sampleOf } from '../../../testing/test-depth.setup.ts'
@@ -24,7 +24,7 @@ it.each(sampleOf(cases, 5))('$name: after the plan, nothing is left to do', asyn
   const [wanted, running] = [nestedValues(to[1]), nestedValues(from[1])]
   const plan = await planBetween([from[0], running, from[2]], [to[0], wanted])
   const edits = plan.steps.flatMap((step) => step.edits ?? [])
-  const corrected = apply({ ...defaultConfig, overrides: wanted }, { edits }).overrides
+  const corrected = applyPatch({ ...defaultConfig, overrides: wanted }, { edits }).overrides
   const next = await planBetween([from[0], running, from[2]], [to[0], corrected])
   expect(next.steps.filter((step) => step.edits)).toEqual([])
   expect(
@@ -258,11 +258,15 @@ test('a feature that needs a licence gets it before the upgrade, unless it runs 
 
 test('a defect of the versions on the way is shown once', async () => {
   const values = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
-  const chart = await loadVersion('0.24', '0.21')
+  const chart = await loadChartOfMinor('0.24', '0.21')
   if (!chart) throw new Error('no chart')
   const [from, to] = [await renderedState('0.21', {}), await renderedState('0.24', values)]
   const between = [await renderedState('0.22', values), await renderedState('0.23', values)]
-  const { warnings } = findNewFindings({ config: defaultConfig, chart, runningRelease: from }, to, between)
+  const { warnings } = collectFindingsForReport(
+    { config: defaultConfig, chart, runningRelease: from },
+    to,
+    between,
+  )
   expect(warnings.filter(({ rule }) => rule === 'version-defect')).toMatchObject([
     { chart: expect.stringMatching(/^0\.22\./) },
   ])

@@ -11,7 +11,11 @@ import {
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
-import { type AddedFindings, findAddedErrors, findNewFindings } from './findings.ts'
+import {
+  type PlanReportFindings,
+  findErrorsNotInRunningRelease,
+  collectFindingsForReport,
+} from './findings.ts'
 import { planChartUpgrades, planKubernetesStages } from './upgrades.ts'
 import {
   type PlanFile,
@@ -21,29 +25,33 @@ import {
   renderChartForPlan,
   renderWithOverrides,
 } from './input.ts'
-import { buildDeadEndSteps, buildHarmfulFilesStep, buildRejectedValuesStep } from './blocking-steps.ts'
-import { buildClusterSteps } from './cluster-steps.ts'
+import {
+  buildImpossibleUpgradeSteps,
+  buildHarmfulFilesStep,
+  buildRejectedValuesStep,
+} from './blocking-steps.ts'
+import { buildUpgradeAndRecoverySteps } from './cluster-steps.ts'
 import {
   buildInvalidValuesSteps,
   buildMigrationSteps,
   type CorrectedValues,
   correctNewValues,
 } from './correction-steps.ts'
-import { chooseStateFiles, type StateFiles, commandTakesValuesFile, getNewStateFile } from './files.ts'
-import { finishPlanSteps } from './finish-steps.ts'
-import { buildDigestSteps } from './image-steps.ts'
+import { chooseStateFiles, type StateFiles, canPlanPassValuesFile, getNewStateFile } from './files.ts'
+import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
+import { buildDigestReplacementSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
-import { findStateRepairs } from './automatic-corrections.ts'
-import { dependsOnGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
+import { findAutomaticCorrections } from './automatic-corrections.ts'
+import { isKubernetesVersionChangeGuessed } from '../../cluster/changes/release-versions.ts'
 
-export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
-export { listChangingLines } from '../../text/shell/excerpt.ts'
+export { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
+export { listMutatingCommands } from '../../text/shell/excerpt.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
-export { commandTakesValuesFile, getUsualFileName } from './files.ts'
+export { canPlanPassValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
-export { findNewFindings, type NewWarning } from './findings.ts'
+export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
@@ -65,7 +73,7 @@ export interface Plan {
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
   readonly newHostChecks: readonly HostCheck[]
-  readonly findings: AddedFindings
+  readonly findings: PlanReportFindings
   /**
    * Whether an upgrade switches to or from the Kubernetes version of the host cluster while that is unknown,
    * so it may be a downgrade.
@@ -105,8 +113,8 @@ export function buildPlan(input: PlanInput): Plan {
     ...buildMigrationSteps(input),
     ...invalidValuesSteps,
     ...correctionSteps,
-    ...buildDigestSteps(input, [correctedState]),
-    ...buildDeadEndSteps(correctedState, unavoidableEffects, remainingErrors),
+    ...buildDigestReplacementSteps(input, [correctedState]),
+    ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
   ])
 }
 
@@ -118,8 +126,8 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   const intermediateUpgrades = listIntermediateUpgrades(input)
   const intermediateStates = intermediateUpgrades.map((upgrade) => upgrade.to)
   const dependsOnHostVersion =
-    intermediateUpgrades.some((upgrade) => dependsOnGuessedHostVersion(upgrade.from, upgrade.to)) ||
-    dependsOnGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
+    intermediateUpgrades.some((upgrade) => isKubernetesVersionChangeGuessed(upgrade.from, upgrade.to)) ||
+    isKubernetesVersionChangeGuessed(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
   return {
     intermediateUpgrades,
     upgrades: [],
@@ -127,7 +135,7 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
     to: input.newRelease,
     effects: [],
     newHostChecks: [],
-    findings: findNewFindings(input, input.newRelease, intermediateStates),
+    findings: collectFindingsForReport(input, input.newRelease, intermediateStates),
     dependsOnHostVersion,
   }
 }
@@ -161,25 +169,25 @@ function addUpgrades(
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
     // The added files are derived from the user's own file, so they are saved before that file changes.
-    ...buildSaveFilesSteps(input, files.added),
+    ...buildSaveFilesSteps(input, files.filesToCreate),
     ...buildMigrationSteps(input, migratedFile),
     ...invalidValuesSteps,
     // If only Kubernetes changes, the correction that keeps its running version is left out: the first
     // Kubernetes upgrade would replace it.
     ...(isLastUpgradeEmpty ? [] : correctionSteps),
-    ...buildDigestSteps(input, upgradedStates),
+    ...buildDigestReplacementSteps(input, upgradedStates),
     ...buildPreparationSteps(input, upgrades, newHostChecks),
-    ...buildClusterSteps(input, upgrades),
+    ...buildUpgradeAndRecoverySteps(input, upgrades),
   ]
   const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
   const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
   return {
     ...draft,
     upgrades,
-    files: files.added,
+    files: files.filesToCreate,
     newHostChecks,
-    steps: finishPlanSteps(input, allSteps),
-    stepsForDisplay: finishPlanSteps(input, stepsForDisplay),
+    steps: addGuardsAndRemoveRepeats(input, allSteps),
+    stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
   }
 }
 
@@ -233,9 +241,9 @@ const completePlan = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan 
 function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrade[] {
   const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
   const upgrades = planIntermediateUpgrades(input.runningRelease, input.newRelease, {
-    chart: input.chart,
+    targetChart: input.chart,
     render: (chart, overrides) => renderChartForPlan(input, chart, overrides),
-    repair: (state) => findStateRepairs(input, state),
+    listRuleCorrections: (state) => findAutomaticCorrections(input, state),
   })
   return [...conversion, ...upgrades]
 }
@@ -249,8 +257,8 @@ const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
   from: state,
   to: state,
   effects: [createEffect('api-away')],
-  corrections: [],
-  open: [],
+  valueCorrections: [],
+  unavoidableEffects: [],
 })
 
 /** Returns a plan that only explains why the change cannot be made, or null if nothing blocks it so far. */
@@ -259,12 +267,12 @@ function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null
     return completePlan(draft, [buildRejectedValuesStep(input.newRelease)])
   if (input.harmfulFileEffects?.length)
     return completePlan(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
-  for (const { to, open: unavoidableEffects } of draft.intermediateUpgrades) {
-    const errors = findAddedErrors(input, to)
+  for (const { to, unavoidableEffects } of draft.intermediateUpgrades) {
+    const errors = findErrorsNotInRunningRelease(input, to)
     if (unavoidableEffects.length > 0 || errors.length > 0)
       return completePlan(
         { ...draft, effects: unavoidableEffects },
-        buildDeadEndSteps(to, unavoidableEffects, errors),
+        buildImpossibleUpgradeSteps(to, unavoidableEffects, errors),
       )
   }
   return null
@@ -300,7 +308,7 @@ function planLaterKubernetesUpgrades(
 
 /** Returns the name of the file that has the values of the last upgrade, migrated to the new chart. */
 const findMigratedFile = (input: PlanInput, files: StateFiles): string | undefined =>
-  commandTakesValuesFile(input) ? files.each.at(-1)?.file : files.added.at(-1)?.name
+  canPlanPassValuesFile(input) ? files.perUpgrade.at(-1)?.file : files.filesToCreate.at(-1)?.name
 
 /** Returns the step in which the user saves the files that the plan adds, if there are any. */
 function buildSaveFilesSteps(input: PlanInput, addedFiles: readonly PlanFile[]): readonly PlanStep[] {

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
-import { listHostChecks, filterUncoveredChecks } from '../../checks/host-checks.ts'
+import { listHostChecks, omitAlreadyCoveredChecks } from '../../checks/host-checks.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
-import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
+import { needsDisabledClusterRole } from '../../cluster/needs/permissions.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
@@ -29,7 +29,7 @@ import {
   renderStateForCommands,
   renderWithOverrides,
 } from './input.ts'
-import { warnOfKnownDefects } from './known-defects.ts'
+import { buildKnownDefectWarnings } from './known-defects.ts'
 import { buildPatchCheckBlocks } from './patch-steps.ts'
 import { buildPermissionSteps } from './permissions.ts'
 import { buildHostlessCheckBlocks } from './without-host.ts'
@@ -67,7 +67,7 @@ function buildRunningCheckStep(input: PlanInput): PlanStep {
   ]
   const { timeoutAdvice } = getInstallerOperations(input.installer)
   if (timeoutAdvice) blocks.push(runbookBlock.text(timeoutAdvice()))
-  blocks.push(...warnOfKnownDefects(input))
+  blocks.push(...buildKnownDefectWarnings(input))
   return { id: 'check', title: t`Check what runs`, blocks }
 }
 
@@ -128,7 +128,7 @@ function buildReleaseCheckBlocks(
 export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease): readonly HostCheck[] {
   const runningChecks = listHostChecksOfRelease(input, input.runningRelease)
   const openChecks = listHostChecksOfRelease(input, newRelease).filter(({ isMet }) => isMet !== true)
-  return filterUncoveredChecks(openChecks, runningChecks)
+  return omitAlreadyCoveredChecks(openChecks, runningChecks)
 }
 
 function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
@@ -137,7 +137,9 @@ function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
   return listHostChecks(upgradeConfig, {
     ...renderStateForCommands(input, release),
     setUps: input.getLintEnvironment?.(release).setUps,
-    lacksClusterRole: lacksClusterRole(release, (overrides) => renderObjects(input, release, overrides)),
+    lacksClusterRole: needsDisabledClusterRole(release, (overrides) =>
+      renderObjects(input, release, overrides),
+    ),
   })
 }
 

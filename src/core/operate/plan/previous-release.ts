@@ -4,11 +4,11 @@ import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-o
 import type { JsonObject } from '../../text/json.ts'
 import { requiredShellVariable, type ShellWord } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
-import { buildVersionCheckBlocks, type ExpectedVersions } from '../runbook/deployed-version.ts'
+import { buildVersionCheckBlocks, type DeploymentGoal } from '../runbook/deployed-version.ts'
 import { buildInstallerApplyBlocks, buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
-import { getRunningStateFile, commandTakesValuesFile } from './files.ts'
+import { getRunningStateFile, canPlanPassValuesFile } from './files.ts'
 import {
   findRunbookContextOfState,
   type PlanInput,
@@ -16,7 +16,7 @@ import {
   getInstallerForCommands,
   renderStateForCommands,
 } from './input.ts'
-import { findChangedVersions } from './upgrades.ts'
+import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
 
@@ -51,7 +51,7 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  const usesValuesVariable = commandTakesValuesFile(input) && !input.patchesByUpgradeId
+  const usesValuesVariable = canPlanPassValuesFile(input) && !input.patchesByUpgradeId
   const file = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
   const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, file })
 
@@ -83,17 +83,19 @@ function buildInstallerCommands(
   const hostInstallation = findRunbookContextOfState(input, previousRelease)
   if (!hostInstallation) {
     const changeBack = { oldRelease: failedRelease, newRelease: previousRelease }
-    return buildHostlessApplyBlocks(input, changeBack, { file, version })
+    return buildHostlessApplyBlocks(input, changeBack, { valuesFile: file, chartVersionVariable: version })
   }
   // Only an installer that leaves objects behind when they are no longer rendered (Argo CD) needs their list.
   const needsPruning = getInstallerOperations(input.installer).prune !== undefined
   return buildInstallerApplyBlocks({
-    after: hostInstallation,
+    contextAfterChange: hostInstallation,
     installer: getInstallerForCommands(input),
-    isPaused: false,
-    file,
-    version,
-    obsolete: needsPruning ? upgrades.flatMap((upgrade) => listAddedObjects(input, upgrade)) : undefined,
+    isInstallerPaused: false,
+    valuesFile: file,
+    chartVersionVariable: version,
+    obsoleteObjects: needsPruning
+      ? upgrades.flatMap((upgrade) => listAddedObjects(input, upgrade))
+      : undefined,
   })
 }
 
@@ -124,15 +126,15 @@ export function buildPreviousVersionCheck(
   const mayReturnToUnknownChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
   if (mayReturnToUnknownChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
-  const evidence = upgrades.length === 1 ? findChangedVersions(failedRelease, previousRelease) : {}
-  const changesOnlyValues = evidence.keepsVersions !== undefined
+  const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedRelease, previousRelease) : {}
+  const changesOnlyValues = evidence.shouldCheckPodAge !== undefined
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
     : t`You should see the previous version, and no error. Otherwise, stop.`
-  const expectedVersions: ExpectedVersions = {
-    after: hostInstallation,
+  const expectedVersions: DeploymentGoal = {
+    contextAfterChange: hostInstallation,
     installer: getInstallerForCommands(input),
-    version: findVersionVariable(upgrades),
+    chartVersionVariable: findVersionVariable(upgrades),
     ...evidence,
   }
   return buildVersionCheckBlocks(expectedVersions, waitCommands, expectedResult)

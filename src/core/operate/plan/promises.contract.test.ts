@@ -3,11 +3,11 @@ import { execFileSync } from '../../../testing/child-process.setup.ts'
 import { listChangeEffects, buildChangeHeadline } from '../../cluster/changes/index.ts'
 import { nestedValues, renderedState } from '../../cluster/changes/rendered-release.fixture.ts'
 import { predictFailureOutcome } from '../../cluster/failures/failure.ts'
-import { modelInstallation } from '../../cluster/failures/installation.ts'
-import { loadVersion } from '../../chart/load-version.ts'
+import { buildInstallationModel } from '../../cluster/failures/installation.ts'
+import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { defaultConfig, type InstallerDetails } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { tools } from '../../exchange/installers/tools.ts'
+import { installerSupportById } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
@@ -60,9 +60,9 @@ test.each<[string, JsonObject, boolean]>([
   ['embedded etcd on a claim', { ...embedded(1), ...claim }, false],
 ])('rules, plans and failures agree on whether a restart loses %s', async (_, values, isLost) => {
   const config = { ...defaultConfig, chart: '0.36', overrides: nestedValues(values) }
-  const version = await loadVersion('0.36')
+  const version = await loadChartOfMinor('0.36')
   const view = version && derive(config, version)
-  const installation = view && modelInstallation(config, view)
+  const installation = view && buildInstallationModel(config, view)
   if (!view || !installation) throw new Error('no control plane')
   expect([
     view.findings.some(({ rule }) => /persistence|host-path/.test(rule)),
@@ -147,7 +147,8 @@ test.each([
   ['true', 'false', false],
 ])('the pause of Argo CD, if the Application answers %s and its set %s', (application, set, isPaused) => {
   const [proof] =
-    tools['argo-cd'].operations.automaticRollbackOrSync?.buildVerifyOffStep?.(installer).commands ?? []
+    installerSupportById['argo-cd'].operations.automaticRollbackOrSync?.buildVerifyOffStep?.(installer)
+      .commands ?? []
   const kubectl = `case "$2" in applicationset*) ${set} ;; *) ${application} ;; esac`
   expect(outputOf(proof?.text ?? '', kubectl).includes('paused')).toBe(isPaused)
 })
@@ -156,6 +157,6 @@ test.each([
   ['true', 'paused\n'],
   ['test "$1" != wait', ''],
 ])('the pause of Flux, if kubectl does %s', (kubectl, output) => {
-  const [proof] = tools.flux.operations.pauseAndResume?.pause(installer).commands ?? []
+  const [proof] = installerSupportById.flux.operations.pauseAndResume?.pause(installer).commands ?? []
   expect(outputOf(proof?.text ?? '', kubectl)).toBe(output)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createEffect, summariseEffect } from '../../cluster/changes/effect.ts'
-import type { WayBack } from '../../cluster/changes/upgrade.ts'
+import type { RollbackAnalysis } from '../../cluster/changes/upgrade.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { sampleValues } from '../runbook/sample-values.fixture.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
@@ -12,7 +12,7 @@ import { isRecoveryStep, buildRollbackBlocks, buildRecoverySteps } from './recov
 
 const inputWith = (values: JsonObject = {}) => inputBetween(['0.36', values], ['0.36', values])
 const [usual, crossing] = [await inputWith(), await inputBetween(['0.35', {}], ['0.36', {}])]
-const back = (kind: WayBack['kind'], ...names: readonly Parameters<typeof createEffect>[0][]) => ({
+const back = (kind: RollbackAnalysis['kind'], ...names: readonly Parameters<typeof createEffect>[0][]) => ({
   undoMethod: { kind, effects: names.map((name) => createEffect(name)) },
 })
 const restoreOf = (input: PlanInput, ...upgrades: readonly Partial<PlannedUpgrade>[]) =>

@@ -42,7 +42,7 @@ export function isRecoveryStep({ id }: PlanStep): boolean {
 }
 
 /** Returns nothing if a rollback can undo the upgrade. */
-export function warnOfPointOfNoReturn({
+export function buildPointOfNoReturnWarning({
   undoMethod,
   targetVersionLabel,
 }: PlannedUpgrade): readonly RunbookBlock[] {

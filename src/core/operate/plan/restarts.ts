@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { matchesProgramCall } from '../../text/shell/command.ts'
 import { listProgramCalls } from '../runbook/write.ts'
 import type { PlannedUpgrade, PlanStep } from './input.ts'
@@ -13,10 +13,10 @@ interface PlanToDescribe {
 }
 
 /** Checks whether a required upgrade has any of the named effects. */
-type EffectTest = (...names: readonly EffectName[]) => boolean
+type EffectTest = (...names: readonly EffectId[]) => boolean
 
 /** With each of these effects, the whole control plane is unavailable for a while. */
-const controlPlaneOutages: readonly EffectName[] = [
+const controlPlaneOutages: readonly EffectId[] = [
   'api-away', // It is unavailable during a restart.
   'api-down', // The new pods do not start.
   'workload-replaced',

@@ -1,18 +1,18 @@
 import { t } from '../../../i18n/index.ts'
 import { isGitOps } from '../../exchange/installers/tools.ts'
-import { buildHelmCommand } from '../../exchange/installers/shared/commands.ts'
-import { addChartLocation } from '../../exchange/installers/shared/own-registry.ts'
+import { buildHelmInstallOrUpgrade } from '../../exchange/installers/shared/commands.ts'
+import { toChartWithRepositoryUrl } from '../../exchange/installers/shared/own-registry.ts'
 import { requiredShellVariable } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { buildDataRestoreBlocks } from '../runbook/back-up.ts'
-import { addHostGuardsToBlocks } from '../runbook/host-guard.ts'
+import { addWrongClusterGuards } from '../runbook/host-guard.ts'
 import { buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade } from './backups.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
-import { warnOfRecreatedObjects } from './effect-steps.ts'
-import { commandTakesValuesFile } from './files.ts'
+import { buildRecreatedObjectsWarning } from './effect-steps.ts'
+import { canPlanPassValuesFile } from './files.ts'
 import {
   findRunbookContextOfState,
   type PlanInput,
@@ -132,7 +132,7 @@ function buildOlderChartBlocks(
     runbookBlock.text(
       t`First return to the chart and values of the last backup. Continue even if the pods do not become ready.`,
     ),
-    ...warnOfRecreatedObjects({ effects: upgrades.flatMap(({ effects }) => effects) }),
+    ...buildRecreatedObjectsWarning({ effects: upgrades.flatMap(({ effects }) => effects) }),
     ...buildApplyPreviousBlocks(input, upgrades, { undoSentence, reversePatchBlocks, needsOlderCli }),
     ...buildPreviousVersionCheck(input, upgrades, { shouldWaitForPods: false }),
   ]
@@ -188,11 +188,15 @@ function buildSecondInstallationBlocks(input: PlanInput, upgrade: PlannedUpgrade
   const { store } = hostInstallation.topology
   if (store === 'external-database' || store === 'external-etcd') return [warning]
   // The guards make the commands stop unless kubectl points to the host cluster.
-  const dataBlocks = addHostGuardsToBlocks(hostInstallation, buildDataRestoreBlocks(hostInstallation))
+  const dataBlocks = addWrongClusterGuards(hostInstallation, buildDataRestoreBlocks(hostInstallation))
   if (dataBlocks.length === 0) return [warning]
 
-  const chartWithRegistry = addChartLocation(previousRelease, previousRelease.catalog)
-  const installCommand = buildHelmCommand(secondRelease, chartWithRegistry, requiredShellVariable('VALUES'))
+  const chartWithRegistry = toChartWithRepositoryUrl(previousRelease, previousRelease.catalog)
+  const installCommand = buildHelmInstallOrUpgrade(
+    secondRelease,
+    chartWithRegistry,
+    requiredShellVariable('VALUES'),
+  )
   const installBlock = runbookBlock.titledCommand(
     t`Install a second virtual cluster`,
     [installCommand, ...buildRolloutWaits(hostInstallation)],
@@ -204,7 +208,7 @@ function buildSecondInstallationBlocks(input: PlanInput, upgrade: PlannedUpgrade
 
 /** Helm needs a plain values file. With other installers, the user must first copy the values into one. */
 function buildPreviousValuesBlock(input: PlanInput): RunbookBlock {
-  if (commandTakesValuesFile(input)) return buildValuesVariableBlock()
+  if (canPlanPassValuesFile(input)) return buildValuesVariableBlock()
   return runbookBlock.command(
     declarePlaceholderVariable('VALUES', 'FILE'),
     t`Save the previous values by themselves, and replace FILE with their name.`,

@@ -67,7 +67,7 @@ function identifyResource({ view }: RunbookContext, switchPath: Path): SyncedRes
   const resourceKey = resourcePath.at(-1) ?? ''
   const [_sync, _toHost, sectionKey] = switchPath
   const apiGroupSuffix = sectionKey === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
-  const scope = read.scalarAsString(view.effective, [...resourcePath, 'scope'])
+  const scope = read.scalarAsString(view.effectiveValues, [...resourcePath, 'scope'])
   return {
     resourceType: resourceKey.replace(apiVersionSuffixPattern, '').toLowerCase() + apiGroupSuffix,
     isClusterWide: clusterWideKeys.has(resourceKey) || scope === 'Cluster',

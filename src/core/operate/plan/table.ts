@@ -7,7 +7,7 @@ import { isSameJson } from '../../text/values/tree.ts'
 import { requiredShellVariable } from '../../text/shell/command.ts'
 import { assignShellVariable } from '../../text/shell/compose.ts'
 import { listProgramCalls, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import { commandTakesValuesFile } from './files.ts'
+import { canPlanPassValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import type { CommandVariables } from './change-steps.ts'
 import { describeVersionChange } from './main-step.ts'
@@ -103,9 +103,11 @@ function chooseVariables(kind: TableKind, upgrades: readonly UpgradeWithCommands
   const version = requiredShellVariable('VERSION')
   const file = requiredShellVariable('FILE')
   let variables: CommandVariables = {}
-  if (kind === 'kubernetes') variables = { kubernetes: requiredShellVariable('KUBERNETES') }
-  if (chartVersions.size > 1 && isUsedByCommands(upgrades, { version })) variables = { ...variables, version }
-  if (fileNames.size > 1 && isUsedByCommands(upgrades, { file })) variables = { ...variables, file }
+  if (kind === 'kubernetes') variables = { kubernetesTag: requiredShellVariable('KUBERNETES') }
+  if (chartVersions.size > 1 && isUsedByCommands(upgrades, { chartVersionVariable: version }))
+    variables = { ...variables, chartVersionVariable: version }
+  if (fileNames.size > 1 && isUsedByCommands(upgrades, { valuesFile: file }))
+    variables = { ...variables, valuesFile: file }
   return variables
 }
 
@@ -235,7 +237,7 @@ function describeRowProcedure(
   sameStepNumber: number | null,
 ): string {
   const sentences = [t`For each row:`]
-  const needsManualFileEdit = kind === 'chart' && !commandTakesValuesFile(input)
+  const needsManualFileEdit = kind === 'chart' && !canPlanPassValuesFile(input)
   if (needsManualFileEdit) {
     sentences.push(
       describeVersionChange(input, t`your file`, 'VERSION'),
@@ -282,7 +284,7 @@ function buildTableBlock(input: PlanInput, { rows, variables }: Table): RunbookB
 function formatVersionCell(upgrade: PlannedUpgrade, variables: CommandVariables): string {
   if (upgrade.kubernetesOnlyEdit) return upgrade.targetVersionLabel
   // The short label is enough if the column of variables shows the exact chart version.
-  return variables.version ? upgrade.targetVersionLabel : upgrade.to.catalog.chartVersion
+  return variables.chartVersionVariable ? upgrade.targetVersionLabel : upgrade.to.catalog.chartVersion
 }
 
 function formatKubernetesCell({ upgrade: { kubernetesOnlyEdit, from, to } }: TableRow): string {
@@ -301,17 +303,17 @@ function formatValuesCell(
   { from, to, kubernetesOnlyEdit, addedFileName }: PlannedUpgrade,
 ): string {
   if (kubernetesOnlyEdit) return formatPlanEdit(input, kubernetesOnlyEdit)
-  if (commandTakesValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
+  if (canPlanPassValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
   return addedFileName ?? t`new values`
 }
 
 /** Returns the assignments that the user pastes before the commands of a row, such as `VERSION=0.31.0`. */
 function formatVariablesCell(upgrade: PlannedUpgrade, variables: CommandVariables): string {
   const assignments: string[] = []
-  if (variables.version)
+  if (variables.chartVersionVariable)
     assignments.push(assignShellVariable('VERSION', upgrade.to.catalog.chartVersion).text)
-  if (variables.kubernetes)
+  if (variables.kubernetesTag)
     assignments.push(assignShellVariable('KUBERNETES', readKubernetesTag(upgrade.to)).text)
-  if (variables.file) assignments.push(assignShellVariable('FILE', upgrade.file).text)
+  if (variables.valuesFile) assignments.push(assignShellVariable('FILE', upgrade.file).text)
   return assignments.join(' ')
 }

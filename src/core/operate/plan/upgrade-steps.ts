@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { getChartMinorNumber, type RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { listEnabledProFeatures } from '../../cluster/topology/pro-features.ts'
-import { tools } from '../../exchange/installers/tools.ts'
+import { installerSupportById } from '../../exchange/installers/tools.ts'
 import { buildPlatformConnection } from '../../exchange/installers/shared/connect-platform.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { buildLicenceBlocks } from '../runbook/install.ts'
@@ -10,7 +10,7 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildUpgradeBackupBlocks, needsBackupBeforeUpgrade } from './backups.ts'
 import { buildChangeSteps, type ChangeStep, type UpgradeCommandBuilder } from './change-steps.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
-import { findFindingsOnlyInState } from './findings.ts'
+import { findFindingsOnlyInRelease } from './findings.ts'
 import {
   listRequiredStepNames,
   type PlanInput,
@@ -160,7 +160,10 @@ function prependCliSwitch(
   buildCommands: UpgradeCommandBuilder,
   newRelease: RenderedRelease,
 ): UpgradeCommandBuilder {
-  return (variables) => [...buildCliSwitchBlocks(newRelease, variables.version), ...buildCommands(variables)]
+  return (variables) => [
+    ...buildCliSwitchBlocks(newRelease, variables.chartVersionVariable),
+    ...buildCommands(variables),
+  ]
 }
 
 function buildMainStep(
@@ -182,8 +185,8 @@ function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): read
   const oldFeatures = listLicensedFeatures(from)
   const addsFeature = listLicensedFeatures(to).some((feature) => !oldFeatures.includes(feature))
   if (!addsFeature) return []
-  const platformConnection = buildPlatformConnection(tools[input.installer.tool], {
-    values: to.effective,
+  const platformConnection = buildPlatformConnection(installerSupportById[input.installer.tool], {
+    values: to.effectiveValues,
     chartMinor: getChartMinorNumber(to),
     release: getReleaseForCommands(input),
   })
@@ -201,7 +204,7 @@ function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): read
 
 function listLicensedFeatures(release: RenderedRelease): readonly string[] {
   const features = listEnabledProFeatures({
-    values: release.effective,
+    values: release.effectiveValues,
     chartMinor: getChartMinorNumber(release),
   })
   return features.map(({ name }) => name)
@@ -219,7 +222,7 @@ function buildWarningSteps(
   const changesOnlyValues = upgrade.targetVersionLabel === ''
   if (changesOnlyValues) return []
   const earlierReleases = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
-  const findings = findFindingsOnlyInState(input, upgrade.to, ...earlierReleases).filter(
+  const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierReleases).filter(
     ({ severity }) => severity === 'warning' || upgrade.kubernetesOnlyEdit !== undefined,
   )
   if (findings.length === 0) return []

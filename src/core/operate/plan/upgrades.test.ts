@@ -7,11 +7,11 @@ import { inputBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
 import { planChartUpgrades, planKubernetesStages } from './upgrades.ts'
 
-const noFiles = { each: [], added: [] }
+const noFiles = { perUpgrade: [], filesToCreate: [] }
 
 /** The first of two upgrades, or the only one. */
 function firstOf(input: PlanInput, more: Partial<IntermediateUpgrade>, isOnly = false) {
-  const first = { ...upgradeIn(input), corrections: [], open: [], ...more }
+  const first = { ...upgradeIn(input), valueCorrections: [], unavoidableEffects: [], ...more }
   const last = isOnly ? null : upgradeIn(input, { from: input.newRelease })
   return planChartUpgrades(input, [first], last, noFiles)[0]
 }
@@ -43,11 +43,11 @@ test('one of several upgrades lists the corrections that the previous one did no
     ],
   }
   const corrections = Object.entries(edits).map(([title, some]) => ({ title, edits: some }))
-  expect(firstOf(input, { corrections })?.changes).toEqual([
+  expect(firstOf(input, { valueCorrections: corrections })?.changes).toEqual([
     'removed: telemetry.enabled: remove',
     'partly: telemetry.enabled: false, logging.encoding: json',
   ])
-  expect(firstOf(input, { corrections }, true)?.changes).toEqual([])
+  expect(firstOf(input, { valueCorrections: corrections }, true)?.changes).toEqual([])
 })
 
 test('a setting that no later version has is removed without a promise', async () => {
@@ -62,9 +62,15 @@ test('a setting that no later version has is removed without a promise', async (
 
 test('only the first upgrade converts values of the format before 0.20', async () => {
   const input = { ...(await inputBetween(['0.35', {}], ['0.36', {}])), hasLegacyValuesFormat: true }
-  const conversion = { ...upgradeIn(input, { to: input.runningRelease }), corrections: [], open: [] }
+  const conversion = {
+    ...upgradeIn(input, { to: input.runningRelease }),
+    valueCorrections: [],
+    unavoidableEffects: [],
+  }
   const each = [{ file: 'release.yaml', addedFileName: 'converted.yaml' }]
-  expect(planChartUpgrades(input, [conversion], upgradeIn(input), { each, added: [] })).toMatchObject([
+  expect(
+    planChartUpgrades(input, [conversion], upgradeIn(input), { perUpgrade: each, filesToCreate: [] }),
+  ).toMatchObject([
     {
       id: 'to-0.35',
       targetVersionLabel: '0.35',
@@ -80,9 +86,9 @@ test('each upgrade of Kubernetes starts where the previous one has ended', async
   const pinned = (tag: string) => nestedValues({ [path.join('.')]: tag })
   const input = await inputBetween(['0.36', pinned('v1.33.0')], ['0.36', {}])
   const stages = ['1.34', '1.35'].map((minor) => ({
-    minor,
+    kubeMinor: minor,
     edit: { op: 'set', path, value: `v${minor}.0` } as const,
-    chart: input.newRelease.catalog,
+    catalog: input.newRelease.catalog,
   }))
   expect(planKubernetesStages(input, input.runningRelease, stages, 'mine.yaml')).toMatchObject(
     [

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../apply.ts'
-import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { type ChangeEffect, getEffectGroup, summariseEffect } from '../../cluster/changes/effect.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { migrateRunningOverrides, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
-import type { KubernetesStage } from '../../cluster/changes/kubernetes-upgrade-path.ts'
+import type { KubernetesMinorUpgrade } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import { describeSettingMove } from '../../cluster/changes/rows.ts'
 import {
   hasPodTemplateChanged,
@@ -17,7 +17,10 @@ import type { Path } from '../../text/json.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
-import { readKubernetesTag, dependsOnGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
+import {
+  readKubernetesTag,
+  isKubernetesVersionChangeGuessed,
+} from '../../cluster/changes/release-versions.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
 // leads from one release (a chart version with its values) to the next.
@@ -26,7 +29,7 @@ import { readKubernetesTag, dependsOnGuessedHostVersion } from '../../cluster/ch
  * These effects need no note, because they occur at every upgrade, like a short outage, or have a step of
  * their own.
  */
-const routineEffects: ReadonlySet<EffectName> = new Set([
+const routineEffects: ReadonlySet<EffectId> = new Set([
   'api-away',
   'etcd-away',
   'etcd-perhaps-away',
@@ -37,7 +40,7 @@ const routineEffects: ReadonlySet<EffectName> = new Set([
  * These effects get a note although their severity is only `info`. They explain the path from etcd 3.5 to
  * 3.6.
  */
-const etcdVersionEffects: ReadonlySet<EffectName> = new Set(['patch-first', 'etcd-minor'])
+const etcdVersionEffects: ReadonlySet<EffectId> = new Set(['patch-first', 'etcd-minor'])
 
 /** Lists the upgrades to the intermediate versions, then to the new configuration if it differs. */
 export function planChartUpgrades(
@@ -52,7 +55,7 @@ export function planChartUpgrades(
   // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
-    const { file = getNewStateFile(input), addedFileName } = files.each[index] ?? {}
+    const { file = getNewStateFile(input), addedFileName } = files.perUpgrade[index] ?? {}
     const laterReleases = upgrades.slice(index + 1).map(({ to }) => to)
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     const notes: string[] = []
@@ -82,11 +85,11 @@ export function planChartUpgrades(
 export function planKubernetesStages(
   input: PlanInput,
   startRelease: RenderedRelease,
-  stages: readonly KubernetesStage[],
+  stages: readonly KubernetesMinorUpgrade[],
   fileName: string,
 ): readonly PlannedUpgrade[] {
   const upgrades: PlannedUpgrade[] = []
-  for (const { minor: kubeMinor, edit } of stages) {
+  for (const { kubeMinor, edit } of stages) {
     const from = upgrades.at(-1)?.to ?? startRelease
     const to = renderWithOverrides(input, from, applyEditToValues(from.overrides, edit))
     const upgrade = analyseUpgrade(from, to)
@@ -129,11 +132,13 @@ function needsNote({ name, severity }: ChangeEffect): boolean {
  */
 function describeValueChanges(
   input: PlanInput,
-  { from, to, corrections = [] }: Upgrade & Partial<IntermediateUpgrade>,
+  { from, to, valueCorrections = [] }: Upgrade & Partial<IntermediateUpgrade>,
   laterReleases: readonly RenderedRelease[],
 ): readonly string[] {
-  const { moves, dropped: droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
-  const newCorrections = corrections.filter(({ edits }) => edits.some((edit) => changesValue(from, edit)))
+  const { moves, droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
+  const newCorrections = valueCorrections.filter(({ edits }) =>
+    edits.some((edit) => changesValue(from, edit)),
+  )
   const formatEdits = (edits: readonly Edit[]): string =>
     edits.map((edit) => formatPlanEdit(input, edit)).join(', ')
   return [
@@ -173,24 +178,24 @@ export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
 
 /**
  * Chooses the evidence by which the user verifies that `to` has replaced `from`. The result has one field:
- * - `isNewPatch` if the chart version changes; it is true if the minor version stays.
+ * - `isPatchUpgrade` if the chart version changes; it is true if the minor version stays.
  * - `kubernetes`, the new image tag, if only the Kubernetes version changes.
- * - `keepsVersions` otherwise; it is true if the pods are replaced, so that their age is the evidence.
+ * - `shouldCheckPodAge` otherwise; it is true if the pods are replaced, so that their age is the evidence.
  */
-export function findChangedVersions(
+export function chooseDeploymentEvidence(
   from: RenderedRelease,
   to: RenderedRelease,
-): Pick<AppliedChange, 'isNewPatch' | 'kubernetes' | 'keepsVersions'> {
+): Pick<AppliedChange, 'isPatchUpgrade' | 'kubernetesTag' | 'shouldCheckPodAge'> {
   const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
-  if (changesChart) return { isNewPatch: from.catalog.minor === to.catalog.minor }
+  if (changesChart) return { isPatchUpgrade: from.catalog.minor === to.catalog.minor }
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
-  if (changesKubernetes && !dependsOnGuessedHostVersion(from, to)) return { kubernetes: newTag }
+  if (changesKubernetes && !isKubernetesVersionChangeGuessed(from, to)) return { kubernetesTag: newTag }
 
   const replacesPods = hasPodTemplateChanged(
     findReleaseObjects(from).controlPlane,
     findReleaseObjects(to).controlPlane,
   )
-  return { keepsVersions: replacesPods }
+  return { shouldCheckPodAge: replacesPods }
 }

@@ -5,24 +5,24 @@ import {
   mergeStandaloneValuesFiles,
   buildSystemctlCommand,
 } from '../../exchange/installers/standalone/commands.ts'
-import { tools } from '../../exchange/installers/tools.ts'
+import { installerSupportById } from '../../exchange/installers/tools.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import { buildShellCommand, type PrintedCommand } from '../../text/shell/command.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
-import { warnOfInferredUpgrade } from '../runbook/without-host.ts'
+import { buildUntestedUpgradeWarning } from '../runbook/without-host.ts'
 import { type RunbookBlock, convertToolStepsToBlocks, runbookBlock } from '../runbook/write.ts'
-import type { HostlessCluster } from '../runbook/without-host-snapshots.ts'
 import {
+  type HostlessCluster,
   buildHostlessSnapshotBlocks,
-  buildHostlessSnapshotRestore,
+  buildHostlessSnapshotRestoreBlocks,
 } from '../runbook/without-host-snapshots.ts'
 
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.
 
-type FilesAndVersion = Pick<AppliedChange, 'file' | 'laterFiles' | 'version'>
+type FilesAndVersion = Pick<AppliedChange, 'valuesFile' | 'overridingValuesFiles' | 'chartVersionVariable'>
 
 /** A chart version with its values, and the one that replaces it. */
 interface ReleaseChange {
@@ -59,7 +59,7 @@ export function buildHostlessRestoreBlocks(
   release: RenderedRelease,
 ): readonly RunbookBlock[] {
   const cluster = findHostlessCluster(input, release)
-  return cluster ? buildHostlessSnapshotRestore(cluster) : []
+  return cluster ? buildHostlessSnapshotRestoreBlocks(cluster) : []
 }
 
 /**
@@ -76,7 +76,7 @@ export function buildHostlessApplyBlocks(
   // The upgrade commands of Standalone and Docker are inferred, not tested. They are printed only if the
   // installer is that same tool.
   if (changesVersion(change) && deploymentMode === input.installer.tool) {
-    blocks.push(warnOfInferredUpgrade({ deploymentMode }))
+    blocks.push(buildUntestedUpgradeWarning({ deploymentMode }))
   }
   return [
     ...blocks,
@@ -100,28 +100,31 @@ function buildInstallerBlocks(
 ): readonly RunbookBlock[] {
   const { catalog, overrides } = change.newRelease
   const {
-    file = 'values.yaml',
-    laterFiles: overridingValuesFiles = [],
-    version = catalog.chartVersion,
+    valuesFile = 'values.yaml',
+    overridingValuesFiles = [],
+    chartVersionVariable = catalog.chartVersion,
   } = filesAndVersion
   const installer = getInstallerForCommands(input)
   const release = getReleaseForCommands(input)
-  const chart = { chartVersion: version }
+  const chart = { chartVersion: chartVersionVariable }
 
   // With Standalone, `apply` only replaces the settings, so a new version needs the upgrade command instead.
   const standaloneInstaller =
-    installer.tool === 'standalone' ? findHostlessInstaller(tools[installer.tool]) : null
+    installer.tool === 'standalone' ? findHostlessInstaller(installerSupportById[installer.tool]) : null
   if (standaloneInstaller && changesVersion(change)) {
-    const { steps: mergeSteps, file: mergedFile } = mergeStandaloneValuesFiles(file, overridingValuesFiles)
+    const { steps: mergeSteps, file: mergedFile } = mergeStandaloneValuesFiles(
+      valuesFile,
+      overridingValuesFiles,
+    )
     const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
     return [
       ...convertToolStepsToBlocks(mergeSteps),
       runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
     ]
   }
-  const { operations } = tools[installer.tool]
+  const { operations } = installerSupportById[installer.tool]
   return convertToolStepsToBlocks(
-    operations.apply({ installer, release, chart, file, overridingValuesFiles, isPaused: false }),
+    operations.apply({ installer, release, chart, file: valuesFile, overridingValuesFiles, isPaused: false }),
   )
 }
 

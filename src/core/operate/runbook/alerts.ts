@@ -76,7 +76,7 @@ const responseBuildersByAlert: Readonly<
 
 /** Returns an overview of the alerts, followed by one section for each alert that the values define. */
 export function buildAlertSections(context: RunbookContext): readonly RunbookSection[] {
-  const alertSettings = findAlertSettings(context.view.effective)
+  const alertSettings = findAlertSettings(context.view.effectiveValues)
   if (!alertSettings) return []
 
   const renderedAlerts = listRenderedAlerts(context)
@@ -130,7 +130,7 @@ function buildBackupPeriodWarning(
   { view }: RunbookContext,
   alertPeriodSeconds: number,
 ): readonly RunbookBlock[] {
-  const jobPeriodSeconds = getBackupPeriodSeconds(view.effective)
+  const jobPeriodSeconds = getBackupPeriodSeconds(view.effectiveValues)
   if (jobPeriodSeconds === alertPeriodSeconds) return []
   return [
     runbookBlock.warning(

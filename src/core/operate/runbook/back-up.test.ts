@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { ConfigPatch } from '../../config.ts'
 import {
-  writeBackupSection,
+  buildBackupSection,
   buildDataBackupBlocks,
-  writeDamagedDatabaseSection,
-  writeRestoreSection,
+  buildDamagedDatabaseSection,
+  buildRestoreSection,
   buildDataRestoreBlocks,
 } from './back-up.ts'
 import { commandsIn, factsOf, wordsIn } from './stores/stand-ins.fixture.ts'
@@ -19,7 +19,7 @@ test.each([
   ['SQLite in an emptyDir', '0.36', 'helm', ['back-up']],
 ] as const)('%s on %s with %s has the sections %j', async (store, chart, tool, ids) => {
   const facts = await factsOf(store, chart, by(tool))
-  const sections = [writeBackupSection, writeRestoreSection, writeDamagedDatabaseSection].flatMap(
+  const sections = [buildBackupSection, buildRestoreSection, buildDamagedDatabaseSection].flatMap(
     (writer) => writer(facts) ?? [],
   )
   expect(sections.map(({ id }) => id)).toEqual(ids)

@@ -2,19 +2,19 @@ import { t } from '../../../i18n/index.ts'
 import { type BackupMethod, chooseBackupMethod } from '../../cluster/topology/backup-method.ts'
 import {
   getInstallerOperations,
-  getInstallerOfDownload,
+  getConfiguredInstaller,
   findHelmRecordNamespace,
 } from '../../exchange/installers/tools.ts'
 import type { PrintedCommand } from '../../text/shell/command.ts'
 import { buildFailFastSubshell } from '../../text/shell/compose.ts'
-import { requireHostContext } from './host-guard.ts'
+import { addKubeContextGuards } from './host-guard.ts'
 import { addGitOpsPause } from './installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext, getSecretAndLeaseNames } from './runbook-context.ts'
 import { buildScheduledBackupChecks, buildScheduledBackupDownload } from './stores/backup-job.ts'
 import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures } from './stores/etcd.ts'
 import { type BackupProcedures, buildSaveValuesCommands } from './stores/procedure.ts'
-import { moveDatabaseAside } from './stores/damaged-database.ts'
+import { buildMoveDatabaseScript } from './stores/damaged-database.ts'
 import { snapshotProcedures } from './stores/snapshots.ts'
 import { volumeProcedures } from './stores/volumes.ts'
 import { buildRetainedVolumeBlocks } from './stores/workload-volumes.ts'
@@ -29,13 +29,13 @@ import {
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
 // the folder `stores` has the procedures.
 
-export function writeBackupSection(context: RunbookContext): RunbookSection {
+export function buildBackupSection(context: RunbookContext): RunbookSection {
   const blocks = [...buildScheduledBackupChecks(context), ...buildDataBackupBlocks(context)]
   return { id: 'back-up', title: t`Back up`, blocks }
 }
 
 /** Returns null if there is no persistent storage. */
-export function writeRestoreSection(context: RunbookContext): RunbookSection | null {
+export function buildRestoreSection(context: RunbookContext): RunbookSection | null {
   const restoreBlocks = buildDataRestoreBlocks(context)
   if (restoreBlocks.length === 0) return null
   return {
@@ -56,9 +56,9 @@ export function writeRestoreSection(context: RunbookContext): RunbookSection | n
  * Explains how to restore over a damaged database: `vcluster restore` reads the latest revision from the old
  * database, and fails if it cannot. Measured with 0.35.3 and 0.36.1.
  */
-export function writeDamagedDatabaseSection(context: RunbookContext): RunbookSection | null {
+export function buildDamagedDatabaseSection(context: RunbookContext): RunbookSection | null {
   if (chooseProcedures(context) !== snapshotProcedures) return null
-  const moveDatabaseScript = moveDatabaseAside(context)
+  const moveDatabaseScript = buildMoveDatabaseScript(context)
   if (!moveDatabaseScript) return null
   return {
     id: 'damaged-database',
@@ -97,7 +97,7 @@ export function buildDataRestoreBlocks(context: RunbookContext): readonly Runboo
   const storeBlocks = chooseProcedures(context).restore(context)
   if (storeBlocks.length === 0) return []
 
-  const guardedBlocks = requireHostContext(context, storeBlocks)
+  const guardedBlocks = addKubeContextGuards(context, storeBlocks)
   const restoreBlocks = addPauseIfNeeded(context, guardedBlocks)
   if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) {
     return [
@@ -128,7 +128,7 @@ function chooseProcedures(context: RunbookContext): BackupProcedures {
 }
 
 function getBackupMethod({ topology, view, minor }: RunbookContext): BackupMethod {
-  return chooseBackupMethod(topology.store, view.effective, minor)
+  return chooseBackupMethod(topology.store, view.effectiveValues, minor)
 }
 
 /**
@@ -136,7 +136,7 @@ function getBackupMethod({ topology, view, minor }: RunbookContext): BackupMetho
  * loft-sh/vcluster pkg/cli/snapshot_helm.go@v0.24.0,v0.37.0-rc.1, and issue 3061.
  */
 function canRunVclusterSnapshot({ config }: RunbookContext): boolean {
-  const installer = getInstallerOfDownload(config)
+  const installer = getConfiguredInstaller(config)
   return findHelmRecordNamespace(installer, config.release) === config.release.namespace
 }
 
@@ -180,7 +180,7 @@ function explainBackupLimits(context: RunbookContext): readonly RunbookBlock[] {
  * such as Flux, because the values are in the user's own files then.
  */
 function buildValuesBackupCommands(context: RunbookContext): readonly PrintedCommand[] {
-  const installer = getInstallerOfDownload(context.config)
+  const installer = getConfiguredInstaller(context.config)
   if (!getInstallerOperations(installer).takesValuesFile) return []
   const printValuesCommand = buildReleaseHelmCommand(context, 'get values', ['--output', 'yaml'])
   return buildSaveValuesCommands(context, printValuesCommand)
@@ -192,5 +192,5 @@ function addPauseIfNeeded(
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
   if (isGitOpsPaused) return blocks
-  return addGitOpsPause(blocks, getInstallerOfDownload(config))
+  return addGitOpsPause(blocks, getConfiguredInstaller(config))
 }

@@ -16,7 +16,7 @@ const firstMinorWithLiveRenewal = 34
 /** Older minor versions got live renewal in a patch release, such as 0.31.3. */
 const liveRenewalPatchByMinor: Readonly<Record<number, number>> = { 31: 3, 32: 2, 33: 2 }
 
-export function writeCertificatesSection(context: RunbookContext): RunbookSection {
+export function buildCertificatesSection(context: RunbookContext): RunbookSection {
   const blocks = [runbookBlock.text(describeValidity(context))]
   if (context.minor >= firstMinorWithCertsCommand) {
     blocks.push(

@@ -32,7 +32,7 @@ test.each<[string, JsonObject, string | null]>([
   expect(onHost && `${onHost.namespace}/${onHost.name}`).toBe(expected)
 })
 
-test.each(identityMethods)('$title trusts the name on the host', ({ steps }) => {
-  const texts = steps({ namespace: 'outer', name: 'translated' }, { namespace: 'web', name: 'app' })
+test.each(identityMethods)('$title trusts the name on the host', ({ buildSteps }) => {
+  const texts = buildSteps({ namespace: 'outer', name: 'translated' }, { namespace: 'web', name: 'app' })
   expect(texts.map(({ textToCopy }) => textToCopy).join('\n')).toMatch(/outer[^]{1,30}translated/)
 })

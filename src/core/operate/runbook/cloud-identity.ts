@@ -107,7 +107,10 @@ interface IdentityStep {
 export interface IdentityMethod {
   readonly title: string
   readonly platform: Platform
-  readonly steps: (hostAccount: ServiceAccount, virtualAccount: ServiceAccount) => readonly IdentityStep[]
+  readonly buildSteps: (
+    hostAccount: ServiceAccount,
+    virtualAccount: ServiceAccount,
+  ) => readonly IdentityStep[]
 }
 
 /**
@@ -118,7 +121,7 @@ export const identityMethods: readonly IdentityMethod[] = [
   {
     title: 'EKS Pod Identity',
     platform: 'eks',
-    steps: ({ namespace, name }) => [
+    buildSteps: ({ namespace, name }) => [
       {
         instruction: t`Trust policy of the IAM role:`,
         textToCopy: formatTrustPolicy({
@@ -140,7 +143,7 @@ export const identityMethods: readonly IdentityMethod[] = [
   {
     title: 'IRSA',
     platform: 'eks',
-    steps: (hostAccount, virtualAccount) => [
+    buildSteps: (hostAccount, virtualAccount) => [
       {
         instruction: t`Trust policy of the IAM role. Replace ACCOUNT_ID, and ISSUER with the host cluster’s OIDC issuer without https://.`,
         textToCopy: formatTrustPolicy({
@@ -157,7 +160,7 @@ export const identityMethods: readonly IdentityMethod[] = [
   {
     title: 'GKE',
     platform: 'gke',
-    steps: ({ namespace, name }, virtualAccount) => [
+    buildSteps: ({ namespace, name }, virtualAccount) => [
       buildBindStep(
         formatCommandText(
           'gcloud iam service-accounts add-iam-policy-binding',
@@ -175,7 +178,7 @@ export const identityMethods: readonly IdentityMethod[] = [
   {
     title: 'AKS',
     platform: 'aks',
-    steps: (hostAccount, virtualAccount) => [
+    buildSteps: (hostAccount, virtualAccount) => [
       buildBindStep(
         formatCommandText(
           'az identity federated-credential create',

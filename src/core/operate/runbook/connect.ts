@@ -23,8 +23,8 @@ const kubeconfigFile = 'kubeconfig.yaml'
 const ingressPath = splitDottedPath('controlPlane.ingress')
 
 /** Explains the DNS record of the API server; returns null if it needs none. */
-export function writeDnsSection({ view, config }: RunbookContext): RunbookSection | null {
-  const [step] = buildDnsRecordSteps(view.effective, config)
+export function buildDnsRecordSection({ view, config }: RunbookContext): RunbookSection | null {
+  const [step] = buildDnsRecordSteps(view.effectiveValues, config)
   if (!step) return null
   const blocks = step.commands.map((text) =>
     runbookBlock.command(wrapRawShellText(text, { changeScope: 'nothing' }), step.note),
@@ -32,7 +32,7 @@ export function writeDnsSection({ view, config }: RunbookContext): RunbookSectio
   return { id: step.id, title: step.title, blocks }
 }
 
-export function writeConnectSection(context: RunbookContext): RunbookSection {
+export function buildConnectSection(context: RunbookContext): RunbookSection {
   return {
     id: 'connect',
     title: t`Connect`,
@@ -58,7 +58,7 @@ export function writeConnectSection(context: RunbookContext): RunbookSection {
  * Explains how to join private nodes; returns null without them. Needs no version check: both
  * `vcluster token` and private nodes exist since 0.26.
  */
-export function writeJoinNodesSection(context: RunbookContext): RunbookSection | null {
+export function buildJoinNodesSection(context: RunbookContext): RunbookSection | null {
   if (!isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return null
   return {
     id: 'join-nodes',
@@ -82,7 +82,7 @@ export function writeJoinNodesSection(context: RunbookContext): RunbookSection |
 
 /** Returns the check that CoreDNS runs; empty unless it has pods of its own on the host cluster. */
 function buildCoreDnsCheck({ minor, view }: RunbookContext): readonly RunbookBlock[] {
-  if (getDnsLocation(view.effective) !== 'pods') return []
+  if (getDnsLocation(view.effectiveValues) !== 'pods') return []
   const selector = formatKubectlSelector(getCorednsLabels(minor))
   return [
     runbookBlock.command(
@@ -124,7 +124,7 @@ function buildSaveKubeconfigBlock(context: RunbookContext): RunbookBlock {
 
 /** Names the server in the kubeconfig. If the values set none, the block forwards a local port instead. */
 function buildServerAddressBlock(context: RunbookContext, service: JsonObject): RunbookBlock {
-  const serverUrl = read.scalarAsString(context.view.effective, ['exportKubeConfig', 'server'])
+  const serverUrl = read.scalarAsString(context.view.effectiveValues, ['exportKubeConfig', 'server'])
   if (serverUrl !== '') return runbookBlock.text(t`The kubeconfig points to ${serverUrl}.`)
 
   const ports = read.objectList(service, ['spec', 'ports'])
@@ -160,7 +160,7 @@ function buildRouteChecks(context: RunbookContext): readonly RunbookBlock[] {
     ),
   )
   // The chart's example host cannot be reached, so TLS cannot be tested with it.
-  if (isEnabledWithExampleHostname(view.effective, ingressPath)) return routeChecks
+  if (isEnabledWithExampleHostname(view.effectiveValues, ingressPath)) return routeChecks
   return [...routeChecks, ...ingresses.flatMap(buildPassthroughTest)]
 }
 

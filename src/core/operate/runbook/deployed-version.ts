@@ -21,15 +21,15 @@ import { kubectl, type RunbookBlock, runbookBlock } from './write.ts'
 // Waiting for the pods would prove nothing, because the old ones are ready too.
 
 /** What a deployment must lead to, and the installer that makes it. */
-export interface ExpectedVersions {
-  readonly after: RunbookContext
+export interface DeploymentGoal {
+  readonly contextAfterChange: RunbookContext
   readonly installer: InstallerDetails
   /** A shell variable that the commands use in place of a fixed chart version. */
-  readonly version?: ShellWord | undefined
+  readonly chartVersionVariable?: ShellWord | undefined
   /** The minor version stays, as from 0.36.0 to 0.36.1. */
-  readonly isNewPatch?: boolean
+  readonly isPatchUpgrade?: boolean
   /** The tag of the Kubernetes image, if the change upgrades Kubernetes and keeps the chart. */
-  readonly kubernetes?: ShellWord | undefined
+  readonly kubernetesTag?: ShellWord | undefined
 }
 
 /** An object whose label `chart` shows the chart version. */
@@ -55,7 +55,7 @@ const chartVersionPattern = /\d+\.\d+\.\d[\w.-]*/
  * @param expectedResult what the user should see
  */
 export function buildVersionCheckBlocks(
-  goal: ExpectedVersions,
+  goal: DeploymentGoal,
   laterCommands: readonly PrintedCommand[],
   expectedResult: string,
 ): readonly RunbookBlock[] {
@@ -72,12 +72,16 @@ export function buildVersionCheckBlocks(
  * Builds commands that fail unless the expected chart version is deployed. They read the label `chart`,
  * because with Argo CD or Kustomize, Helm has no record of the release.
  */
-function buildChartVersionCheck(goal: ExpectedVersions): readonly PrintedCommand[] {
-  const { kindAndName, chartLabel } = chooseChartLabelSource(goal.after)
+function buildChartVersionCheck(goal: DeploymentGoal): readonly PrintedCommand[] {
+  const { kindAndName, chartLabel } = chooseChartLabelSource(goal.contextAfterChange)
   // Only the end of the label is compared, because it starts with the alias in a wrapper chart. Flux may
   // append a digest, as in `tenant-0.36.1_5f2c`.
   const pattern = concatShellWords(chooseVersionPattern(goal, chartLabel), '(_|$)')
-  return buildFieldCheck(goal.after, { kindAndName, jsonPath: '.metadata.labels.chart', pattern })
+  return buildFieldCheck(goal.contextAfterChange, {
+    kindAndName,
+    jsonPath: '.metadata.labels.chart',
+    pattern,
+  })
 }
 
 /**
@@ -98,12 +102,12 @@ function readChartLabel(object: JsonObject): string {
 }
 
 /** Returns the chart version as a pattern for `grep -E`: `0.36.1`, `0.36.[0-9]+`, or a shell variable. */
-function chooseVersionPattern(goal: ExpectedVersions, chartLabel: string): ShellWord {
-  if (goal.version !== undefined) return goal.version
-  const { catalog } = goal.after
+function chooseVersionPattern(goal: DeploymentGoal, chartLabel: string): ShellWord {
+  if (goal.chartVersionVariable !== undefined) return goal.chartVersionVariable
+  const { catalog } = goal.contextAfterChange
   // With a version range, the installer chooses the patch release. In a patch upgrade, however, accepting any
   // patch release would also accept the old one.
-  const acceptsAnyPatch = goal.installer.hasVersionRange && !goal.isNewPatch
+  const acceptsAnyPatch = goal.installer.hasVersionRange && !goal.isPatchUpgrade
   if (acceptsAnyPatch) return `${catalog.minor}.[0-9]+`
   return chartVersionPattern.exec(chartLabel)?.[0] ?? catalog.chartVersion
 }
@@ -111,13 +115,13 @@ function chooseVersionPattern(goal: ExpectedVersions, chartLabel: string): Shell
 /**
  * Builds commands that fail unless the expected Kubernetes image is deployed; empty if no tag is expected.
  */
-function buildKubernetesTagCheck(goal: ExpectedVersions): readonly PrintedCommand[] {
-  if (!goal.kubernetes) return []
-  return buildFieldCheck(goal.after, {
-    kindAndName: goal.after.controlPlane.kindAndName,
+function buildKubernetesTagCheck(goal: DeploymentGoal): readonly PrintedCommand[] {
+  if (!goal.kubernetesTag) return []
+  return buildFieldCheck(goal.contextAfterChange, {
+    kindAndName: goal.contextAfterChange.controlPlane.kindAndName,
     jsonPath: '.spec.template.spec.initContainers[*].image',
     // The tag is followed by a digest, by the next image, or by the end of the list.
-    pattern: concatShellWords(':', goal.kubernetes, '(@| |$)'),
+    pattern: concatShellWords(':', goal.kubernetesTag, '(@| |$)'),
   })
 }
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { estimateLeaderFailoverSeconds } from '../../chart/facts/failure-times.ts'
+import { estimateFailoverSecondsRange } from '../../chart/facts/failure-times.ts'
 import { readLeaseSettings } from '../../cluster/failures/installation.ts'
 import { buildShellCommand, type PrintedCommand, wordWithShellVariables } from '../../text/shell/command.ts'
 import {
@@ -22,7 +22,7 @@ const podOwnerColumns =
   'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,CONTROLLER:.metadata.ownerReferences[?(@.controller==true)].name'
 
 /** Returns null if the control plane and etcd have too few replicas for any test. */
-export function writeFailoverSection(context: RunbookContext): RunbookSection | null {
+export function buildFailoverSection(context: RunbookContext): RunbookSection | null {
   const blocks = [...buildLeaderTest(context), ...buildEtcdMemberTest(context), ...buildDrainTest(context)]
   return blocks.length > 0 ? { id: 'fail-over', title: t`Test the failover`, blocks } : null
 }
@@ -62,8 +62,8 @@ function buildLeaderTest(context: RunbookContext): readonly RunbookBlock[] {
   // With any store but embedded etcd, one remaining replica is enough.
   const toleratedFailures =
     topology.store === 'embedded-etcd' ? countToleratedEtcdFailures(replicas) : replicas - 1
-  const leaseSettings = readLeaseSettings(context.view.effective)
-  const [_shortestSeconds, longestSeconds] = estimateLeaderFailoverSeconds(leaseSettings)
+  const leaseSettings = readLeaseSettings(context.view.effectiveValues)
+  const [_shortestSeconds, longestSeconds] = estimateFailoverSecondsRange(leaseSettings)
   return [
     runbookBlock.text(
       t`The control plane survives the loss of ${toleratedFailures} of ${replicas} replicas. During the test, watch its API from a second terminal: run kubectl get --raw=/readyz repeatedly with the kubeconfig of the virtual cluster.`,

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import {
   buildFailureTable,
-  type FailureRow,
-  modelInstallation,
+  type FailureTableRow,
+  buildInstallationModel,
   summariseResilience,
 } from '../../cluster/failures/index.ts'
 import { buildShellCommand, wordWithShellVariables } from '../../text/shell/command.ts'
@@ -17,8 +17,8 @@ import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from '.
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
 
 /** Returns null if the installation cannot be modelled. */
-export function writeFailuresSection(context: RunbookContext): RunbookSection | null {
-  const installation = modelInstallation(context.config, context.view)
+export function buildFailuresSection(context: RunbookContext): RunbookSection | null {
+  const installation = buildInstallationModel(context.config, context.view)
   if (!installation) return null
 
   const blocks = [
@@ -38,10 +38,10 @@ export function writeFailuresSection(context: RunbookContext): RunbookSection | 
 /**
  * Builds a table with a row for each failure. All failures answer the same questions, which are the columns.
  */
-function buildFailureTableBlock(failures: readonly FailureRow[]): RunbookBlock {
+function buildFailureTableBlock(failures: readonly FailureTableRow[]): RunbookBlock {
   const [firstFailure] = failures
-  const columnTitles = firstFailure?.answers.map((answer) => answer.title) ?? []
-  const rows = failures.map(({ title, answers }) => [title, ...answers.map((answer) => answer.cell)])
+  const columnTitles = firstFailure?.effects.map((answer) => answer.title) ?? []
+  const rows = failures.map(({ title, effects }) => [title, ...effects.map((answer) => answer.tableCellText)])
   return runbookBlock.table([t`What fails`, ...columnTitles], rows)
 }
 

@@ -59,7 +59,7 @@ const contextGuard = buildShellAssertion(
  * Adds the release guard to each block that deletes, scales or restores something, unless the block has it
  * already. Runbooks, plans and repairs pass all their blocks through here.
  */
-export function addHostGuardsToBlocks(
+export function addWrongClusterGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
@@ -75,7 +75,7 @@ export function addHostGuardsToBlocks(
  * context. The release guard is not enough there: it cannot tell staging from production if both have a
  * release of this name.
  */
-export function requireHostContext(
+export function addKubeContextGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
@@ -98,12 +98,12 @@ export function requireHostContext(
 }
 
 /** Returns `script` with a guard that stops it unless `query` prints at least one object. */
-export function runOnlyIfFound(query: PrintedCommand, script: PrintedCommand): PrintedCommand {
+export function prependObjectsExistGuard(query: PrintedCommand, script: PrintedCommand): PrintedCommand {
   return prependShellCheck(buildObjectsExistGuard(query), script)
 }
 
 /** Builds the release guard by itself, for a release whose namespace and name are in shell variables. */
-export function assertReleaseExists(namespace: ShellWord, name: ShellWord): PrintedCommand {
+export function buildReleaseExistsGuard(namespace: ShellWord, name: ShellWord): PrintedCommand {
   const releaseQuery = buildShellCommand('kubectl get', ...buildReleaseQueryArgs(name), [
     '--namespace',
     namespace,

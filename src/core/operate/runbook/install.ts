@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { getActiveFleet } from '../../cluster/assumptions/fleet.ts'
+import { getFleetIfSupported } from '../../cluster/assumptions/fleet.ts'
 import type { InstallerDetails } from '../../config.ts'
-import { isGitOps, getInstallerOfDownload, tools } from '../../exchange/installers/tools.ts'
+import { isGitOps, getConfiguredInstaller, installerSupportById } from '../../exchange/installers/tools.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
 import { resolveInstaller } from '../../cluster/assumptions/assume.ts'
 import {
@@ -9,7 +9,7 @@ import {
   buildPlatformConnection,
 } from '../../exchange/installers/shared/connect-platform.ts'
 import { redact } from '../../cluster/secrets/index.ts'
-import { isPrivateFile, privateFolder } from '../../exchange/installers/shared/private-files.ts'
+import { isInSecretsFolder, secretsFolder } from '../../exchange/installers/shared/private-files.ts'
 import { buildInstallStages } from '../../exchange/installers/shared/install-files.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'
 import { installerTraitsById } from '../../tool-names.ts'
@@ -19,12 +19,14 @@ import { type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts
 // The runbook's section "Install": the files to save and the commands to run for the first installation.
 
 /** Returns null if the release exists already, or has no host cluster. */
-export function writeInstallSection(context: RunbookContext): RunbookSection | null {
+export function buildInstallSection(context: RunbookContext): RunbookSection | null {
   const { config } = context
   if (config.release.isUpgrade) return null
-  const installBlocks = getActiveFleet(config.cluster) ? [explainFleetInstall()] : buildInstallBlocks(context)
+  const installBlocks = getFleetIfSupported(config.cluster)
+    ? [explainFleetInstall()]
+    : buildInstallBlocks(context)
   if (!installBlocks) return null
-  return { id: 'install', title: t`Install`, blocks: [...warnOfSecretFiles(context), ...installBlocks] }
+  return { id: 'install', title: t`Install`, blocks: [...buildSecretFileWarning(context), ...installBlocks] }
 }
 
 /** A member of a fleet gets no commands, because they would install it a second time. */
@@ -39,8 +41,8 @@ function explainFleetInstall(): RunbookBlock {
  */
 function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | null {
   const { config, catalog, view } = context
-  const installer = getInstallerOfDownload(config)
-  const installMethod = tools[installer.tool].install
+  const installer = getConfiguredInstaller(config)
+  const installMethod = installerSupportById[installer.tool].install
   // Standalone and the Docker driver have a runbook of their own.
   const isHostless = 'deploymentMode' in installMethod
   if (isHostless) return null
@@ -77,8 +79,8 @@ function planLicenceSetup(
   installer: InstallerDetails,
 ): LicenceSetup {
   const { release } = config
-  const connection = buildPlatformConnection(tools[installer.tool], {
-    values: view.effective,
+  const connection = buildPlatformConnection(installerSupportById[installer.tool], {
+    values: view.effectiveValues,
     chartMinor: minor,
     release,
   })
@@ -107,16 +109,16 @@ export function buildLicenceBlocks({ reason, note, commands }: PlatformConnectio
  * Returns a warning if the values contain secrets. The wizard's download may have them in a second file,
  * whereas the commands of the runbook read only one.
  */
-export function warnOfSecretFiles({ config }: RunbookContext): readonly RunbookBlock[] {
-  const usesOwnValuesFiles = Boolean(getInstallerOfDownload(config).valuesFiles)
+export function buildSecretFileWarning({ config }: RunbookContext): readonly RunbookBlock[] {
+  const usesOwnValuesFiles = Boolean(getConfiguredInstaller(config).valuesFiles)
   if (usesOwnValuesFiles) return []
   const { redactedSecrets } = redact(config.overrides, config.notSecret)
   if (redactedSecrets.length === 0) return []
 
-  const { takesValuesFile } = tools[resolveInstaller(config).tool].operations
+  const { takesValuesFile } = installerSupportById[resolveInstaller(config).tool].operations
   const text = takesValuesFile
-    ? t`If your secrets are in the folder ${privateFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
-    : t`The values contain secrets. Never commit a file from the folder ${privateFolder}: Install, in the wizard, has the step that applies it.`
+    ? t`If your secrets are in the folder ${secretsFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
+    : t`The values contain secrets. Never commit a file from the folder ${secretsFolder}: Install, in the wizard, has the step that applies it.`
   return [runbookBlock.warning(text)]
 }
 
@@ -125,7 +127,7 @@ function describeSavingFiles(files: readonly string[], installer: InstallerDetai
   if (fileNames === 'values.yaml') {
     return t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
   }
-  const shouldCommitFiles = isGitOps(installer) && !files.some(isPrivateFile)
+  const shouldCommitFiles = isGitOps(installer) && !files.some(isInSecretsFolder)
   if (shouldCommitFiles) {
     const installerTitle = installerTraitsById[installer.tool].title
     return t`Save ${fileNames} in the current directory. After these commands, commit it to the repository that ${installerTitle} watches.`

@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import type { InstallerDetails } from '../../config.ts'
-import { getInstallerOperations, tools } from '../../exchange/installers/tools.ts'
+import { getInstallerOperations, installerSupportById } from '../../exchange/installers/tools.ts'
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
 import { type InstallerStep, isUndoneByGitOps } from '../../exchange/installers/shared/operations.ts'
-import { addChartLocation } from '../../exchange/installers/shared/own-registry.ts'
+import { toChartWithRepositoryUrl } from '../../exchange/installers/shared/own-registry.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type PrintedCommand, commandAfterDoubleDash, type ShellWord } from '../../text/shell/command.ts'
-import { buildVersionCheckBlocks, type ExpectedVersions } from './deployed-version.ts'
+import { buildVersionCheckBlocks, type DeploymentGoal } from './deployed-version.ts'
 import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
 import { buildWaitForRolloutCommand } from './stores/procedure.ts'
 import {
@@ -24,27 +24,27 @@ import {
  * A change of the chart or the values that is to be applied. It inherits the installer, the runbook context
  * after the change, and the expected versions.
  */
-export interface AppliedChange extends ExpectedVersions {
+export interface AppliedChange extends DeploymentGoal {
   /** An earlier step has paused Flux or Argo CD. */
-  readonly isPaused: boolean
+  readonly isInstallerPaused: boolean
   /** The default is `values.yaml`. */
-  readonly file?: ShellWord | undefined
+  readonly valuesFile?: ShellWord | undefined
   /** Further values files, which override `valuesFile`. */
-  readonly laterFiles?: readonly string[] | undefined
+  readonly overridingValuesFiles?: readonly string[] | undefined
   /**
    * The change replaces the pods, but keeps the versions. Only the age of the pods then shows that it is
    * deployed.
    */
-  readonly keepsVersions?: boolean
+  readonly shouldCheckPodAge?: boolean
   /** The objects that are no longer rendered. */
-  readonly obsolete?: readonly JsonObject[] | undefined
+  readonly obsoleteObjects?: readonly JsonObject[] | undefined
 }
 
 /** Returns the instructions that apply a change, and prove that the expected version runs and works. */
-export function buildApplyChangeBlocks(change: AppliedChange): readonly RunbookBlock[] {
+export function buildApplyAndVerifyBlocks(change: AppliedChange): readonly RunbookBlock[] {
   // The text asks about errors, because a rejected upgrade may have changed the workload, but not all other
   // objects.
-  const expectedResult = change.keepsVersions
+  const expectedResult = change.shouldCheckPodAge
     ? t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error and AGE shows that it has replaced the pods.`
     : t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error.`
   return [
@@ -59,19 +59,19 @@ export function buildApplyChangeBlocks(change: AppliedChange): readonly RunbookB
  */
 export function buildInstallerApplyBlocks(change: AppliedChange): readonly RunbookBlock[] {
   const { installer } = change
-  const { config, catalog } = change.after
+  const { config, catalog } = change.contextAfterChange
   const operations = getInstallerOperations(installer)
-  const chart = addChartLocation(config, catalog)
+  const chart = toChartWithRepositoryUrl(config, catalog)
   const applySteps = operations.apply({
     installer,
     release: config.release,
-    chart: { ...chart, chartVersion: change.version ?? chart.chartVersion },
-    file: change.file ?? 'values.yaml',
-    overridingValuesFiles: change.laterFiles ?? [],
-    isPaused: change.isPaused,
+    chart: { ...chart, chartVersion: change.chartVersionVariable ?? chart.chartVersion },
+    file: change.valuesFile ?? 'values.yaml',
+    overridingValuesFiles: change.overridingValuesFiles ?? [],
+    isPaused: change.isInstallerPaused,
   })
   const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, operations.upgradeNote?.()))
-  const pruneSteps = operations.prune?.(installer, change.obsolete ?? []) ?? []
+  const pruneSteps = operations.prune?.(installer, change.obsoleteObjects ?? []) ?? []
   return [...applyBlocks, ...convertToolStepsToBlocks(pruneSteps)]
 }
 
@@ -89,16 +89,16 @@ function buildApplyStepBlocks(step: InstallerStep, defaultNote: string | undefin
  */
 function buildHealthCheckCommands(change: AppliedChange): readonly PrintedCommand[] {
   const { installer } = change
-  const { config, controlPlane } = change.after
+  const { config, controlPlane } = change.contextAfterChange
   const commands: PrintedCommand[] = []
   const waitCommand = getInstallerOperations(installer).waitForUpgrade?.({
     installer,
     release: config.release,
   })
   if (waitCommand) commands.push(waitCommand)
-  commands.push(...buildRolloutWaits(change.after))
-  if (change.keepsVersions) {
-    commands.push(kubectl(change.after, 'get', 'pods', ['--selector', controlPlane.selector]))
+  commands.push(...buildRolloutWaits(change.contextAfterChange))
+  if (change.shouldCheckPodAge) {
+    commands.push(kubectl(change.contextAfterChange, 'get', 'pods', ['--selector', controlPlane.selector]))
   }
   commands.push(buildConnectCommand(config, commandAfterDoubleDash('kubectl', 'get', 'namespaces')))
   return commands
@@ -117,8 +117,8 @@ export function listWorkloadsInStartOrder({
   return deployedEtcd ? [deployedEtcd, controlPlane] : [controlPlane]
 }
 
-export function getUpgradeTitle(change: Pick<AppliedChange, 'installer' | 'isPaused'>): string {
-  return getInstallerOperations(change.installer).upgradeTitle?.(change.isPaused) ?? t`Upgrade`
+export function getUpgradeTitle(change: Pick<AppliedChange, 'installer' | 'isInstallerPaused'>): string {
+  return getInstallerOperations(change.installer).upgradeTitle?.(change.isInstallerPaused) ?? t`Upgrade`
 }
 
 /**
@@ -129,7 +129,7 @@ export function addGitOpsPause(
   blocks: readonly RunbookBlock[],
   installer: InstallerDetails,
 ): readonly RunbookBlock[] {
-  const { pauseAndResume } = tools[installer.tool].operations
+  const { pauseAndResume } = installerSupportById[installer.tool].operations
   const lastUndoneIndex = blocks.findLastIndex(wouldGitOpsUndo)
   if (lastUndoneIndex < 0 || !pauseAndResume) return blocks
 
@@ -150,7 +150,7 @@ export function addGitOpsPauseWithoutResume(
   blocks: readonly RunbookBlock[],
   installer: InstallerDetails,
 ): readonly RunbookBlock[] {
-  const { pauseAndResume } = tools[installer.tool].operations
+  const { pauseAndResume } = installerSupportById[installer.tool].operations
   const firstUndoneIndex = blocks.findIndex(wouldGitOpsUndo)
   if (firstUndoneIndex < 0 || !pauseAndResume) return blocks
 

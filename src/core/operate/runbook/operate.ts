@@ -25,7 +25,7 @@ const firstMinorWithoutStoreCheck = 33
 const controlPlanePath = ['controlPlane', 'statefulSet']
 const deployedEtcdPath = ['controlPlane', 'backingStore', 'etcd', 'deploy', 'statefulSet']
 
-export function writeImmutableSettingsSection(context: RunbookContext): RunbookSection {
+export function buildImmutableSettingsSection(context: RunbookContext): RunbookSection {
   const rows = [...listIdentityRows(context), ...listWorkloadRows(context), ...listFeatureRows(context)]
   const cells = rows.map(({ setting, currentValue, effectOfChange }) => [
     setting,
@@ -127,7 +127,7 @@ function listFeatureRows(context: RunbookContext): readonly SettingRow[] {
 function buildSettingRow({ view }: RunbookContext, path: Path, effectOfChange: string): SettingRow {
   return {
     setting: formatPath(path),
-    currentValue: formatValue(getAtPath(view.effective, path)),
+    currentValue: formatValue(getAtPath(view.effectiveValues, path)),
     effectOfChange,
   }
 }

@@ -24,7 +24,7 @@ const clusterRbacResources = [
   { kind: 'ClusterRoleBinding', resource: 'clusterrolebindings.rbac.authorization.k8s.io' },
 ]
 
-export function writePrerequisitesSection(context: RunbookContext): RunbookSection {
+export function buildPrerequisitesSection(context: RunbookContext): RunbookSection {
   return {
     id: 'prerequisites',
     title: t`Before you start`,

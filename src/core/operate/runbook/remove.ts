@@ -1,8 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { deletesClaimsWithStatefulSet } from '../../cluster/topology/workloads.ts'
-import { getInstallerOperations, getInstallerOfDownload, tools } from '../../exchange/installers/tools.ts'
+import {
+  getInstallerOperations,
+  getConfiguredInstaller,
+  installerSupportById,
+} from '../../exchange/installers/tools.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
-import { runOnlyIfFound, requireHostContext } from './host-guard.ts'
+import { prependObjectsExistGuard, addKubeContextGuards } from './host-guard.ts'
 import {
   isEffectiveSettingTrue,
   type NamedWorkload,
@@ -23,14 +27,14 @@ import {
 // The runbook's section "Remove": how to delete the virtual cluster, and the namespaces and volumes that
 // outlive it.
 
-export function writeRemoveSection(context: RunbookContext): RunbookSection {
+export function buildRemoveSection(context: RunbookContext): RunbookSection {
   const removalBlocks = [
     ...buildUninstallBlocks(context),
     buildWaitForRemovalBlock(context),
     ...buildNamespaceCleanup(context),
     ...buildClaimCleanup(context),
   ]
-  const guardedBlocks = requireHostContext(context, removalBlocks)
+  const guardedBlocks = addKubeContextGuards(context, removalBlocks)
   return { id: 'remove', title: t`Remove`, blocks: [...buildTenantVolumeWarning(context), ...guardedBlocks] }
 }
 
@@ -53,7 +57,7 @@ function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBloc
  */
 function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const { release } = context.config
-  const installer = getInstallerOfDownload(context.config)
+  const installer = getConfiguredInstaller(context.config)
   const operations = getInstallerOperations(installer)
   const leavesSyncedNamespaces = syncsNamespaces(context) && !operations.removesSyncedNamespaces
   const shouldSwitchToVclusterCli = leavesSyncedNamespaces && operations.allowsHelmCommands
@@ -62,7 +66,7 @@ function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] 
     runbookBlock.warning(
       t`Do not use helm uninstall: synced namespaces and their workloads would keep running. Only the vCluster CLI deletes them.`,
     ),
-    ...convertToolStepsToBlocks(tools.vcluster.operations.remove({ release, installer })),
+    ...convertToolStepsToBlocks(installerSupportById.vcluster.operations.remove({ release, installer })),
   ]
 }
 
@@ -93,7 +97,7 @@ function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[]
       ),
       // Other deletions make sure of the right cluster by finding an object of the release. Those may all be
       // gone by now, so this one looks for the namespaces themselves.
-      runbookBlock.command(runOnlyIfFound(listCommand, deleteCommand)),
+      runbookBlock.command(prependObjectsExistGuard(listCommand, deleteCommand)),
     ]
   }
 
@@ -101,7 +105,7 @@ function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[]
   // The vCluster CLI deletes synced namespaces. `buildUninstallBlocks` uses it wherever Helm's commands are
   // allowed.
   const wasRemovedByVclusterCli = getInstallerOperations(
-    getInstallerOfDownload(context.config),
+    getConfiguredInstaller(context.config),
   ).allowsHelmCommands
   if (wasRemovedByVclusterCli) return []
   return [
@@ -144,8 +148,8 @@ function findRemainingClaims(
   { config }: RunbookContext,
   workloads: readonly NamedWorkload[],
 ): readonly string[] | null {
-  const installer = getInstallerOfDownload(config)
+  const installer = getConfiguredInstaller(config)
   const allClaims = workloads.flatMap(({ claimNamesPerPod }) => claimNamesPerPod.flat())
-  const { listRemainingClaims } = tools[installer.tool].operations
+  const { listRemainingClaims } = installerSupportById[installer.tool].operations
   return listRemainingClaims ? listRemainingClaims(allClaims, installer) : allClaims
 }

@@ -27,7 +27,7 @@ export interface RunbookInput {
   /** The results of rendering and checking the config. */
   readonly view: Pick<
     DerivedView,
-    'manualHostChecks' | 'effective' | 'findings' | 'manifests' | 'helmRejections'
+    'manualHostChecks' | 'effectiveValues' | 'findings' | 'manifests' | 'helmRejections'
   >
   /** The catalog of the chart; `chartVersion` is the version to install. */
   readonly catalog: Catalog
@@ -101,7 +101,7 @@ export function findEtcdClientPort({ rendered }: RunbookContext): string {
 
 /** Checks whether a setting is `true`, as a boolean or a string. */
 export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): boolean =>
-  read.switchAsString(view.effective, path) === 'true'
+  read.switchAsString(view.effectiveValues, path) === 'true'
 
 export const syncsNamespaces = (facts: RunbookContext): boolean =>
   isEffectiveSettingTrue(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
@@ -153,7 +153,7 @@ interface RuntimeNames {
  */
 export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext): RuntimeNames {
   const { name, namespace } = config.release
-  const targetNamespace = read.scalarAsString(view.effective, [
+  const targetNamespace = read.scalarAsString(view.effectiveValues, [
     'experimental',
     'syncSettings',
     'targetNamespace',
@@ -255,7 +255,7 @@ export function collectRunbookContext(input: RunbookInput): RunbookContext | nul
   return {
     ...input,
     minor,
-    distro: resolveDistro(view.effective, minor),
+    distro: resolveDistro(view.effectiveValues, minor),
     rendered,
     controlPlane,
     deployedEtcd: describeForKubectl(findEtcdWorkload(view.manifests)),

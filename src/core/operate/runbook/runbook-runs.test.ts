@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { allPresets } from '../../../wizard/steps/start/presets.ts'
-import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../../wizard/steps/start/write.ts'
 import { defaultConfig } from '../../config.ts'
-import { getTarget } from '../../exchange/installers/targets.ts'
+import { getDownloadFormat } from '../../exchange/installers/targets.ts'
 import { targets } from '../../exchange/installers/shared/target-input.fixture.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -15,7 +15,7 @@ import { sampleValues } from './sample-values.fixture.ts'
 import type { RunbookInput } from './runbook-context.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
-const tools = installerIds.filter((tool) => !findHostlessInstaller(getTarget(tool)))
+const tools = installerIds.filter((tool) => !findHostlessInstaller(getDownloadFormat(tool)))
 
 const configurations: readonly (readonly [name: string, chart: string, overrides: JsonObject])[] = [
   ...Object.entries(sampleValues).map(
@@ -25,7 +25,7 @@ const configurations: readonly (readonly [name: string, chart: string, overrides
     .filter(({ deploymentMode }) => !deploymentMode)
     .map(({ id }) => {
       const cluster = { ...defaultConfig.cluster, platform: 'eks' as const }
-      const { values } = writeStartingPoint(
+      const { values } = generateStartingPointFile(
         { presetId: id, presetOptions: [] },
         { ...defaultConfig, cluster },
       )

@@ -1,11 +1,11 @@
 import { loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
-import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
+import { generateStartingPointFile } from '../../../wizard/steps/start/write.ts'
 import { allPresets } from '../../../wizard/steps/start/presets.ts'
 import { type ConfigPatch, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type Call, callFaults, option } from '../../text/shell/call-faults.fixture.ts'
-import { listChangingLines } from '../../text/shell/excerpt.ts'
+import { listMutatingCommands } from '../../text/shell/excerpt.ts'
 import { leader, runCommands } from '../../text/shell/run-commands.setup.ts'
 import { knownNames } from './known-names.fixture.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
@@ -36,7 +36,7 @@ const cases: readonly (readonly [name: string, chart: string, patch: ConfigPatch
       .filter(({ minChartMinor }) => inRange(chart, minChartMinor))
       .map(({ id }) => {
         const cluster = { ...defaultConfig.cluster, platform: 'eks' as const }
-        const { values } = writeStartingPoint(
+        const { values } = generateStartingPointFile(
           { presetId: id, presetOptions: [] },
           { ...defaultConfig, chart, cluster },
         )
@@ -123,7 +123,9 @@ describe.each(sampleOf(cases, 7))('%s, chart %s', (_name, chart, patch) => {
     const blocks = buildRunbook(await runbookCase(chart, patch)).sections.flatMap((section) => section.blocks)
     const hidingScripts = blocks
       .filter((block) => block.kind === 'command')
-      .filter((block) => countDeletions(listChangingLines(block).join('\n')) !== countDeletions(block.text))
+      .filter(
+        (block) => countDeletions(listMutatingCommands(block).join('\n')) !== countDeletions(block.text),
+      )
     expect(hidingScripts.map(({ text }) => text)).toEqual([])
   })
 

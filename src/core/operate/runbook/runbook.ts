@@ -1,20 +1,20 @@
 import { t } from '../../../i18n/index.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import { buildAlertSections } from './alerts.ts'
-import { writeBackupSection, writeDamagedDatabaseSection, writeRestoreSection } from './back-up.ts'
-import { addHostGuardsToBlocks } from './host-guard.ts'
-import { writeCertificatesSection } from './certificates.ts'
-import { writeConnectSection, writeDnsSection, writeJoinNodesSection } from './connect.ts'
-import { writeFailuresSection } from './failures.ts'
-import { writeInstallSection } from './install.ts'
-import { writeFailoverSection } from './fail-over.ts'
-import { writeImmutableSettingsSection } from './operate.ts'
-import { writePrerequisitesSection } from './prerequisites.ts'
-import { writeRemoveSection } from './remove.ts'
-import { writeScaleSection } from './scale.ts'
+import { buildBackupSection, buildDamagedDatabaseSection, buildRestoreSection } from './back-up.ts'
+import { addWrongClusterGuards } from './host-guard.ts'
+import { buildCertificatesSection } from './certificates.ts'
+import { buildConnectSection, buildDnsRecordSection, buildJoinNodesSection } from './connect.ts'
+import { buildFailuresSection } from './failures.ts'
+import { buildInstallSection } from './install.ts'
+import { buildFailoverSection } from './fail-over.ts'
+import { buildImmutableSettingsSection } from './operate.ts'
+import { buildPrerequisitesSection } from './prerequisites.ts'
+import { buildRemoveSection } from './remove.ts'
+import { buildScaleSection } from './scale.ts'
 import { type RunbookContext, collectRunbookContext, type RunbookInput } from './runbook-context.ts'
-import { writeFirstPodSection, writeUpgradeSection } from './use.ts'
-import { writeVerifySection } from './verify.ts'
+import { buildFirstPodSection, buildUpgradeSection } from './use.ts'
+import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
 import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
 export { type RunbookBlock, type Runbook, type RunbookSection } from './write.ts'
@@ -29,24 +29,24 @@ export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } fro
  * null if it does not apply. Only the alerts have several sections.
  */
 const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = [
-  writePrerequisitesSection,
-  writeInstallSection,
-  writeVerifySection,
-  writeDnsSection,
-  writeConnectSection,
-  writeJoinNodesSection,
-  writeFirstPodSection,
-  writeBackupSection,
-  writeRestoreSection,
-  writeDamagedDatabaseSection,
-  writeUpgradeSection,
-  writeCertificatesSection,
-  writeFailuresSection,
+  buildPrerequisitesSection,
+  buildInstallSection,
+  buildVerifySection,
+  buildDnsRecordSection,
+  buildConnectSection,
+  buildJoinNodesSection,
+  buildFirstPodSection,
+  buildBackupSection,
+  buildRestoreSection,
+  buildDamagedDatabaseSection,
+  buildUpgradeSection,
+  buildCertificatesSection,
+  buildFailuresSection,
   buildAlertSections,
-  writeFailoverSection,
-  writeScaleSection,
-  writeImmutableSettingsSection,
-  writeRemoveSection,
+  buildFailoverSection,
+  buildScaleSection,
+  buildImmutableSettingsSection,
+  buildRemoveSection,
 ]
 
 /**
@@ -73,7 +73,7 @@ export function buildRunbook(input: RunbookInput): Runbook {
 
 function buildHostedSections(context: RunbookContext): readonly RunbookSection[] {
   const sections = sectionBuilders.flatMap((buildSection) => buildSection(context) ?? [])
-  return sections.map((section) => ({ ...section, blocks: addHostGuardsToBlocks(context, section.blocks) }))
+  return sections.map((section) => ({ ...section, blocks: addWrongClusterGuards(context, section.blocks) }))
 }
 
 /** Builds the single section that says why the chart renders no control plane. */

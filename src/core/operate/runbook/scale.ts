@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { deletesClaimsWithStatefulSet } from '../../cluster/topology/workloads.ts'
-import { isGitOps, getInstallerOfDownload } from '../../exchange/installers/tools.ts'
+import { isGitOps, getConfiguredInstaller } from '../../exchange/installers/tools.ts'
 import { wordWithShellVariables } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
-import { buildApplyChangeBlocks, addGitOpsPauseWithoutResume } from './installers.ts'
+import { buildApplyAndVerifyBlocks, addGitOpsPauseWithoutResume } from './installers.ts'
 import {
   listVolumeClaimRefs,
   type NamedWorkload,
@@ -17,7 +17,7 @@ import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from '.
 
 const replicasSetting = 'controlPlane.statefulSet.highAvailability.replicas'
 
-export function writeScaleSection(context: RunbookContext): RunbookSection {
+export function buildScaleSection(context: RunbookContext): RunbookSection {
   return {
     id: 'scale',
     title: t`Scale`,
@@ -97,7 +97,7 @@ function buildReplaceStatefulSetBlocks(
   context: RunbookContext,
   workload: NamedWorkload,
 ): readonly RunbookBlock[] {
-  const installer = getInstallerOfDownload(context.config)
+  const installer = getConfiguredInstaller(context.config)
   const deleteBlock = runbookBlock.command(
     kubectl(context, 'delete', workload.kindAndName, ['--cascade', 'orphan']),
     t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
@@ -105,11 +105,11 @@ function buildReplaceStatefulSetBlocks(
   // Applying the change also resumes a paused GitOps tool.
   return [
     ...addGitOpsPauseWithoutResume([deleteBlock], installer),
-    ...buildApplyChangeBlocks({
-      after: context,
+    ...buildApplyAndVerifyBlocks({
+      contextAfterChange: context,
       installer,
-      isPaused: isGitOps(installer),
-      keepsVersions: true,
+      isInstallerPaused: isGitOps(installer),
+      shouldCheckPodAge: true,
     }),
   ]
 }

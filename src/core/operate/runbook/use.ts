@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
-import { getInstallerOfDownload } from '../../exchange/installers/tools.ts'
+import { getConfiguredInstaller } from '../../exchange/installers/tools.ts'
 import { type PrintedCommand, commandAfterDoubleDash } from '../../text/shell/command.ts'
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
-import { warnOfSecretFiles } from './install.ts'
-import { buildApplyChangeBlocks } from './installers.ts'
+import { buildSecretFileWarning } from './install.ts'
+import { buildApplyAndVerifyBlocks } from './installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
 
@@ -29,7 +29,7 @@ const restrictedNginxArgs = [
 ]
 
 /** Explains how to run a pod in the virtual cluster, and where to find it in the host cluster. */
-export function writeFirstPodSection(context: RunbookContext): RunbookSection {
+export function buildFirstPodSection(context: RunbookContext): RunbookSection {
   const blocks = [
     runbookBlock.command(
       [
@@ -51,8 +51,8 @@ export function writeFirstPodSection(context: RunbookContext): RunbookSection {
 }
 
 /** Explains how to change the virtual cluster later. */
-export function writeUpgradeSection(context: RunbookContext): RunbookSection {
-  const installer = getInstallerOfDownload(context.config)
+export function buildUpgradeSection(context: RunbookContext): RunbookSection {
+  const installer = getConfiguredInstaller(context.config)
   return {
     id: 'upgrade',
     title: t`Upgrade`,
@@ -60,8 +60,13 @@ export function writeUpgradeSection(context: RunbookContext): RunbookSection {
       runbookBlock.text(
         t`Back up first. Then open the values file in the wizard as a running cluster, and choose another version or change settings: it shows the safe steps, and what cannot be changed.`,
       ),
-      ...warnOfSecretFiles(context),
-      ...buildApplyChangeBlocks({ after: context, installer, isPaused: false, keepsVersions: true }),
+      ...buildSecretFileWarning(context),
+      ...buildApplyAndVerifyBlocks({
+        contextAfterChange: context,
+        installer,
+        isInstallerPaused: false,
+        shouldCheckPodAge: true,
+      }),
     ],
   }
 }

@@ -9,12 +9,12 @@ import {
   getSecretAndLeaseNames,
 } from './runbook-context.ts'
 import {
-  runWithEtcdConnection,
+  wrapWithEtcdConnection,
   type EtcdAccess,
   findEtcdAccess,
   etcdctl,
-  localEtcdctl,
-  askForEtcdCertificates,
+  buildLocalEtcdctlCommand,
+  buildEtcdCertificatesPrompt,
 } from './stores/etcd-access.ts'
 import { buildWaitForRolloutCommand } from './stores/procedure.ts'
 import {
@@ -31,7 +31,7 @@ import {
 
 const etcdTableOption = ['--write-out', 'table'] as const
 
-export function writeVerifySection(context: RunbookContext): RunbookSection {
+export function buildVerifySection(context: RunbookContext): RunbookSection {
   const { controlPlane, deployedEtcd } = context
   const blocks = [...buildHelmStatusChecks(context)]
   if (deployedEtcd) blocks.push(...buildPodChecks(context, deployedEtcd, describeEtcdPods(deployedEtcd)))
@@ -125,7 +125,7 @@ function buildEtcdChecks(context: RunbookContext): readonly RunbookBlock[] {
   const access = findEtcdAccess(context)
   if (!access) return []
   const { deployedEtcd, controlPlane } = context
-  const canRunEtcdctlInPod = deployedEtcd !== null && access.container !== undefined
+  const canRunEtcdctlInPod = deployedEtcd !== null && access.deployedContainer !== undefined
   if (canRunEtcdctlInPod) return [buildDeployedEtcdCheck(access, deployedEtcd.replicas)]
   return buildLocalEtcdChecks(access, controlPlane.replicas)
 }
@@ -145,20 +145,20 @@ function buildDeployedEtcdCheck(access: EtcdAccess, memberCount: number): Runboo
 function buildLocalEtcdChecks(access: EtcdAccess, controlPlaneReplicas: number): readonly RunbookBlock[] {
   // Embedded etcd has one member in each replica of the control plane. The size of an external etcd is
   // unknown.
-  const isExternal = access.ref === null
+  const isExternal = access.statefulSetRef === null
   const expectedResult = isExternal
     ? t`The endpoint is healthy; all members are started and none is a learner.`
     : t`The endpoint is healthy; ${controlPlaneReplicas} members are started and none is a learner.`
-  const queryScript = runWithEtcdConnection(
+  const queryScript = wrapWithEtcdConnection(
     access,
-    localEtcdctl(access, 'endpoint health'),
-    localEtcdctl(access, 'member list', etcdTableOption),
+    buildLocalEtcdctlCommand(access, 'endpoint health'),
+    buildLocalEtcdctlCommand(access, 'member list', etcdTableOption),
   )
   return [
     runbookBlock.text(
       t`Query etcd from your machine, with an etcdctl of the same minor version as the server.`,
     ),
-    ...askForEtcdCertificates(access),
+    ...buildEtcdCertificatesPrompt(access),
     runbookBlock.command(queryScript, expectedResult),
   ]
 }

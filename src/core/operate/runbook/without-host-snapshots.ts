@@ -3,7 +3,7 @@ import type { MachinePlan } from '../../cluster/assumptions/machines.ts'
 import { buildDockerDriverCommand } from '../../exchange/installers/docker/commands.ts'
 import { formatHostlessLogCommand } from '../../exchange/installers/shared/log-command.ts'
 import { standaloneDataFolder, buildSystemctlCommand } from '../../exchange/installers/standalone/commands.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import {
   buildShellCommand,
   markAsReadFile,
@@ -20,8 +20,8 @@ import {
   runWithWorkFolder,
   getWorkFilePath,
 } from './stores/procedure.ts'
-import { askForSnapshot, requireCompleteArchive } from './stores/snapshot-archive.ts'
-import { requireSnapshot, type SnapshotCommands, buildTakeSnapshotBlocks } from './stores/snapshot-cli.ts'
+import { buildSnapshotAddressPrompt, buildArchiveCheckCommands } from './stores/snapshot-archive.ts'
+import { buildSnapshotExistsCheck, type SnapshotCli, buildTakeSnapshotBlocks } from './stores/snapshot-cli.ts'
 import { type RunbookBlock, runbookBlock } from './write.ts'
 
 // The instructions to take and restore a snapshot of a virtual cluster without a host cluster ("hostless"):
@@ -46,7 +46,7 @@ export function buildHostlessSnapshotBlocks(cluster: HostlessCluster): readonly 
 }
 
 /** Returns the instructions to restore a snapshot; empty if the version has no snapshots. */
-export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly RunbookBlock[] {
+export function buildHostlessSnapshotRestoreBlocks(cluster: HostlessCluster): readonly RunbookBlock[] {
   if (!supportsSnapshots(cluster)) return []
   if (cluster.machines.deploymentMode === 'docker')
     return buildDockerRestoreBlocks(cluster.config.release.name)
@@ -55,7 +55,7 @@ export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly
 
 /** Standalone and Docker both support snapshots since 0.34. */
 function supportsSnapshots({ catalog }: HostlessCluster): boolean {
-  return isAtLeast(catalog.minor, '0.34')
+  return isMinorAtLeast(catalog.minor, '0.34')
 }
 
 function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
@@ -102,7 +102,7 @@ function buildStandaloneRestoreBlocks({ config, machines }: HostlessCluster): re
     runbookBlock.warning(
       t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
     ),
-    askForSnapshot(),
+    buildSnapshotAddressPrompt(),
     runbookBlock.command(
       buildStandaloneRestoreScript(config.release.name),
       t`It stops the service, restores and starts it. After an interruption, do not start the service: run the block again. If DNS fails afterwards, restart the service once more.`,
@@ -116,22 +116,23 @@ function buildStandaloneRestoreScript(releaseName: string): PrintedCommand {
   // The snapshot is looked up only if the service runs: `snapshot get` needs the API, and an interrupted
   // restore leaves the service stopped. Source: loft-sh/vcluster pkg/snapshot/request.go,
   // pkg/cli/restore_helm.go at v0.36.1.
-  const lookUpIfServiceRuns = shellCode`! ${buildSystemctlCommand('is-active')} || ${requireSnapshot(cli)}`
+  const lookUpIfServiceRuns = shellCode`! ${buildSystemctlCommand('is-active')} || ${buildSnapshotExistsCheck(cli)}`
   return buildFailFastSubshell(
     // Without a host cluster, there is no syncer.
-    ...requireCompleteArchive({ expectsSyncerMappings: false }),
+    ...buildArchiveCheckCommands({ expectsSyncerMappings: false }),
     lookUpIfServiceRuns,
-    cli.run('restore', backupToRestoreVariable),
+    cli.buildCommand('restore', backupToRestoreVariable),
   )
 }
 
 /** Describes the snapshot commands of Standalone, which run as root on a control-plane machine. */
-function getStandaloneSnapshotCli(releaseName: string): SnapshotCommands {
+function getStandaloneSnapshotCli(releaseName: string): SnapshotCli {
   const logCommandText = formatHostlessLogCommand('standalone', releaseName)
   return {
-    name: releaseName,
-    hasStatus: true,
-    showFailure: wrapRawShellText(logCommandText, { changeScope: 'nothing' }),
-    run: (verb, url, ...options) => buildShellCommand(`vcluster ${verb}`, ['--standalone'], url, ...options),
+    releaseName,
+    canQuerySnapshotStatus: true,
+    showFailureCommand: wrapRawShellText(logCommandText, { changeScope: 'nothing' }),
+    buildCommand: (verb, url, ...options) =>
+      buildShellCommand(`vcluster ${verb}`, ['--standalone'], url, ...options),
   }
 }

@@ -1,16 +1,15 @@
 import { t } from '../../../i18n/index.ts'
-import { describeMachineFailure, listMachineFailures } from '../../cluster/failures/machines.ts'
+import { listMachineFailureEffects, listMachineFailures } from '../../cluster/failures/machines.ts'
 import { buildDockerDriverCommand } from '../../exchange/installers/docker/commands.ts'
 import {
   standaloneDataFolder,
   buildControlPlaneTokenCommand,
   buildSystemctlCommand,
 } from '../../exchange/installers/standalone/commands.ts'
-import { tools } from '../../exchange/installers/tools.ts'
+import { installerSupportById } from '../../exchange/installers/tools.ts'
 import { buildWorkerTokenCommand } from '../../exchange/installers/shared/commands.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
-import { buildShellCommand, shellQuote } from '../../text/shell/command.ts'
-import type { PrintedCommand } from '../../text/shell/command.ts'
+import { buildShellCommand, shellQuote, type PrintedCommand } from '../../text/shell/command.ts'
 import { buildDefaultInstaller } from '../../cluster/assumptions/assume.ts'
 import type { MachinePlan } from '../../cluster/assumptions/machines.ts'
 import { formatHostlessLogCommand } from '../../exchange/installers/shared/log-command.ts'
@@ -18,7 +17,7 @@ import { buildHostlessInstallSteps } from '../../exchange/installers/shared/host
 import { wrapRawShellText } from '../../text/shell/compose.ts'
 import {
   buildHostlessSnapshotBlocks,
-  buildHostlessSnapshotRestore,
+  buildHostlessSnapshotRestoreBlocks,
   type HostlessCluster,
 } from './without-host-snapshots.ts'
 import { type RunbookBlock, type RunbookSection, convertToolStepsToBlocks, runbookBlock } from './write.ts'
@@ -46,7 +45,7 @@ export function buildHostlessRunbookSections(cluster: HostlessCluster): readonly
 
 /** Returns one section for each step of the installation; none if the virtual cluster exists already. */
 function buildInstallSections({ config, catalog, machines }: HostlessCluster): readonly RunbookSection[] {
-  const installMethod = findHostlessInstaller(tools[machines.deploymentMode])
+  const installMethod = findHostlessInstaller(installerSupportById[machines.deploymentMode])
   if (config.release.isUpgrade || !installMethod) return []
   const steps = buildHostlessInstallSteps(installMethod, config, catalog, valuesFile)
   return steps.map(({ id, title, commands, result, note }) => {
@@ -136,7 +135,7 @@ function buildCertificateRotationBlock(releaseName: string): RunbookBlock {
 /** Returns the section "Back up", and "Restore" if the version can restore snapshots. */
 function buildSnapshotSections(cluster: HostlessCluster): readonly RunbookSection[] {
   const backupSection = { id: 'back-up', title: t`Back up`, blocks: buildHostlessSnapshotBlocks(cluster) }
-  const restoreBlocks = buildHostlessSnapshotRestore(cluster)
+  const restoreBlocks = buildHostlessSnapshotRestoreBlocks(cluster)
   if (restoreBlocks.length === 0) return [backupSection]
   return [backupSection, { id: 'restore', title: t`Restore`, blocks: restoreBlocks }]
 }
@@ -144,13 +143,13 @@ function buildSnapshotSections(cluster: HostlessCluster): readonly RunbookSectio
 function buildChangeSettingsSection({ config, catalog, machines }: HostlessCluster): RunbookSection {
   const { release } = config
   const installer = buildDefaultInstaller(machines.deploymentMode, release)
-  const { operations } = tools[machines.deploymentMode]
+  const { operations } = installerSupportById[machines.deploymentMode]
   const steps = operations.apply({ installer, release, chart: catalog, file: valuesFile, isPaused: false })
   return { id: 'change', title: t`Change settings`, blocks: convertToolStepsToBlocks(steps) }
 }
 
 function buildHostlessUpgradeSection({ config, machines }: HostlessCluster): RunbookSection {
-  const installMethod = findHostlessInstaller(tools[machines.deploymentMode])
+  const installMethod = findHostlessInstaller(installerSupportById[machines.deploymentMode])
   const versionPlaceholder = 'VERSION'
   const upgradeCommand = installMethod?.buildUpgradeCommand(
     config.release.name,
@@ -163,14 +162,16 @@ function buildHostlessUpgradeSection({ config, machines }: HostlessCluster): Run
     title: t`Upgrade`,
     blocks: [
       runbookBlock.text(t`Take a snapshot first. Upgrade one minor version at a time, and replace VERSION.`),
-      warnOfInferredUpgrade(machines),
+      buildUntestedUpgradeWarning(machines),
       runbookBlock.command(upgradeCommand ?? []),
     ],
   }
 }
 
 /** Returns the warning that our description of an upgrade of Standalone or Docker is inferred. */
-export function warnOfInferredUpgrade({ deploymentMode }: Pick<MachinePlan, 'deploymentMode'>): RunbookBlock {
+export function buildUntestedUpgradeWarning({
+  deploymentMode,
+}: Pick<MachinePlan, 'deploymentMode'>): RunbookBlock {
   return runbookBlock.warning(
     deploymentMode === 'docker'
       ? t`Inferred, not tested: an upgrade loses the data of local volumes, unless a Docker volume is mounted at /opt/local-path-provisioner.`
@@ -179,8 +180,8 @@ export function warnOfInferredUpgrade({ deploymentMode }: Pick<MachinePlan, 'dep
 }
 
 function buildMachineFailuresSection(machines: MachinePlan): RunbookSection {
-  const rows = listMachineFailures(machines).map(({ title, off: failedMachines }) => {
-    const effects = describeMachineFailure(machines, failedMachines)
+  const rows = listMachineFailures(machines).map(({ title, failedMachineNames: failedMachines }) => {
+    const effects = listMachineFailureEffects(machines, failedMachines)
     return [title, ...effects.map(({ text }) => text)]
   })
   return {
@@ -196,7 +197,7 @@ function buildMachineFailuresSection(machines: MachinePlan): RunbookSection {
 function buildHostlessRemoveSection({ config, machines }: HostlessCluster): RunbookSection {
   const { release } = config
   const installer = buildDefaultInstaller(machines.deploymentMode, release)
-  const steps = tools[machines.deploymentMode].operations.remove({ release, installer })
+  const steps = installerSupportById[machines.deploymentMode].operations.remove({ release, installer })
   return {
     id: 'remove',
     title: t`Remove`,

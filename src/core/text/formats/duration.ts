@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { parseSuccess, parseFailure, type Parsed } from './numbers.ts'
+import { createParseSuccess, createParseFailure, type Parsed } from './numbers.ts'
 
 // Parses durations in the format of Go's `time.ParseDuration`.
 
@@ -26,10 +26,10 @@ const plainNumberPattern = /^\d+(\.\d*)?$/
 /** Parses a Go duration, such as `15s`, `1m30s` or `1.5h`, into seconds. Only `0` needs no unit. */
 export function parseDuration(text: string): Parsed<number> {
   const unsignedText = text.replace(/^[+-]/, '')
-  if (unsignedText === '') return parseFailure(t`Enter a duration, such as 15s or 1m30s.`)
-  if (unsignedText === '0') return parseSuccess(0)
+  if (unsignedText === '') return createParseFailure(t`Enter a duration, such as 15s or 1m30s.`)
+  if (unsignedText === '0') return createParseSuccess(0)
   if (plainNumberPattern.test(unsignedText)) {
-    return parseFailure(t`A duration needs a unit: ${text}s, ${text}m or ${text}h.`)
+    return createParseFailure(t`A duration needs a unit: ${text}s, ${text}m or ${text}h.`)
   }
   const parsedSum = sumSeconds(unsignedText)
   if (!parsedSum.ok) return parsedSum
@@ -37,9 +37,9 @@ export function parseDuration(text: string): Parsed<number> {
   const seconds = text.startsWith('-') ? -parsedSum.value : parsedSum.value
   // A signed integer reaches one further below zero than above it.
   const fitsInt64 = -maxSeconds <= seconds && seconds < maxSeconds
-  if (!fitsInt64) return parseFailure(t`This duration is too long.`)
+  if (!fitsInt64) return createParseFailure(t`This duration is too long.`)
   // `|| 0` turns -0 into 0.
-  return parseSuccess(seconds || 0)
+  return createParseSuccess(seconds || 0)
 }
 
 /** Adds up the parts of a duration without a sign: 90 for `1m30s`. */
@@ -49,12 +49,13 @@ function sumSeconds(text: string): Parsed<number> {
   for (const match of text.matchAll(amountWithUnitPattern)) {
     const { amount, unit = '' } = match.groups ?? {}
     const unitSeconds = Object.hasOwn(secondsPerUnit, unit) ? secondsPerUnit[unit] : undefined
-    if (unitSeconds === undefined) return parseFailure(t`"${unit}" is not a valid unit; use h, m, s or ms.`)
+    if (unitSeconds === undefined)
+      return createParseFailure(t`"${unit}" is not a valid unit; use h, m, s or ms.`)
     totalSeconds += Number(amount) * unitSeconds
     matchedLength += match[0].length
   }
   if (matchedLength < text.length) {
-    return parseFailure(t`A duration consists only of numbers with units, such as 15s, 1m30s or 1.5h.`)
+    return createParseFailure(t`A duration consists only of numbers with units, such as 15s, 1m30s or 1.5h.`)
   }
-  return parseSuccess(totalSeconds)
+  return createParseSuccess(totalSeconds)
 }

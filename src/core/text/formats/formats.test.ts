@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatValidators, type FormatName } from './formats.ts'
+import { parsersByFormat, type FormatName } from './formats.ts'
 
 const long = (length: number): string => 'a'.repeat(length)
 
@@ -196,13 +196,13 @@ const cases: Readonly<Record<FormatName, { good: readonly string[]; bad: readonl
   },
 }
 
-describe.each(Object.keys(formatValidators) as FormatName[])('%s', (name) => {
+describe.each(Object.keys(parsersByFormat) as FormatName[])('%s', (name) => {
   it.each(cases[name].good)('accepts %j', (text) => {
-    expect(formatValidators[name](text)).toMatchObject({ ok: true })
+    expect(parsersByFormat[name](text)).toMatchObject({ ok: true })
   })
 
   it.each(cases[name].bad)('rejects %j with a message', (text) => {
-    expect(formatValidators[name](text)).toEqual({
+    expect(parsersByFormat[name](text)).toEqual({
       ok: false,
       reason: expect.stringMatching(/^["A-Z].*[.?]$/),
     })

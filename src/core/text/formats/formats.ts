@@ -8,7 +8,13 @@ import {
   parseDnsLabel,
   parseDnsSubdomain,
 } from './names.ts'
-import { parseSuccess, parseFailure, type Parsed, parseNatural, parsePositive } from './numbers.ts'
+import {
+  createParseSuccess,
+  createParseFailure,
+  type Parsed,
+  parseNatural,
+  parsePositive,
+} from './numbers.ts'
 import { parseIntOrPercent, parseQuantity } from './quantity.ts'
 
 // Lists the parsers for text fields by format name, and implements those for container images. Each returns
@@ -16,7 +22,7 @@ import { parseIntOrPercent, parseQuantity } from './quantity.ts'
 // project `distribution`, reference/regexp.go).
 
 /** Each parser receives the text as typed. */
-export const formatValidators = {
+export const parsersByFormat = {
   'dns-1035-label': parseDns1035Label,
   'dns-label': parseDnsLabel,
   'dns-subdomain': parseDnsSubdomain,
@@ -35,7 +41,7 @@ export const formatValidators = {
   'registry-host': parseRegistryHost,
 } satisfies Readonly<Record<string, (text: string) => Parsed<unknown>>>
 
-export type FormatName = keyof typeof formatValidators
+export type FormatName = keyof typeof parsersByFormat
 
 const maxImageNameLength = 255
 const maxTagLength = 128
@@ -56,19 +62,21 @@ const tagWithDigestPattern = /^\w[\w.-]{0,127}@sha256:[\da-f]{64}$/
 
 /** Parses a registry host with an optional port: `registry.example.com:5000`. */
 function parseRegistryHost(text: string): Parsed<string> {
-  if (text === '') return parseFailure(t`Enter a registry, such as registry.example.com.`)
-  if (text.includes('://')) return parseFailure(t`Omit the scheme: a registry is only a host.`)
+  if (text === '') return createParseFailure(t`Enter a registry, such as registry.example.com.`)
+  if (text.includes('://')) return createParseFailure(t`Omit the scheme: a registry is only a host.`)
   const { host = text, port } = hostAndPortPattern.exec(text)?.groups ?? {}
   if (port !== undefined) {
     const parsedPort = parsePort(port)
-    if (!parsedPort.ok) return parseFailure(t`The part after the colon must be a port. ${parsedPort.reason}`)
+    if (!parsedPort.ok)
+      return createParseFailure(t`The part after the colon must be a port. ${parsedPort.reason}`)
   }
   if (!hostPattern.test(host)) {
-    return parseFailure(t`A host can contain only letters, digits and hyphens between dots.`)
+    return createParseFailure(t`A host can contain only letters, digits and hyphens between dots.`)
   }
   const hasOuterHyphen = host.split('.').some((part) => part.startsWith('-') || part.endsWith('-'))
-  if (hasOuterHyphen) return parseFailure(t`Each part of a host must start and end with a letter or digit.`)
-  return parseSuccess(text)
+  if (hasOuterHyphen)
+    return createParseFailure(t`Each part of a host must start and end with a letter or digit.`)
+  return createParseSuccess(text)
 }
 
 /**
@@ -76,12 +84,12 @@ function parseRegistryHost(text: string): Parsed<string> {
  * `ghcr.io/loft-sh/vcluster-pro`.
  */
 function parseImageRepository(text: string): Parsed<string> {
-  if (text === '') return parseFailure(t`Enter an image, such as loft-sh/vcluster-pro.`)
+  if (text === '') return createParseFailure(t`Enter an image, such as loft-sh/vcluster-pro.`)
   if (text.length > maxImageNameLength) {
-    return parseFailure(t`An image name can have at most 255 characters; this one has ${text.length}.`)
+    return createParseFailure(t`An image name can have at most 255 characters; this one has ${text.length}.`)
   }
-  if (text.includes('://')) return parseFailure(t`Omit the scheme.`)
-  if (text.includes('@')) return parseFailure(t`Enter the image without digest.`)
+  if (text.includes('://')) return createParseFailure(t`Omit the scheme.`)
+  if (text.includes('@')) return createParseFailure(t`Enter the image without digest.`)
   const slashIndex = text.indexOf('/')
   const textBeforeSlash = slashIndex < 0 ? '' : text.slice(0, slashIndex)
   const startsWithHost = textBeforeSlash === 'localhost' || hostOnlyCharacterPattern.test(textBeforeSlash)
@@ -94,21 +102,23 @@ function parseHostAndPath(text: string): Parsed<string> {
   const parsedHost = parseRegistryHost(text.slice(0, slashIndex))
   if (!parsedHost.ok) return parsedHost
   const parsedPath = parseImagePath(text.slice(slashIndex + 1))
-  return parsedPath.ok ? parseSuccess(text) : parsedPath
+  return parsedPath.ok ? createParseSuccess(text) : parsedPath
 }
 
 /** Parses the parts of an image name after the registry. */
 function parseImagePath(text: string): Parsed<string> {
-  if (text.includes(':')) return parseFailure(t`Enter the image without tag; the tag has its own field.`)
-  if (/[A-Z]/.test(text)) return parseFailure(t`An image name cannot contain capital letters.`)
+  if (text.includes(':'))
+    return createParseFailure(t`Enter the image without tag; the tag has its own field.`)
+  if (/[A-Z]/.test(text)) return createParseFailure(t`An image name cannot contain capital letters.`)
   const parts = text.split('/')
-  if (parts.includes('')) return parseFailure(t`An image name cannot have an empty part between slashes.`)
+  if (parts.includes(''))
+    return createParseFailure(t`An image name cannot have an empty part between slashes.`)
   if (!parts.every((part) => pathPartPattern.test(part))) {
-    return parseFailure(
+    return createParseFailure(
       t`Each part of an image name can contain lowercase letters and digits, separated by single dots, underscores or hyphens.`,
     )
   }
-  return parseSuccess(text)
+  return createParseSuccess(text)
 }
 
 /**
@@ -118,24 +128,24 @@ function parseImagePath(text: string): Parsed<string> {
 function parseRegistryWithPath(text: string): Parsed<string> {
   // A double slash, as in `https://`, gets a more fitting message below.
   const endsWithSingleSlash = text.endsWith('/') && !text.endsWith('//')
-  if (endsWithSingleSlash) return parseFailure(t`Remove the slash at the end.`)
+  if (endsWithSingleSlash) return createParseFailure(t`Remove the slash at the end.`)
   // The slashes of a scheme start no path. `parseRegistryHost` reports the scheme.
   const hasPath = text.includes('/') && !text.includes('://')
   return hasPath ? parseHostAndPath(text) : parseRegistryHost(text)
 }
 
 function parseImageTag(text: string): Parsed<string> {
-  if (hasDigest(text)) return parseSuccess(text)
-  if (text === '') return parseFailure(t`Enter a tag, such as 1.2.3.`)
+  if (hasDigest(text)) return createParseSuccess(text)
+  if (text === '') return createParseFailure(t`Enter a tag, such as 1.2.3.`)
   if (text.length > maxTagLength) {
-    return parseFailure(t`A tag can have at most 128 characters; this one has ${text.length}.`)
+    return createParseFailure(t`A tag can have at most 128 characters; this one has ${text.length}.`)
   }
-  if (/[:@/]/.test(text)) return parseFailure(t`Enter only the tag, without the name of the image.`)
+  if (/[:@/]/.test(text)) return createParseFailure(t`Enter only the tag, without the name of the image.`)
   if (!/^[A-Za-z0-9_.-]*$/.test(text)) {
-    return parseFailure(t`A tag can contain only letters, digits, underscores, dots and hyphens.`)
+    return createParseFailure(t`A tag can contain only letters, digits, underscores, dots and hyphens.`)
   }
-  if (/^[.-]/.test(text)) return parseFailure(t`A tag must start with a letter, digit or underscore.`)
-  return parseSuccess(text)
+  if (/^[.-]/.test(text)) return createParseFailure(t`A tag must start with a letter, digit or underscore.`)
+  return createParseSuccess(text)
 }
 
 /** Checks whether a tag is pinned, as in `v1@sha256:…`. The registry is then asked only for the digest. */

@@ -41,7 +41,7 @@ function toStrictSpelling(host: string): string {
 export const looksLikeIpAddress = (text: string): boolean => ipv4Pattern.test(text) || ipv6Pattern.test(text)
 
 /** Returns the host of a URL or of `host:port`, in lowercase, or null if there is none. It may be invalid. */
-export function extractHost(text: string): string | null {
+export function extractUncheckedHost(text: string): string | null {
   const { bracketedHost, plainHost } = urlHostPattern.exec(text.trim())?.groups ?? {}
   const host = bracketedHost ?? plainHost
   return host?.toLowerCase() ?? null
@@ -54,7 +54,7 @@ export function extractHost(text: string): string | null {
 export function extractValidHost(text: string): string | null {
   const isIpRange = prefixLengthPattern.test(text) && !text.includes('://')
   if (isIpRange) return null
-  const host = extractHost(text)
+  const host = extractUncheckedHost(text)
   if (host === null) return null
   return looksLikeIpAddress(host) || isHostName(host) ? host : null
 }

@@ -89,7 +89,7 @@ function startsWithinRange({ outer, inner }: RangePair): boolean {
 }
 
 /** Checks for the addresses that a Service cannot have. */
-export function isLocalAddress({ addressBits, value }: IpAddress): boolean {
+export function isUnspecifiedLoopbackOrLinkLocal({ addressBits, value }: IpAddress): boolean {
   const isUnspecified = value === 0n
   if (isUnspecified) return true
   return addressBits === ipv4Bits ? isIpv4LoopbackOrLinkLocal(value) : isIpv6LoopbackOrLinkLocal(value)

@@ -20,7 +20,7 @@ export function parsePatchNumber(version: string): number | null {
 /**
  * Checks whether a chart ID stands for a chart package that the user loaded, instead of a built-in version.
  */
-export const isPackageId = (chartId: string): boolean => chartId.includes('@')
+export const isUploadedChartId = (chartId: string): boolean => chartId.includes('@')
 
 /** Returns the version to show for a chart ID: `0.36` for `0.36`, and `5.1.0` for `0.36+5.1.0@<hash>`. */
 export function formatChartTitle(chartId: string): string {
@@ -40,13 +40,13 @@ export function compareMinors(a: string, b: string): number {
   return (parseMinorNumber(a) ?? -1) - (parseMinorNumber(b) ?? -1)
 }
 
-export const isAtLeast = (minor: string, minimum: string): boolean => compareMinors(minor, minimum) >= 0
+export const isMinorAtLeast = (minor: string, minimum: string): boolean => compareMinors(minor, minimum) >= 0
 
 /** Returns the next chart minor version: `0.33` for `0.32`. */
 export const getNextMinor = (minor: string): string => `0.${(parseMinorNumber(minor) ?? 0) + 1}`
 
 /** For example, `0.36.4` is a later patch release than the base version `0.36.1`, but `0.37.4` is not. */
-export function isLaterPatch(version: string, baseVersion: string): boolean {
+export function isLaterPatchOfSameMinor(version: string, baseVersion: string): boolean {
   if (parseMinorNumber(version) !== parseMinorNumber(baseVersion)) return false
   return (parsePatchNumber(version) ?? 0) > (parsePatchNumber(baseVersion) ?? 0)
 }

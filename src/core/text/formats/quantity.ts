@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../json.ts'
-import { parseSuccess, parseFailure, type Parsed, parseNatural } from './numbers.ts'
+import { createParseSuccess, createParseFailure, type Parsed, parseNatural } from './numbers.ts'
 
 // Parses Kubernetes resource quantities, such as `5Gi`, and counts that may be percentages.
 
@@ -13,11 +13,14 @@ export function parseIntOrPercent(text: string): Parsed<number | string> {
     const natural = parseNatural(text)
     return natural.ok
       ? natural
-      : parseFailure(t`Enter a whole number such as 2, or a percentage such as 50%.`)
+      : createParseFailure(t`Enter a whole number such as 2, or a percentage such as 50%.`)
   }
   const percentage = parseNatural(text.slice(0, -1))
-  if (!percentage.ok) return parseFailure(t`A percentage is a whole number and a percent sign, such as 50%.`)
-  return percentage.value > 100 ? parseFailure(t`A percentage is at most 100%.`) : parseSuccess(text)
+  if (!percentage.ok)
+    return createParseFailure(t`A percentage is a whole number and a percent sign, such as 50%.`)
+  return percentage.value > 100
+    ? createParseFailure(t`A percentage is at most 100%.`)
+    : createParseSuccess(text)
 }
 
 /** Powers of ten of the suffixes in apimachinery pkg/api/resource; `K` is not one of them. */
@@ -47,20 +50,20 @@ const quantityPattern =
  * Kubernetes reads it as zero.
  */
 export function parseQuantity(text: string, { allowsNegative = false } = {}): Parsed<number> {
-  if (text === '') return parseFailure(t`Enter a quantity, such as 5Gi or 200m.`)
-  if (/^\s|\s$/.test(text)) return parseFailure(t`Remove the spaces around the quantity.`)
+  if (text === '') return createParseFailure(t`Enter a quantity, such as 5Gi or 200m.`)
+  if (/^\s|\s$/.test(text)) return createParseFailure(t`Remove the spaces around the quantity.`)
   const parts = quantityPattern.exec(text)?.groups
   if (!parts)
-    return parseFailure(
+    return createParseFailure(
       t`A quantity is a number with an optional unit and no space, such as 5Gi, 200m or 1.5.`,
     )
   const { sign, digits = '', suffix = '', exponent } = parts
   const magnitude = computeMagnitude(digits, suffix, exponent)
-  if (magnitude === null) return parseFailure(explainUnknownSuffix(suffix + (exponent ?? '')))
-  if (!Number.isFinite(magnitude)) return parseFailure(t`This quantity is too large.`)
+  if (magnitude === null) return createParseFailure(explainUnknownSuffix(suffix + (exponent ?? '')))
+  if (!Number.isFinite(magnitude)) return createParseFailure(t`This quantity is too large.`)
   const isNegative = sign === '-' && magnitude > 0
-  if (isNegative && !allowsNegative) return parseFailure(t`This quantity must not be negative.`)
-  return parseSuccess(isNegative ? -magnitude : magnitude)
+  if (isNegative && !allowsNegative) return createParseFailure(t`This quantity must not be negative.`)
+  return createParseSuccess(isNegative ? -magnitude : magnitude)
 }
 
 /** Returns the value of a quantity without its sign, or null if the suffix is unknown. */

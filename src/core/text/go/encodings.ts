@@ -169,7 +169,7 @@ export const sha256 = (text: string): string => bytesToHex(hash(encodeUtf8(text)
  * The encodings that take most of the time when a chart is rendered. A caller can pass faster ones, if its
  * runtime has them. Both encode a string's UTF-8 bytes.
  */
-export interface FastEncodings {
+export interface ChartRenderEncoders {
   /** Standard base64, with padding. */
   base64(text: string): string
   /** SHA-256 in lowercase hexadecimal. */
@@ -177,7 +177,7 @@ export interface FastEncodings {
 }
 
 /** The default encoders, which run in every JavaScript runtime. */
-export const builtInEncodings: FastEncodings = { base64: encodeBase64, sha256 }
+export const portableRenderEncoders: ChartRenderEncoders = { base64: encodeBase64, sha256 }
 
 /** Standard base64 with padding; line breaks are ignored, spaces are not. */
 export function isBase64(text: string): boolean {

@@ -1,4 +1,4 @@
-import { quoteMeta, Regex } from './regex/regex.ts'
+import { escapeForGoRegex, GoRegex } from './regex/regex.ts'
 
 // Matches file paths against glob patterns, such as those of Helm's `.Files.Glob`. A pattern is translated to
 // a regular expression for our Go engine, so the time is proportional to the length of the path for any
@@ -32,7 +32,7 @@ export function compileGlob(glob: string): (filePath: string) => boolean {
       regexSource += translateElement(match)
     }
   }
-  const regex = new Regex(`^(?:${regexSource})$`)
+  const regex = new GoRegex(`^(?:${regexSource})$`)
   return (filePath) => regex.matches(filePath)
 }
 
@@ -44,5 +44,5 @@ function translateElement(match: RegExpExecArray): string {
   if (element === '?') return '[^/]'
   const { negation, classMembers, escapedCharacter } = match.groups ?? {}
   if (classMembers) return negation ? `[^${classMembers}]` : `[${classMembers}]`
-  return quoteMeta(escapedCharacter ?? element)
+  return escapeForGoRegex(escapedCharacter ?? element)
 }

@@ -44,13 +44,14 @@ export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.t
 export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(allUnicodeBreaksPattern, '\n')
 
 /** The first line with text keeps its indentation. */
-export const trimBlankStart = (text: string): string => text.replace(leadingBlankLinesPattern, '')
+export const trimLeadingBlankLines = (text: string): string => text.replace(leadingBlankLinesPattern, '')
 
 /**
  * Removes spaces, tabs and newlines at the end. `trimEnd` would also remove no-break spaces and byte order
  * marks, which are text in YAML.
  */
-export const trimBlankEnd = (text: string): string => text.replace(trailingWhitespacePattern, '')
+export const trimTrailingAsciiWhitespace = (text: string): string =>
+  text.replace(trailingWhitespacePattern, '')
 
 /**
  * Undoes `replaceUnicodeBreaks` in the parser events, so that each string is read as in Go. An event holds no

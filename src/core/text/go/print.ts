@@ -2,7 +2,7 @@ import { type Json, isObject } from '../json.ts'
 import { decodeUtf8, encodeUtf8 } from './encodings.ts'
 import { foldQuotedLines } from './line-breaks.ts'
 import { fromYaml } from './read-yaml.ts'
-import { resolveScalar } from './resolve-scalar.ts'
+import { resolveScalarLikeGo } from './resolve-scalar.ts'
 import { parseGoInt } from './parse-int.ts'
 import { HelmError } from './helm-error.ts'
 
@@ -78,7 +78,7 @@ export function printAndParseUnquoted(value: Json | undefined): Json {
   const text = toGoStringOrEmpty(value)
   if (text === '') return null
   if (!safeUnquotedPattern.test(text)) return parseAsManifestValue(text)
-  const scalar = resolveScalar(text)
+  const scalar = resolveScalarLikeGo(text)
   if (scalar.type === 'null') return null
   const isBooleanOrNumber = 'value' in scalar
   if (!isBooleanOrNumber) return text

@@ -36,7 +36,7 @@ const zonePart = String.raw`(?<zone>Z|[-+]\d\d:\d\d)`
 const timestampPattern = new RegExp(`^${datePart}(?:(?<separator>[Tt]| +)${timePart}${zonePart}?)?$`)
 
 /** Reads an unquoted scalar like go-yaml v2: YAML 1.1 words, Go integers, decimal floats and dates. */
-export function resolveScalar(source: string): ResolvedScalar {
+export function resolveScalarLikeGo(source: string): ResolvedScalar {
   if (source === '') return nullScalar
   if (!possibleNonTextPattern.test(source)) return textScalar
   const reservedScalar = scalarsByReservedWord.get(source)
@@ -48,7 +48,7 @@ export function resolveScalar(source: string): ResolvedScalar {
 }
 
 /** Checks whether an unquoted scalar is a reserved word: `yes`, `null`, `.inf` and so on. */
-export const isReservedWord = (source: string): boolean => scalarsByReservedWord.has(source)
+export const isReservedYamlWord = (source: string): boolean => scalarsByReservedWord.has(source)
 
 function buildReservedWordTable(): ReadonlyMap<string, ResolvedScalar> {
   const scalarsByWord = new Map<string, ResolvedScalar>([['', nullScalar]])

@@ -63,8 +63,8 @@ function isNumber(text: string | undefined): boolean {
 
 /** A prerelease only matches an alternative that mentions a prerelease. */
 function satisfiesAlternative(version: SemanticVersion, comparisons: readonly Comparison[]): boolean {
-  const allowsPrereleases = comparisons.some(({ target }) => target.pre !== '')
-  if (version.pre !== '' && !allowsPrereleases) return false
+  const allowsPrereleases = comparisons.some(({ target }) => target.prerelease !== '')
+  if (version.prerelease !== '' && !allowsPrereleases) return false
   return comparisons.every((comparison) => satisfiesComparison(version, comparison))
 }
 
@@ -119,7 +119,7 @@ function isInTargetSeries(version: SemanticVersion, { target, precision }: Compa
  */
 function differsFromSeries(version: SemanticVersion, comparison: Comparison): boolean {
   if (!isInTargetSeries(version, comparison)) return true
-  return comparison.precision === 'minor' && version.pre !== comparison.target.pre
+  return comparison.precision === 'minor' && version.prerelease !== comparison.target.prerelease
 }
 
 /** `~1.2.3` ends before 1.3.0, and `~1` before 2.0.0. `~0.0.0` and `x` have no upper limit. */

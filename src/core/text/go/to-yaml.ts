@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject } from '../json.ts'
 import { formatGoFloat, toGoJsonString } from './print.ts'
 import { HelmError } from './helm-error.ts'
 import { compareGoYamlKeys } from './key-order.ts'
-import { isPlainWord, writeScalar } from './write-scalar.ts'
+import { isShortUnquotedWord, writeGoYamlString } from './write-scalar.ts'
 import { encodeUtf8 } from './encodings.ts'
 
 // Ports Helm's template function `toYaml` with identical output, including Go's order of keys and its line
@@ -84,10 +84,14 @@ function writeMap(map: JsonObject, indent: number): string {
 }
 
 function writeEntry(rawKey: string, value: Json, indent: number): string {
-  if (isPlainWord(rawKey)) return writeInlineEntry(rawKey, value, indent)
+  if (isShortUnquotedWord(rawKey)) return writeInlineEntry(rawKey, value, indent)
   const key = passKeyThroughJson(rawKey)
   if (!canBeInlineKey(key)) return writeExplicitEntry(key, value, indent)
-  const keyText = writeScalar(key, { column: indent, indent: indent + indentStep, simpleKey: true })
+  const keyText = writeGoYamlString(key, {
+    startColumn: indent,
+    continuationIndent: indent + indentStep,
+    isSingleLineKey: true,
+  })
   return writeInlineEntry(keyText, value, indent)
 }
 
@@ -117,17 +121,21 @@ function writeInlineEntry(keyText: string, value: Json, indent: number): string 
 function writeExplicitEntry(key: string, value: Json, indent: number): string {
   if (toGoJsonString(key).length > maxJsonKeyLength) throw new HelmError('render', unreadableKeyMessage)
   const childIndent = indent + indentStep
-  const keyText = writeScalar(key, { column: childIndent, indent: childIndent, simpleKey: false })
+  const keyText = writeGoYamlString(key, {
+    startColumn: childIndent,
+    continuationIndent: childIndent,
+    isSingleLineKey: false,
+  })
   const valueText = writeValue(value, childIndent, childIndent)
   return `? ${ensureFinalBreak(keyText)}${' '.repeat(indent)}: ${valueText}`
 }
 
 function writeString(text: string, startColumn: number, continuationIndent: number): string {
-  if (isPlainWord(text)) return `${text}\n`
-  const scalarText = writeScalar(passThroughJson(text), {
-    column: startColumn,
-    indent: continuationIndent,
-    simpleKey: false,
+  if (isShortUnquotedWord(text)) return `${text}\n`
+  const scalarText = writeGoYamlString(passThroughJson(text), {
+    startColumn,
+    continuationIndent,
+    isSingleLineKey: false,
   })
   return ensureFinalBreak(scalarText)
 }

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../json.ts'
 import { buildCapabilitiesObject, buildHelmReleaseObject } from './template/built-in.ts'
 import { defineGoFunction } from './template/function.ts'
-import { TemplateRun, removeNoValueMarkers } from './template/template-set.ts'
+import { TemplateRun, removeMissingValuePlaceholders } from './template/template-set.ts'
 import {
   deepCopyGoValue,
   GoObject,
@@ -42,7 +42,7 @@ const limits = { steps: 1_000_000, outputCharacters: 1024 ** 2, stringCharacters
  */
 export function tpl(text: string, context: TplContext): string {
   // Most strings have no action, and need no interpreter. Helm removes `<no value>` even from those.
-  if (!text.includes('{{')) return removeNoValueMarkers(text)
+  if (!text.includes('{{')) return removeMissingValuePlaceholders(text)
   const values = deepCopyGoValue(context.values) as GoMap
   context.replaceValues?.(values as JsonObject)
   const dot = buildDot(values, context)
@@ -53,7 +53,9 @@ export function tpl(text: string, context: TplContext): string {
     if (output === undefined) throw createUnsupportedError(`include of "${name}"`)
     return output
   }
-  const run = TemplateRun.startWithoutTemplates(new WorkBudget(limits), { named: includeChartTemplate })
+  const run = TemplateRun.startWithoutTemplates(new WorkBudget(limits), {
+    renderUnknownTemplate: includeChartTemplate,
+  })
   return run.renderString(text, dot)
 }
 

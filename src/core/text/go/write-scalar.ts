@@ -1,4 +1,4 @@
-import { isReservedWord, resolveScalar } from './resolve-scalar.ts'
+import { isReservedYamlWord, resolveScalarLikeGo } from './resolve-scalar.ts'
 
 // Writes a string as a YAML scalar exactly as Go's library go-yaml does: with the same style (plain, quoted
 // or block), escapes and line breaks.
@@ -7,11 +7,11 @@ type ScalarStyle = 'plain' | 'singleQuoted' | 'doubleQuoted' | 'literalBlock'
 
 /** The position of a string in the output. */
 interface OutputPosition {
-  readonly column: number
+  readonly startColumn: number
   /** The indentation of the lines after the first. */
-  readonly indent: number
+  readonly continuationIndent: number
   /** Whether the string is the key in `key: value`, and so must not be wrapped or be a block. */
-  readonly simpleKey: boolean
+  readonly isSingleLineKey: boolean
 }
 
 /** A long line is wrapped at the first single space after this column. */
@@ -62,30 +62,31 @@ const escapesByCharacter = new Map([
 ])
 
 /** Writes a string like go-yaml, without a newline after it (except for blocks that end with one). */
-export function writeScalar(text: string, position: OutputPosition): string {
+export function writeGoYamlString(text: string, position: OutputPosition): string {
   const style = chooseStyle(text, position)
-  if (style === 'literalBlock') return writeLiteralBlock(text, position.indent)
+  if (style === 'literalBlock') return writeLiteralBlock(text, position.continuationIndent)
   if (style === 'doubleQuoted') return writeDoubleQuoted(text, position)
   if (style === 'singleQuoted') return writeSingleQuoted(text, position)
-  const staysOnOneLine = position.simpleKey || position.column + text.length <= maxColumn
-  return staysOnOneLine ? text : wrapLines(text, position.column, position)
+  const staysOnOneLine = position.isSingleLineKey || position.startColumn + text.length <= maxColumn
+  return staysOnOneLine ? text : wrapLines(text, position.startColumn, position)
 }
 
 /**
  * Checks quickly whether a string is certainly written as it is. Callers use it to skip `writeGoYamlString`.
  */
-export function isPlainWord(text: string): boolean {
-  return text.length <= maxShortWordLength && wordPattern.test(text) && !isReservedWord(text)
+export function isShortUnquotedWord(text: string): boolean {
+  return text.length <= maxShortWordLength && wordPattern.test(text) && !isReservedYamlWord(text)
 }
 
 /** Double quotes can represent any string, so they are the last resort. */
 function chooseStyle(text: string, position: OutputPosition): ScalarStyle {
   if (hasUnprintableCharacter(text) || spaceBeforeBreakPattern.test(text)) return 'doubleQuoted'
-  if (text.includes('\n')) return position.simpleKey || text.endsWith(' ') ? 'doubleQuoted' : 'literalBlock'
-  const looksLikeOtherType = resolveScalar(text).type !== 'text' || base60NumberPattern.test(text)
+  if (text.includes('\n'))
+    return position.isSingleLineKey || text.endsWith(' ') ? 'doubleQuoted' : 'literalBlock'
+  const looksLikeOtherType = resolveScalarLikeGo(text).type !== 'text' || base60NumberPattern.test(text)
   if (looksLikeOtherType) return 'doubleQuoted'
   if (lineBreakPattern.test(text)) {
-    return position.simpleKey || spaceAfterBreakPattern.test(text) ? 'doubleQuoted' : 'singleQuoted'
+    return position.isSingleLineKey || spaceAfterBreakPattern.test(text) ? 'doubleQuoted' : 'singleQuoted'
   }
   const hasOuterSpace = text.startsWith(' ') || text.endsWith(' ')
   const looksLikeSyntax = syntaxAtStartPattern.test(text) || keyEndOrCommentPattern.test(text)
@@ -117,7 +118,7 @@ function isLineBreak(character: string): boolean {
 
 function writeSingleQuoted(text: string, position: OutputPosition): string {
   const content = text.replaceAll("'", "''")
-  const columnAfterQuote = position.column + 1
+  const columnAfterQuote = position.startColumn + 1
   return `'${wrapLines(content, columnAfterQuote, position)}'`
 }
 
@@ -126,21 +127,21 @@ function writeSingleQuoted(text: string, position: OutputPosition): string {
  * them is indented.
  */
 function wrapLines(content: string, firstColumn: number, position: OutputPosition): string {
-  const indentation = ' '.repeat(position.indent)
+  const indentation = ' '.repeat(position.continuationIndent)
   let output = ''
   let column = firstColumn
   for (let index = 0; index < content.length; index++) {
     const character = content.charAt(index)
-    const shouldWrap = column > maxColumn && !position.simpleKey && isSingleInnerSpace(content, index)
+    const shouldWrap = column > maxColumn && !position.isSingleLineKey && isSingleInnerSpace(content, index)
     if (shouldWrap) {
       output += `\n${indentation}`
-      column = position.indent
+      column = position.continuationIndent
     } else if (isLineBreak(character)) {
       output += character
       column = 0
     } else if (isLineBreak(content.charAt(index - 1))) {
       output += indentation + character
-      column = position.indent + 1
+      column = position.continuationIndent + 1
     } else {
       output += character
       column++
@@ -151,15 +152,15 @@ function wrapLines(content: string, firstColumn: number, position: OutputPositio
 
 function writeDoubleQuoted(text: string, position: OutputPosition): string {
   let output = '"'
-  let column = position.column + output.length
+  let column = position.startColumn + output.length
   let index = 0
   for (const character of text) {
-    const shouldWrap = column > maxColumn && !position.simpleKey && startsInnerSpaces(text, index)
+    const shouldWrap = column > maxColumn && !position.isSingleLineKey && startsInnerSpaces(text, index)
     if (shouldWrap) {
       // A second space would be read as indentation, so a backslash escapes it.
       const escapeOfNextSpace = text.charAt(index + 1) === ' ' ? '\\' : ''
-      output += `\n${' '.repeat(position.indent)}${escapeOfNextSpace}`
-      column = position.indent + escapeOfNextSpace.length
+      output += `\n${' '.repeat(position.continuationIndent)}${escapeOfNextSpace}`
+      column = position.continuationIndent + escapeOfNextSpace.length
     } else {
       const escapedCharacter = escapeIfNeeded(character)
       output += escapedCharacter

@@ -10,7 +10,7 @@ import {
 } from 'js-yaml'
 import { setOwnProperty } from '../json.ts'
 import { decodeBase64 } from './encodings.ts'
-import { type ResolvedScalar, resolveScalar } from './resolve-scalar.ts'
+import { type ResolvedScalar, resolveScalarLikeGo } from './resolve-scalar.ts'
 
 // Defines the js-yaml schema that builds the same values as Helm, which reads YAML with go-yaml v2 and
 // converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a
@@ -126,7 +126,7 @@ function defineStandardScalarTag(tagName: string, scalarType: ResolvedScalar['ty
   return defineScalarTag<unknown>(standardTagPrefix + tagName, {
     implicit: true,
     resolve: (source, isTagExplicit) => {
-      const scalar = resolveScalar(source)
+      const scalar = resolveScalarLikeGo(source)
       const isIntTaggedAsFloat = isTagExplicit && scalarType === 'float' && scalar.type === 'int'
       if (scalar.type !== scalarType && !isIntTaggedAsFloat) return NOT_RESOLVED
       return 'value' in scalar ? scalar.value : null

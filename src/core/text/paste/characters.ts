@@ -102,7 +102,7 @@ function isTerraformOrCommand(line: string, previousLine: string): boolean {
  * Replaces the curly quotes, long dashes and bullets of word processors where YAML needs straight quotes and
  * `-`. Text within strings is kept.
  */
-export function replaceCurlyQuotes(lines: readonly string[]): PasteRepairResult | null {
+export function replaceCurlyQuotesAndDashes(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some((line) => curlyQuoteOrDashPattern.test(line))) return null
   const blockScalarLineIndices = findBlockScalarLines(lines)
   return repairMatchingLines(

@@ -48,7 +48,7 @@ export const normalizeOutputLine = (line: string): string =>
  * Returns the lines of a text without colours, invisible characters, line numbers and code fences. A removed
  * line stays as an empty one, so each line keeps its index.
  */
-export function removePasteMarks(text: string): readonly string[] {
+export function splitLinesWithoutPasteMarks(text: string): readonly string[] {
   let lines: readonly string[] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
   for (const step of repairSteps) {
     const result = step(lines)
@@ -63,7 +63,7 @@ export function removePasteMarks(text: string): readonly string[] {
  * YAML, so commands and indentation are kept.
  */
 export const cleanPastedOutput = (text: string): readonly string[] =>
-  removePasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
+  splitLinesWithoutPasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
 
 function removeOutputLineNumbers(lines: readonly string[]): PasteRepairResult | null {
   return lines.length >= minLinesWithNumbers ? removeLineNumbers(lines, isOutputLine) : null

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { readValues } from '../values/yaml.ts'
 import { type CleanedPaste, cleanPaste } from './clean-paste.ts'
-import { removePasteMarks } from './clean-output.ts'
+import { splitLinesWithoutPasteMarks } from './clean-output.ts'
 
 const tree = await loadKnownSettingsTree()
 const plain = 'telemetry:\n  enabled: false'
@@ -43,10 +43,10 @@ test.each<[string, string, RegExp]>([
   ['no indentation', 'telemetry:\nenabled: false', /indentation/],
   ['a selection that starts late', 'telemetry:\n      enabled: false\n    sync: {}', /indentation/],
 ])('reads text copied with %s', (_, text, message) => {
-  const { text: cleaned, damage, question } = cleanPaste(text, tree)
-  expect(question).toBeNull()
+  const { text: cleaned, repairedDamage, unrepairableDamage } = cleanPaste(text, tree)
+  expect(unrepairableDamage).toBeNull()
   expect(readValues(cleaned)).toMatchObject({ ok: true, values })
-  expect(damage.map((candidate) => candidate.message).join('\n')).toMatch(message)
+  expect(repairedDamage.map((candidate) => candidate.message).join('\n')).toMatch(message)
   expect(cleaned.split('\n')).toHaveLength(text.split('\n').length)
 })
 
@@ -93,15 +93,20 @@ test.each<[string, string, number, RegExp]>([
   ['a program', '// a\nimport * as k8s from "@pulumi/kubernetes";\nnew k8s.X({});', 2, /TypeScript/],
   ['lost structure', 'controlPlane:\nstatefulSet:\nenv:\n- name: a\nimage: b', 1, /Copy it again/],
 ])('asks about %s', (_, text, line, message) => {
-  const { question, text: kept } = cleanPaste(text, tree)
-  expect(question).toMatchObject({ line, message: expect.stringMatching(message) })
+  const { unrepairableDamage, text: kept } = cleanPaste(text, tree)
+  expect(unrepairableDamage).toMatchObject({ line, message: expect.stringMatching(message) })
   expect(kept).toBe(text)
 })
 
 test('leaves text in block scalars and comments alone', () => {
   const text =
     '\ufeff# “quoted”\na:\n  b: |\n    “x”\n    $ cat a\n    <<<<<<< HEAD\n    ```\n    > c\n    – d\nc: it’s “fine” here\n'
-  const unchangedPaste: CleanedPaste = { text, file: text, damage: [], question: null }
+  const unchangedPaste: CleanedPaste = {
+    text,
+    textWithoutRemovedLines: text,
+    repairedDamage: [],
+    unrepairableDamage: null,
+  }
   expect(cleanPaste(text, tree)).toEqual(unchangedPaste)
 })
 
@@ -116,8 +121,8 @@ const recorded = readdirSync(cases).flatMap((file) =>
 
 test('never changes a recorded values file', () => {
   expect(recorded.filter((text) => cleanPaste(text, tree).text !== text)).toEqual([])
-  expect(recorded.filter((text) => cleanPaste(text, tree).question !== null)).toEqual([])
+  expect(recorded.filter((text) => cleanPaste(text, tree).unrepairableDamage !== null)).toEqual([])
 })
 
 test('the hour of a log line is not a line number', () =>
-  expect(removePasteMarks('10:02:41 fatal no snapshot\n\n')[0]).toBe('10:02:41 fatal no snapshot'))
+  expect(splitLinesWithoutPasteMarks('10:02:41 fatal no snapshot\n\n')[0]).toBe('10:02:41 fatal no snapshot'))

@@ -1,7 +1,7 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { inputLimits } from '../values/limits.ts'
 import { extractFileFromDiff } from './diff.ts'
-import { removeInvisibleCharacters, replaceCurlyQuotes, replaceSpecialSpaces } from './characters.ts'
+import { removeInvisibleCharacters, replaceCurlyQuotesAndDashes, replaceSpecialSpaces } from './characters.ts'
 import { removeCodeFence } from './code-block.ts'
 import { findMergeConflict } from './conflict.ts'
 import { removeLineNumbers } from './line-numbers.ts'
@@ -26,7 +26,7 @@ const steps: readonly PasteRepair[] = [
   removePagerLines,
   removeLineNumbers,
   extractFileFromDiff,
-  replaceCurlyQuotes,
+  replaceCurlyQuotesAndDashes,
   detectProgramSource,
 ]
 
@@ -42,13 +42,13 @@ export interface CleanedPaste {
    */
   readonly text: string
   /** The repaired text to save as a file. */
-  readonly file: string
+  readonly textWithoutRemovedLines: string
   /** What was removed, replaced or restored; empty for a clean text. */
-  readonly damage: readonly PasteProblem[]
+  readonly repairedDamage: readonly PasteProblem[]
   /**
    * Damage that only the user can repair, such as a merge conflict. If there is any, the text is unchanged.
    */
-  readonly question: PasteProblem | null
+  readonly unrepairableDamage: PasteProblem | null
 }
 
 /**
@@ -75,14 +75,14 @@ export function cleanPaste(text: string, knownSettings: KnownSettingsTree): Clea
   })
   return {
     text: repairedLines.join(lineBreak),
-    file: remainingLines.join(lineBreak),
-    damage: repairedProblems,
-    question: null,
+    textWithoutRemovedLines: remainingLines.join(lineBreak),
+    repairedDamage: repairedProblems,
+    unrepairableDamage: null,
   }
 }
 
 function keepUnchanged(text: string, problemForUser: PasteProblem | null): CleanedPaste {
-  return { text, file: text, damage: [], question: problemForUser }
+  return { text, textWithoutRemovedLines: text, repairedDamage: [], unrepairableDamage: problemForUser }
 }
 
 type RoundsResult =

@@ -66,7 +66,7 @@ function restoreFirstLineIndent(
 function hasOnlyChartSettings(lines: readonly string[], tree: KnownSettingsTree): boolean {
   const parsed = readValues(lines.join('\n'))
   if (!parsed.ok) return false
-  for (const { node: knownSetting } of walkSettingKeys(parsed.values, tree)) {
+  for (const { knownSetting } of walkSettingKeys(parsed.values, tree)) {
     if (!knownSetting) return false
   }
   return true

@@ -5,7 +5,7 @@
  * The most that a command can change: nothing, the files and settings of the machine on which it runs, or a
  * cluster with its data.
  */
-export type Change = 'nothing' | 'machine' | 'cluster'
+export type CommandChangeScope = 'nothing' | 'machine' | 'cluster'
 
 type VerbsByProgram = Readonly<Record<string, readonly string[]>>
 
@@ -13,7 +13,7 @@ type VerbsByProgram = Readonly<Record<string, readonly string[]>>
 const anyVerb = ''
 
 /** The verbs (subcommands) of each program that change nothing, or only the machine on which they run. */
-const harmlessVerbsByScope: Readonly<Record<Exclude<Change, 'cluster'>, VerbsByProgram>> = {
+const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster'>, VerbsByProgram>> = {
   nothing: {
     kubectl: [
       'api-resources',
@@ -60,7 +60,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<Change, 'cluster'>, VerbsByP
  * Returns the most that a program can change with these arguments. A command that the table does not list may
  * change a cluster.
  */
-export function classifyCallChange(program: string, args: readonly string[]): Change {
+export function classifyChangeScope(program: string, args: readonly string[]): CommandChangeScope {
   if (isListed(harmlessVerbsByScope.nothing, program, args)) return 'nothing'
   if (isListed(harmlessVerbsByScope.machine, program, args)) return 'machine'
   return 'cluster'

@@ -1,4 +1,4 @@
-import { type Change, classifyCallChange, hasVerb } from './changes.ts'
+import { type CommandChangeScope, classifyChangeScope, hasVerb } from './changes.ts'
 
 // Builds the shell commands that we print for the user, with safe quoting. A command also records which
 // programs it calls, which files they use and what they change, so that other code never has to parse its
@@ -11,7 +11,7 @@ export interface ProgramCall {
   readonly args: readonly string[]
   readonly readFiles: readonly string[]
   readonly writtenFiles: readonly string[]
-  readonly changeScope: Change
+  readonly changeScope: CommandChangeScope
   /** The call as it is printed, for an excerpt of a script. */
   readonly text: string
 }
@@ -168,8 +168,8 @@ function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<
   const [innerProgram, ...innerArgs] = listArguments(parts.find(isInnerCommand)?.innerParts ?? [])
   const changeScope =
     innerProgram === undefined
-      ? classifyCallChange(program, args)
-      : classifyCallChange(innerProgram, innerArgs)
+      ? classifyChangeScope(program, args)
+      : classifyChangeScope(innerProgram, innerArgs)
   return {
     program,
     args,

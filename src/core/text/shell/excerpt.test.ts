@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildShellCommand, commandAfterDoubleDash } from './command.ts'
 import { buildLoopOverWords, buildFailFastSubshell, buildExitTrap, wrapRawShellText } from './compose.ts'
-import { listChangingLines } from './excerpt.ts'
+import { listMutatingCommands } from './excerpt.ts'
 
 test('the excerpt has each change in full, wherever it stands, and no check', () => {
   const name = `statefulset/${'a'.repeat(60)}`
@@ -17,7 +17,7 @@ test('the excerpt has each change in full, wherever it stands, and no check', ()
     buildShellCommand('kubectl delete', name, ['--cascade', 'orphan']),
     wrapRawShellText('unknown --tool', { changeScope: 'cluster' }),
   )
-  expect(listChangingLines(script)).toEqual([
+  expect(listMutatingCommands(script)).toEqual([
     'kubectl delete pod/helper',
     'kubectl exec pod/a -- mv data old',
     `kubectl delete ${name} --cascade=orphan`,

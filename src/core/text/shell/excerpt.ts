@@ -10,7 +10,9 @@ const lineContinuationPattern = / \\\n\s*/g
  * Lists the commands that can change a cluster, in the order of the script, each in full on one line. A
  * command that is repeated directly, as in a retry, is listed once.
  */
-export function listChangingLines({ programCalls }: Pick<PrintedCommand, 'programCalls'>): readonly string[] {
+export function listMutatingCommands({
+  programCalls,
+}: Pick<PrintedCommand, 'programCalls'>): readonly string[] {
   const commands = programCalls
     .filter(canChangeCluster)
     .map(({ text }) => text.replaceAll(lineContinuationPattern, ' '))

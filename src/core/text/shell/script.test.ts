@@ -9,9 +9,12 @@ const run = (script: string): string => execFileSync('/bin/sh', { input: script,
 const texts = ['a: 1\n', 'VALUES\nVALUES_\nEOF\n', "a: it's\nb: $HOME `date` \\\n# (\n", 'a: "ä – 日本"\n']
 
 test.each(texts)('a program reads exactly the text: %j', (text) => {
-  const { before, input, after } = buildScriptWithInput({ readingCommand: 'cat', input: text }, 'posix')
+  const { textBeforeInput, input, textAfterInput } = buildScriptWithInput(
+    { readingCommand: 'cat', input: text },
+    'posix',
+  )
   expect(input).toBe(text)
-  expect(run(before + input + after)).toBe(text)
+  expect(run(textBeforeInput + input + textAfterInput)).toBe(text)
 })
 
 test.each([
@@ -28,9 +31,9 @@ test('PowerShell passes a text to a program, as UTF-8 if it must be', () => {
   expect(
     joinScriptParts(buildScriptWithInput({ readingCommand: reader, input: 'a: 1\n' }, 'powershell')),
   ).toBe("@'\na: 1\n'@ | helm install a --values=-")
-  expect(buildScriptWithInput({ readingCommand: reader, input: 'a: ä\n' }, 'powershell').before).toBe(
-    "$OutputEncoding = [Text.UTF8Encoding]::new()\n@'\n",
-  )
+  expect(
+    buildScriptWithInput({ readingCommand: reader, input: 'a: ä\n' }, 'powershell').textBeforeInput,
+  ).toBe("$OutputEncoding = [Text.UTF8Encoding]::new()\n@'\n")
 })
 
 test.each([

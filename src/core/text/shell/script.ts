@@ -11,10 +11,10 @@ export type Shell = 'posix' | 'powershell'
 export interface Script {
   /** Is `posix` for PowerShell users too, if PowerShell cannot run the commands. */
   readonly shell: Shell
-  readonly before: string
+  readonly textBeforeInput: string
   /** Ends with a newline; empty if the commands read nothing. */
   readonly input: string
-  readonly after: string
+  readonly textAfterInput: string
 }
 
 /** Commands in POSIX syntax, of which the first reads `input` from its standard input. */
@@ -46,15 +46,17 @@ const controlCharacterPattern = /(?!\n)\p{Cc}/u
 // oxlint-disable-next-line no-control-regex
 const onlyAsciiPattern = /^[\0-\x7f]*$/
 
-export const joinScriptParts = (script: Script): string => script.before + script.input + script.after
+export const joinScriptParts = (script: Script): string =>
+  script.textBeforeInput + script.input + script.textAfterInput
 
 /**
  * Builds a script without input from POSIX commands. It stays POSIX if PowerShell cannot run the commands.
  */
 export function buildShellScript(commands: string, shell: Shell): Script {
   const powershellCommands = shell === 'powershell' ? convertToPowershell(commands) : null
-  if (powershellCommands === null) return { shell: 'posix', before: commands, input: '', after: '' }
-  return { shell, before: powershellCommands, input: '', after: '' }
+  if (powershellCommands === null)
+    return { shell: 'posix', textBeforeInput: commands, input: '', textAfterInput: '' }
+  return { shell, textBeforeInput: powershellCommands, input: '', textAfterInput: '' }
 }
 
 /**
@@ -71,9 +73,9 @@ function buildHereDocumentScript({ readingCommand, input, laterCommands = '' }: 
   const delimiter = pickDelimiter(input)
   return {
     shell: 'posix',
-    before: `${readingCommand} <<'${delimiter}'\n`,
+    textBeforeInput: `${readingCommand} <<'${delimiter}'\n`,
     input,
-    after: joinNonEmptyLines(delimiter, laterCommands),
+    textAfterInput: joinNonEmptyLines(delimiter, laterCommands),
   }
 }
 
@@ -96,9 +98,9 @@ function buildHereStringScript({
     : '$OutputEncoding = [Text.UTF8Encoding]::new()\n'
   return {
     shell: 'powershell',
-    before: `${encodingStatement}@'\n`,
+    textBeforeInput: `${encodingStatement}@'\n`,
     input,
-    after: joinNonEmptyLines(`'@ | ${convertedReadingCommand}`, convertedLaterCommands),
+    textAfterInput: joinNonEmptyLines(`'@ | ${convertedReadingCommand}`, convertedLaterCommands),
   }
 }
 

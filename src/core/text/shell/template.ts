@@ -87,7 +87,7 @@ function peekLiteral({ text, offset }: Cursor): string {
 }
 
 /** Formats a template for use within a sentence, with its variables in capitals: `NAME-certs`. */
-export function formatProseTemplate(template: TextTemplate): string {
+export function formatTemplateAsProse(template: TextTemplate): string {
   return template.map((piece) => (typeof piece === 'string' ? piece : piece.variable.toUpperCase())).join('')
 }
 
@@ -95,7 +95,7 @@ export function formatProseTemplate(template: TextTemplate): string {
  * Formats a template as shell code that reads its variables: `${name}-certs`. Their values must be plain
  * words, because they are not always quoted. Returns null if the code is not understood.
  */
-export function formatShellTemplate(template: TextTemplate): string | null {
+export function formatTemplateAsShellCode(template: TextTemplate): string | null {
   // This stack has the quotation marks and parentheses that are open, the innermost last.
   const openMarks: string[] = []
   let code = ''

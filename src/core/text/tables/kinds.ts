@@ -67,7 +67,8 @@ export function identifyTableRow(
   statedKind = '',
 ): { readonly kind: string; readonly name: string } {
   const { kindPrefix, name = '' } = nameCellPattern.exec(nameCell)?.groups ?? {}
-  const kind = kindPrefix === undefined ? inferTableKind(columns, statedKind) : toSingularKind(kindPrefix)
+  const kind =
+    kindPrefix === undefined ? inferTableKind(columns, statedKind) : normalizeObjectKind(kindPrefix)
   return { kind, name }
 }
 
@@ -86,7 +87,7 @@ function inferTableKind(tableColumns: readonly string[], statedKind: string): st
  * Returns a kind in the singular, in lower case and without its API group: `pods`, `po` and `Pod` all become
  * `pod`.
  */
-export function toSingularKind(kind: string): string {
+export function normalizeObjectKind(kind: string): string {
   const lowercaseKind = kind.toLowerCase().replace(apiGroupPattern, '')
   const fullName = Object.hasOwn(kindsByShortName, lowercaseKind)
     ? kindsByShortName[lowercaseKind]

@@ -2,15 +2,15 @@
 // changed their spacing.
 
 /** The first line of a table, which has the title of each column. */
-export interface Heading {
+export interface TableHeading {
   readonly line: string
   readonly titles: readonly string[]
   /** Where each title begins in the line. */
-  readonly starts: readonly number[]
+  readonly titleOffsets: readonly number[]
 }
 
 /** What separates the cells of a table. Editors and chats cause the last two forms. */
-export type Layout =
+export type CellSeparation =
   | 'tabs'
   /** Each cell begins below the title of its column. */
   | 'aligned'
@@ -31,29 +31,30 @@ const defaultClassMarkPattern = /\s{1,99}\(default\)/
 const restartTimePattern = / \(\S+ ago\)/g
 
 /** Reads the titles of the columns in the first line of a table. */
-export function readTableHeading(line: string): Heading {
+export function readTableHeading(line: string): TableHeading {
   const matches = [...line.matchAll(titlePattern)]
-  return { line, titles: matches.map(([title]) => title), starts: matches.map(({ index }) => index) }
+  return { line, titles: matches.map(([title]) => title), titleOffsets: matches.map(({ index }) => index) }
 }
 
 /** Finds out what separates the cells of these rows. */
-export function detectTableLayout(rows: readonly string[], heading: Heading): Layout {
+export function detectCellSeparation(rows: readonly string[], heading: TableHeading): CellSeparation {
   if (heading.line.includes('\t')) return 'tabs'
-  if (hasColumnGap(heading.line) && rows.every((row) => isRowAligned(row, heading))) return 'aligned'
+  if (hasMultipleSpacesBetweenWords(heading.line) && rows.every((row) => isRowAligned(row, heading)))
+    return 'aligned'
   // One cell may be missing, because an empty cell disappears in the spaces around it.
   const minCellCount = heading.titles.length - 1
   const splitsAtMultipleSpaces = (row: string): boolean =>
-    hasColumnGap(row) && readTableCells(row, heading, 'gaps').length >= minCellCount
+    hasMultipleSpacesBetweenWords(row) && readTableCells(row, heading, 'gaps').length >= minCellCount
   return rows.some(splitsAtMultipleSpaces) ? 'gaps' : 'words'
 }
 
-export function hasColumnGap(line: string): boolean {
+export function hasMultipleSpacesBetweenWords(line: string): boolean {
   return /\S\s{2,}\S/.test(line)
 }
 
 /** Checks whether no word of a row reaches into the next column. */
-export function isRowAligned(row: string, heading: Heading): boolean {
-  return heading.starts.every((titleOffset, columnIndex) => {
+export function isRowAligned(row: string, heading: TableHeading): boolean {
+  return heading.titleOffsets.every((titleOffset, columnIndex) => {
     const characterBeforeColumn = row[titleOffset - 1] ?? ' '
     return columnIndex === 0 || characterBeforeColumn === ' '
   })
@@ -63,11 +64,15 @@ export function isRowAligned(row: string, heading: Heading): boolean {
  * Returns the cells of a row. With `tabs` and `aligned`, the cells are not trimmed, and empty cells are
  * included.
  */
-export function readTableCells(row: string, heading: Heading, separation: Layout): readonly string[] {
+export function readTableCells(
+  row: string,
+  heading: TableHeading,
+  separation: CellSeparation,
+): readonly string[] {
   if (separation === 'tabs') return row.split('\t')
   if (separation === 'aligned') {
-    return heading.starts.map((titleOffset, columnIndex) =>
-      row.slice(titleOffset, heading.starts[columnIndex + 1]),
+    return heading.titleOffsets.map((titleOffset, columnIndex) =>
+      row.slice(titleOffset, heading.titleOffsets[columnIndex + 1]),
     )
   }
   // `(default)` is attached to the name before it, so that it does not become a cell of its own.

@@ -1,6 +1,6 @@
 import { assert, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { coalesceValues, mergeValuesFiles, minimiseOverrides } from './coalesce.ts'
+import { computeEffectiveValues, mergeValuesInOrder, minimiseOverrides } from './coalesce.ts'
 import { anyTree } from './tree.arbitrary.ts'
 import { diffValues, unsetAtPath } from './tree.ts'
 
@@ -21,12 +21,12 @@ describe('coalesce', () => {
     ['a scalar replaces a map', { a: { b: 1 } }, { a: 'on' }, { a: 'on' }],
     ['a map replaces a scalar', { a: 1 }, { a: { b: null } }, { a: { b: null } }],
   ])('%s', (_, defaults, overrides, effective) => {
-    expect(coalesceValues(defaults, overrides)).toEqual(effective)
+    expect(computeEffectiveValues(defaults, overrides)).toEqual(effective)
   })
 
   it('treats __proto__ as a key', () => {
     const hostile = JSON.parse('{"__proto__": {"polluted": true}, "a": {"__proto__": {"polluted": true}}}')
-    const merged = coalesceValues({ a: { b: 1 } }, hostile)
+    const merged = computeEffectiveValues({ a: { b: 1 } }, hostile)
     expect(Object.keys(merged)).toEqual(['a', '__proto__'])
     expect(Object.getPrototypeOf(merged)).toBe(Object.prototype)
     expect('polluted' in {}).toBe(false)
@@ -36,7 +36,7 @@ describe('coalesce', () => {
     assert(
       property(anyTree, anyTree, (defaults, overrides) => {
         const before = JSON.stringify([defaults, overrides])
-        coalesceValues(defaults, overrides)
+        computeEffectiveValues(defaults, overrides)
         expect(JSON.stringify([defaults, overrides])).toBe(before)
       }),
     )
@@ -45,7 +45,7 @@ describe('coalesce', () => {
   it('merges any number of files without changing them', () => {
     const files = [{ a: { b: { c: 1 } } }, { a: { b: { d: 2 } } }, { a: { b: { c: 3 }, e: null } }, { f: 1 }]
     const before = JSON.stringify(files)
-    expect(mergeValuesFiles(files)).toEqual({ a: { b: { c: 3, d: 2 }, e: null }, f: 1 })
+    expect(mergeValuesInOrder(files)).toEqual({ a: { b: { c: 3, d: 2 }, e: null }, f: 1 })
     expect(JSON.stringify(files)).toBe(before)
   })
 })
@@ -77,8 +77,8 @@ describe('minimise', () => {
   it('preserves the effective values', () => {
     assert(
       property(anyTree, anyTree, (defaults, overrides) => {
-        expect(coalesceValues(defaults, minimiseOverrides(defaults, overrides))).toEqual(
-          coalesceValues(defaults, overrides),
+        expect(computeEffectiveValues(defaults, minimiseOverrides(defaults, overrides))).toEqual(
+          computeEffectiveValues(defaults, overrides),
         )
       }),
       { numRuns: 1000 },
@@ -91,8 +91,8 @@ describe('minimise', () => {
         const least = minimiseOverrides(defaults, overrides)
         expect(minimiseOverrides(defaults, least)).toEqual(least)
         for (const { path } of diffValues({}, least))
-          expect(coalesceValues(defaults, unsetAtPath(least, path))).not.toEqual(
-            coalesceValues(defaults, overrides),
+          expect(computeEffectiveValues(defaults, unsetAtPath(least, path))).not.toEqual(
+            computeEffectiveValues(defaults, overrides),
           )
       }),
       { numRuns: 500 },

@@ -13,7 +13,7 @@ import { isSameJson } from './tree.ts'
  *
  * The inputs are never changed, and the result shares their unchanged parts.
  */
-export function coalesceValues(defaults: JsonObject, overrides: JsonObject): JsonObject {
+export function computeEffectiveValues(defaults: JsonObject, overrides: JsonObject): JsonObject {
   const keys = Object.keys(overrides)
   if (keys.length === 0) return defaults
   const effectiveValues = { ...defaults }
@@ -24,7 +24,7 @@ export function coalesceValues(defaults: JsonObject, overrides: JsonObject): Jso
     if (hasDefault && override === null) {
       delete effectiveValues[key]
     } else if (isObject(defaultValue) && isObject(override)) {
-      setOwnProperty(effectiveValues, key, coalesceValues(defaultValue, override))
+      setOwnProperty(effectiveValues, key, computeEffectiveValues(defaultValue, override))
     } else {
       setOwnProperty(effectiveValues, key, override)
     }
@@ -62,14 +62,14 @@ function findNeededOverride(defaultValue: Json, value: Json): Json | undefined {
  * value wins. A null is kept, because it still has to remove a default.
  */
 export function mergeValues(base: JsonObject, overlay: JsonObject): JsonObject {
-  return mergeValuesFiles([base, overlay])
+  return mergeValuesInOrder([base, overlay])
 }
 
 /**
  * Merges any number of sets of overrides in the same way; later ones win. Each map is copied only once,
  * because a text may have thousands of documents.
  */
-export function mergeValuesFiles(overlays: readonly JsonObject[]): JsonObject {
+export function mergeValuesInOrder(overlays: readonly JsonObject[]): JsonObject {
   const merged: Record<string, Json> = {}
   const ownedMaps = new Set<Json>()
   for (const overlay of overlays) applyOverlay(merged, overlay, ownedMaps)

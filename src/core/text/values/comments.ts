@@ -1,6 +1,6 @@
 import { removeFileHeader } from './file-header.ts'
 import type { Path } from '../json.ts'
-import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
+import { type YamlKeyLocation, walkYamlKeys } from './keys-in.ts'
 import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 
 // Finds the comments of a values file, and the setting that each of them explains.
@@ -60,26 +60,29 @@ export function findSettingComments(text: string, generatedText = ''): readonly 
 /**
  * A comment on lines of its own explains the next key. A comment behind a value explains the key before it.
  */
-function findExplainedKey(block: CommentBlock, keys: readonly WrittenKey[]): WrittenKey | undefined {
-  if (block.isOnOwnLines) return keys.find((key) => key.at > block.end)
-  return keys.findLast((key) => key.at < block.start)
+function findExplainedKey(
+  block: CommentBlock,
+  keys: readonly YamlKeyLocation[],
+): YamlKeyLocation | undefined {
+  if (block.isOnOwnLines) return keys.find((key) => key.offset > block.end)
+  return keys.findLast((key) => key.offset < block.start)
 }
 
 /** Returns the comments of a document, with those on consecutive lines together. */
 function groupComments({ source, comments }: ValuesDocument): readonly CommentBlock[] {
   const blocks: CommentBlock[] = []
-  for (const { start, end, isAlone, lineStart } of comments) {
+  for (const { start, end, isOnOwnLine, lineStart } of comments) {
     const commentText = stripCommentMark(source.slice(start, end))
     const lastBlock = blocks.at(-1)
     const continuesLastBlock =
-      isAlone &&
+      isOnOwnLine &&
       lastBlock?.isOnOwnLines &&
       singleLineBreakPattern.test(source.slice(lastBlock.end, lineStart))
     if (continuesLastBlock) {
       lastBlock.lines.push(commentText)
       lastBlock.end = end
     } else {
-      blocks.push({ start, end, isOnOwnLines: isAlone, lines: [commentText] })
+      blocks.push({ start, end, isOnOwnLines: isOnOwnLine, lines: [commentText] })
     }
   }
   return blocks
@@ -116,17 +119,20 @@ function stripCommentMark(comment: string): string {
  * look each of them up. We cannot tell where a wrapped comment ends, so the ranges overlap: two lines above a
  * key give line 1, lines 1 to 2, and line 2.
  */
-export function pairCommentsWithKeys({ root, comments }: ValuesDocument): readonly CommentCandidate[] {
+export function listCommentCandidatesAboveKeys({
+  root,
+  comments,
+}: ValuesDocument): readonly CommentCandidate[] {
   const candidates: CommentCandidate[] = []
   // Keys and comments are both in the order of the text, so one pass over each is enough.
   const keys = walkYamlKeys(root)
   let nextKey = keys.next().value
   for (const [index, comment] of comments.entries()) {
-    if (!comment.isAlone) continue
-    while (nextKey && nextKey.at < comment.end) nextKey = keys.next().value
+    if (!comment.isOnOwnLine) continue
+    while (nextKey && nextKey.offset < comment.end) nextKey = keys.next().value
     if (!nextKey) break
     for (const { end } of comments.slice(index, index + maxGeneratedCommentLines)) {
-      if (end <= nextKey.at) candidates.push({ comment: { ...comment, end }, path: nextKey.path })
+      if (end <= nextKey.offset) candidates.push({ comment: { ...comment, end }, path: nextKey.path })
     }
   }
   return candidates

@@ -75,9 +75,9 @@ export function applyTextReplacements(
  * kept.
  */
 export function rewriteWholeDocument(document: ValuesDocument, newValues: JsonObject): string {
-  const { bom, source, eol, comments, rest: laterDocuments } = document
+  const { bom, source, eol, comments, textAfterFirstDocument: laterDocuments } = document
   const keptComments = comments
-    .filter(({ isAlone }) => isAlone)
+    .filter(({ isOnOwnLine }) => isOnOwnLine)
     .map(({ lineStart, end }) => source.slice(lineStart, end) + eol)
   const isEmpty = laterDocuments === '' && Object.keys(newValues).length === 0
   const body = isEmpty ? '' : dumpYaml(newValues).replaceAll('\n', eol)
@@ -168,7 +168,7 @@ function alignComments(
   const column = getColumn(source, topChild.start)
   // Comments and children are both in the order of the text, so one pass over each is enough.
   let childIndex = 0
-  for (const { isAlone, lineStart, start } of comments) {
+  for (const { isOnOwnLine, lineStart, start } of comments) {
     let child = children[childIndex]
     while (child && child.value.end <= start) {
       childIndex++
@@ -177,7 +177,7 @@ function alignComments(
     if (!child) return
     const isBetweenChildren = lineStart >= topChild.start && start < child.start
     const isIndentedDeeper = start - lineStart > column
-    if (isAlone && isBetweenChildren && isIndentedDeeper)
+    if (isOnOwnLine && isBetweenChildren && isIndentedDeeper)
       replacements.push({ start: lineStart, end: start, text: ' '.repeat(column) })
   }
 }
@@ -185,7 +185,7 @@ function alignComments(
 /** Returns the lines within a range that have only a comment. */
 function findCommentLines({ document }: PatchState, from: number, to: number): readonly string[] {
   return document.comments
-    .filter(({ isAlone, start }) => isAlone && start >= from && start < to)
+    .filter(({ isOnOwnLine, start }) => isOnOwnLine && start >= from && start < to)
     .map(({ lineStart, end }) => document.source.slice(lineStart, end))
 }
 
@@ -216,7 +216,7 @@ function findLineBelowChild({ document }: PatchState, child: YamlChild, column: 
   const minCommentColumn = Math.max(1, column)
   let offset = findSourceLine(source, child.value.end).nextLineStart
   for (const comment of comments) {
-    if (comment.lineStart < offset || !comment.isAlone) continue
+    if (comment.lineStart < offset || !comment.isOnOwnLine) continue
     const belongsToChild =
       comment.lineStart === offset && comment.start - comment.lineStart >= minCommentColumn
     if (!belongsToChild) break
@@ -251,7 +251,7 @@ function removeLeadingChild(
   const { source, eol, comments } = document
   const newlineWithIndent = eol + ' '.repeat(getColumn(source, nextChild.start))
   const keptComments = comments
-    .filter(({ start, isAlone }) => isAlone && start > child.start && start < nextChild.start)
+    .filter(({ start, isOnOwnLine }) => isOnOwnLine && start > child.start && start < nextChild.start)
     .map(({ start, end }) => source.slice(start, end) + newlineWithIndent)
   replacements.push({ start: child.start, end: nextChild.start, text: keptComments.join('') })
 }
@@ -269,7 +269,7 @@ function removeTrailingChildren(
   let keptComments = ''
   for (const comment of comments) {
     if (comment.start < start || comment.start >= end) continue
-    if (comment.isAlone) keptComments += eol + source.slice(comment.lineStart, comment.end)
+    if (comment.isOnOwnLine) keptComments += eol + source.slice(comment.lineStart, comment.end)
     else if (comment.start < keptLineEnd) keptComments += ` ${source.slice(comment.start, comment.end)}`
   }
   // Without a line break, the closing bracket would become part of the last comment.

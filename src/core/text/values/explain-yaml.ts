@@ -1,12 +1,12 @@
 import type { YAMLException } from 'js-yaml'
 import { t } from '../../../i18n/index.ts'
 import { limitMessages } from './limits.ts'
-import { findYamlMistake, type Mistake } from './mistakes.ts'
+import { findYamlMistake, type YamlMistake } from './mistakes.ts'
 
 // Rewrites the error messages of the YAML parser as sentences that a user can act on.
 
 /** Our `reason` with its `line` and `column`, and optionally an `endColumn` and a `fix`. */
-type YamlExplanation = Omit<Mistake, 'endColumn'> & Partial<Pick<Mistake, 'endColumn'>>
+type YamlExplanation = Omit<YamlMistake, 'endColumn'> & Partial<Pick<YamlMistake, 'endColumn'>>
 
 interface MessageExplanation {
   readonly messagePattern: RegExp

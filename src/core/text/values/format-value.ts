@@ -50,10 +50,10 @@ export function formatBlockValue(
   position: ValuePosition,
   preferredQuote = '',
 ): BlockValueLines {
-  const allowsBlockScalar = position !== 'own-lines' && !style.isQuoted
+  const allowsBlockScalar = position !== 'own-lines' && !style.shouldQuoteMultilineStrings
   const blockScalar = typeof value === 'string' && allowsBlockScalar ? formatBlockScalar(value) : null
   if (blockScalar) {
-    const indent = position === 'after-key' ? style.map : itemIndent
+    const indent = position === 'after-key' ? style.mapIndent : itemIndent
     return { inlineText: blockScalar.inlineText, linesBelow: indentLines(blockScalar.linesBelow, indent) }
   }
   let lines: readonly string[] = []
@@ -64,7 +64,10 @@ export function formatBlockValue(
   if (firstLine === undefined) return { inlineText: formatScalar(value, preferredQuote), linesBelow: [] }
   if (position === 'after-dash')
     return { inlineText: firstLine, linesBelow: indentLines(otherLines, itemIndent) }
-  return { inlineText: '', linesBelow: indentLines(lines, isObject(value) ? style.map : style.list) }
+  return {
+    inlineText: '',
+    linesBelow: indentLines(lines, isObject(value) ? style.mapIndent : style.listIndent),
+  }
 }
 
 function formatMapLines(map: JsonObject, style: YamlStyle): readonly string[] {
@@ -163,7 +166,7 @@ export function detectFlowStyle(document: ValuesDocument, node: YamlNode): FlowS
   return {
     isJson,
     newlineWithIndent: isMultiline ? eol + getLineIndentation(source, node.start) : null,
-    indentStep: existingStep || ' '.repeat(style.map),
+    indentStep: existingStep || ' '.repeat(style.mapIndent),
   }
 }
 

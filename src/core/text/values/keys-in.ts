@@ -2,9 +2,9 @@ import type { Path } from '../json.ts'
 import type { YamlNode } from './nodes.ts'
 
 /** A key or list item in a YAML text. */
-export interface WrittenKey {
+export interface YamlKeyLocation {
   /** Where the key or the item starts in the text. */
-  readonly at: number
+  readonly offset: number
   readonly path: Path
   readonly value: YamlNode
 }
@@ -13,12 +13,12 @@ export interface WrittenKey {
 export function* walkYamlKeys(
   node: YamlNode | null,
   parentPath: Path = [],
-): Generator<WrittenKey, undefined> {
+): Generator<YamlKeyLocation, undefined> {
   const children = node?.children ?? []
   for (const [index, { keyNode, key, start, value }] of children.entries()) {
     // A list item has no key node, so its index goes into the path.
     const path = [...parentPath, keyNode ? key : String(index)]
-    yield { at: start, path, value }
+    yield { offset: start, path, value }
     yield* walkYamlKeys(value, path)
   }
 }

@@ -12,7 +12,7 @@ const contentLinePattern = /^ *[^\s#]/m
  * key, such as one in a multi-line string, belongs to the key above it. Returns null if the text is
  * unreadable.
  */
-export const findLinePaths = memoizeRecent(listPathsUncached, /* cacheSize */ 2)
+export const listPathsByLineIndex = memoizeRecent(listPathsUncached, /* cacheSize */ 2)
 
 function listPathsUncached(text: string): readonly Path[] | null {
   const roots = parseYamlRoots(text)
@@ -24,9 +24,9 @@ function listPathsUncached(text: string): readonly Path[] | null {
   let bracketedValueEnd = 0
   for (const key of keys) {
     // Keys in braces or brackets are skipped: the line `labels: {app: a, team: b}` belongs to `labels`.
-    if (key.at < bracketedValueEnd) continue
+    if (key.offset < bracketedValueEnd) continue
     if (key.value.isFlow) bracketedValueEnd = key.value.end
-    keyPathsByLineIndex.set(findLineIndex(lineStarts, key.at), key.path)
+    keyPathsByLineIndex.set(findLineIndex(lineStarts, key.offset), key.path)
   }
   const paths: Path[] = []
   for (const lineIndex of lineStarts.keys()) {

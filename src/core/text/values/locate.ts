@@ -1,7 +1,7 @@
 import type { Path } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { findChildrenAlongPath, type YamlChild, type YamlNode } from './nodes.ts'
-import { type Extent, indexTextPositions, type TextSpan } from './positions.ts'
+import { type OffsetRange, indexTextPositions, type TextSpan } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'
 
 /** The lines and columns of a path in a text, or of its nearest ancestor. */
@@ -10,7 +10,7 @@ export interface LocatedSpan extends TextSpan {
    * How many keys of the path the text has. It is less than the length of the path if only an ancestor
    * exists.
    */
-  readonly depth: number
+  readonly foundKeyCount: number
 }
 
 /** Finds a path, or its nearest ancestor, in a YAML text. Returns null if not even its first key exists. */
@@ -30,7 +30,7 @@ function createLocatorUncached(text: string): Locator {
     const deepestChild = childrenOnPath.at(-1)
     if (!deepestChild) return null
     const { start, end } = getChildRange(deepestChild)
-    return { ...positions.span(start, end), depth: childrenOnPath.length }
+    return { ...positions.toSpan(start, end), foundKeyCount: childrenOnPath.length }
   }
 }
 
@@ -51,7 +51,7 @@ function findLongestMatch(roots: readonly YamlNode[], path: Path): readonly Yaml
  * Returns the range from the key to the end of the value. A list item has no key, so its range starts at its
  * value. An empty value has the offsets -1, so the range is then empty, and lies at the key or dash.
  */
-function getChildRange(child: YamlChild): Extent {
+function getChildRange(child: YamlChild): OffsetRange {
   const { keyNode, value } = child
   const start = keyNode ? keyNode.startAfterAnchorAndTag : Math.max(child.start, value.unquotedStart)
   return { start, end: Math.max(start, value.unquotedEnd) }

@@ -22,7 +22,7 @@ interface EmbeddedManifest {
    */
   readonly object: JsonObject | null
   /** The paths of keys that appear twice, as in the branches of a condition. */
-  readonly repeated: readonly Path[]
+  readonly repeatedKeyPaths: readonly Path[]
 }
 
 /** Aliases can make a short document expensive, and a text may have thousands of documents. */
@@ -58,14 +58,14 @@ function parseManifest(text: string): EmbeddedManifest {
   const document = parseWithAliasLimit(yaml)
   if (!document?.root) {
     const kind = kindLinePattern.exec(text)?.groups?.['kind'] ?? ''
-    return { kind, name: '', object: null, repeated: [] }
+    return { kind, name: '', object: null, repeatedKeyPaths: [] }
   }
   const object = restoreActionsInValue(document.values, actions.map(normalizeAction)) as JsonObject
   return {
     kind: read.string(object, ['kind']),
     name: read.scalarAsString(object, ['metadata', 'name']),
     object,
-    repeated: findRepeatedKeys(document.root).map(({ path }) => path),
+    repeatedKeyPaths: findRepeatedKeys(document.root).map(({ path }) => path),
   }
 }
 
@@ -91,7 +91,7 @@ function normalizeAction(action: string): string {
 export function isManifestValueComputed(text: string, path: Path): boolean {
   const manifest = readEmbeddedManifest(text)
   if (!manifest.object) return true
-  const overlapsRepeatedKey = manifest.repeated.some((keyPath) => doPathsOverlap(keyPath, path))
+  const overlapsRepeatedKey = manifest.repeatedKeyPaths.some((keyPath) => doPathsOverlap(keyPath, path))
   if (overlapsRepeatedKey) return true
   const value = getAtPath(manifest.object, path)
   // A null may stand for lines of actions below the key.

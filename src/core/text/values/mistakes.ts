@@ -13,7 +13,7 @@ export interface TextFix {
 }
 
 /** A mistake in a YAML text. Its line and columns count from 1. */
-export interface Mistake {
+export interface YamlMistake {
   readonly reason: string
   readonly line: number
   readonly column: number
@@ -21,7 +21,7 @@ export interface Mistake {
   readonly fix?: TextFix
 }
 
-type MistakePosition = Pick<Mistake, 'line' | 'column' | 'endColumn'>
+type MistakePosition = Pick<YamlMistake, 'line' | 'column' | 'endColumn'>
 
 const spacesPerTab = '  '
 /** Matches the indentation of a line with content, if it contains a tab. */
@@ -37,7 +37,7 @@ const singleWordPattern = /^\s*[A-Za-z][\w.-]*$/
  * Returns the mistake that makes a text unreadable, or null if we cannot tell. `errorLineNumber` is where the
  * YAML parser failed, which is often a line or more after the mistake.
  */
-export function findYamlMistake(text: string, errorLineNumber: number): Mistake | null {
+export function findYamlMistake(text: string, errorLineNumber: number): YamlMistake | null {
   const tree = parseTolerantly(text)
   return (
     findTabIndentation(tree, errorLineNumber) ??
@@ -51,7 +51,7 @@ export function findYamlMistake(text: string, errorLineNumber: number): Mistake 
  * Finds the first line that is indented with a tab. The fix replaces the tabs on all lines, because fixing
  * only one would leave the text unreadable.
  */
-function findTabIndentation(tree: TolerantTree, errorLineNumber: number): Mistake | null {
+function findTabIndentation(tree: TolerantTree, errorLineNumber: number): YamlMistake | null {
   const edits: TextFix['edits'][number][] = []
   for (const [lineIndex, line] of tree.lines.entries()) {
     // Tabs are allowed within a multi-line string and before a comment.
@@ -77,7 +77,7 @@ function findTabIndentation(tree: TolerantTree, errorLineNumber: number): Mistak
 function findUnclosedValue(
   { text, lines, unclosedNodes }: TolerantTree,
   errorLineNumber: number,
-): Mistake | null {
+): YamlMistake | null {
   const node = unclosedNodes.find(({ lineIndex }) => lineIndex < errorLineNumber)
   const line = node && lines[node.lineIndex]
   if (!node || !line) return null
@@ -100,11 +100,11 @@ function describeUnclosedValue(openingCharacter: string): string {
  * Finds a line that lacks its colon, or the space after it. It checks the last two lines with content up to
  * the error, the later one first.
  */
-function findMalformedSetting(tree: TolerantTree, errorLineNumber: number): Mistake | null {
+function findMalformedSetting(tree: TolerantTree, errorLineNumber: number): YamlMistake | null {
   const contentLines = tree.lines
     .slice(0, errorLineNumber)
     .filter(({ kind }) => kind !== 'blank' && kind !== 'comment' && kind !== 'marker')
-  const checkContentLine = (index: number): Mistake | null => {
+  const checkContentLine = (index: number): YamlMistake | null => {
     const line = contentLines[index]
     return line ? checkSettingLine(tree, line, contentLines[index - 1]) : null
   }
@@ -116,7 +116,7 @@ function checkSettingLine(
   tree: TolerantTree,
   line: TolerantLine,
   previousLine: TolerantLine | undefined,
-): Mistake | null {
+): YamlMistake | null {
   const content = tree.text.slice(line.start, line.commentStart).trimEnd()
   const indentAndDashes = indentAndDashesPattern.exec(content)?.[0] ?? ''
   const position: MistakePosition = {
@@ -131,7 +131,7 @@ function checkSettingLine(
   return reason === null ? null : { reason, ...position }
 }
 
-function findMissingSpace(content: string, position: MistakePosition): Mistake | null {
+function findMissingSpace(content: string, position: MistakePosition): YamlMistake | null {
   const textThroughColon = keyWithoutSpacePattern.exec(content)?.[0]
   if (textThroughColon === undefined) return null
   const spaceColumn = textThroughColon.length + 1
@@ -170,7 +170,7 @@ function explainLineWithoutColon(
 }
 
 /** Checks whether the indentation of the line with the error contradicts the lines above it. */
-function findMisplacedLine({ lines }: TolerantTree, errorLineNumber: number): Mistake | null {
+function findMisplacedLine({ lines }: TolerantTree, errorLineNumber: number): YamlMistake | null {
   const line = lines[errorLineNumber - 1]
   const hasKeyOrDash = line?.kind === 'entries'
   if (!hasKeyOrDash) return null

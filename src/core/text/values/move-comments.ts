@@ -89,7 +89,7 @@ function findFirstMissingDepth(values: JsonObject, path: Path): number {
 
 /** Indexes the comments that have a line of their own by the offset of the line below them. */
 function indexCommentsByNextLine({ source, comments }: ValuesDocument): ReadonlyMap<number, YamlComment> {
-  const ownLineComments = comments.filter((comment) => comment.isAlone)
+  const ownLineComments = comments.filter((comment) => comment.isOnOwnLine)
   return new Map(
     ownLineComments.map((comment) => [findSourceLine(source, comment.start).nextLineStart, comment]),
   )
@@ -201,7 +201,7 @@ function findTrailingComment({ root, source, comments }: ValuesDocument, path: P
   if (valueNode?.kind !== 'scalar') return null
   const lineEnd = findSourceLine(source, valueNode.end).end
   const trailingComment = comments.find(
-    (comment) => !comment.isAlone && comment.end === lineEnd && comment.start >= valueNode.end,
+    (comment) => !comment.isOnOwnLine && comment.end === lineEnd && comment.start >= valueNode.end,
   )
   return trailingComment ? source.slice(trailingComment.start, trailingComment.end) : null
 }

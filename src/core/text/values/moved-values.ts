@@ -83,7 +83,7 @@ function getParentKey(path: Path): string {
 }
 
 /** Checks whether a section that is added takes over a value of a section that is removed. */
-export function isSuccessorSection(
+export function hasValueMovedBetweenSections(
   removedSection: Json | undefined,
   addedSection: Json | undefined,
 ): boolean {

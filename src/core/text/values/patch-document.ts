@@ -12,7 +12,7 @@ import {
 } from './edit-children.ts'
 import { formatBlockValue, formatFlowValue, detectFlowStyle } from './format-value.ts'
 import { hasBrokenAlias, planMergeKey } from './merge-keys.ts'
-import { isSuccessorSection } from './moved-values.ts'
+import { hasValueMovedBetweenSections } from './moved-values.ts'
 import type { YamlNode, YamlChild } from './nodes.ts'
 import { replaceWholeValue } from './replace-value.ts'
 import { isSameJson } from './tree.ts'
@@ -198,7 +198,7 @@ function renameKeys(
     if (!isWrittenPlainly) continue
     const newKey =
       unusedNewKeys.find((key) => isSameJson(newValue[key], oldValue[oldKey])) ??
-      unusedNewKeys.find((key) => isSuccessorSection(oldValue[oldKey], newValue[key]))
+      unusedNewKeys.find((key) => hasValueMovedBetweenSections(oldValue[oldKey], newValue[key]))
     if (newKey === undefined) continue
     unusedNewKeys = unusedNewKeys.filter((key) => key !== newKey)
     newKeysByOldKey.set(oldKey, newKey)

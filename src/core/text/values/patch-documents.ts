@@ -1,5 +1,5 @@
 import { type JsonObject, isObject, type Path } from '../json.ts'
-import { mergeValuesFiles } from './coalesce.ts'
+import { mergeValuesInOrder } from './coalesce.ts'
 import { findMovedValues } from './moved-values.ts'
 import { diffValues, isSameJson, formatPath, getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 import { type SourceDocument, splitDocuments } from './documents.ts'
@@ -55,7 +55,7 @@ function distributeChanges(
   oldValuesByDocument: readonly JsonObject[],
   newValues: JsonObject,
 ): readonly JsonObject[] {
-  const oldValues = mergeValuesFiles(oldValuesByDocument)
+  const oldValues = mergeValuesInOrder(oldValuesByDocument)
   const documentIndexesByMovedPath = new Map<string, number>()
   for (const { from, to } of findMovedValues(oldValues, newValues)) {
     const documentIndex = oldValuesByDocument.findLastIndex((values) => getAtPath(values, from) !== undefined)

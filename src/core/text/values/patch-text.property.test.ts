@@ -34,7 +34,7 @@ function lasting(text: string, want: JsonObject): readonly string[] {
   const changed = new Set<number>()
   for (const path of leaves(values)) {
     const span = locate(path)
-    if (!span || span.depth < path.length) continue
+    if (!span || span.foundKeyCount < path.length) continue
     // Lists have indices as keys, so their lines differ.
     const isSame =
       path.every((_, depth) => isObject(getAtPath(want, path.slice(0, depth)))) &&

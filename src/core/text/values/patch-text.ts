@@ -34,7 +34,7 @@ const maxChangesToBisect = 100
 export function patchValuesText(text: string, newValues: JsonObject): string {
   const document = parseValuesDocumentCached(text)
   if (!document || isSameJson(document.values, newValues)) return text
-  const hasLaterDocuments = splitDocuments(document.rest).length > 0
+  const hasLaterDocuments = splitDocuments(document.textAfterFirstDocument).length > 0
   if (!hasLaterDocuments) return patchSingleDocument(text, document, newValues)
   return patchDocuments(text, newValues, patchValuesText) ?? collapseIntoFirstDocument(document, newValues)
 }
@@ -43,7 +43,7 @@ export function patchValuesText(text: string, newValues: JsonObject): string {
  * Writes all new values into the first document, and drops the later documents, which would override them.
  */
 function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObject): string {
-  const firstDocument: ValuesDocument = { ...document, rest: '' }
+  const firstDocument: ValuesDocument = { ...document, textAfterFirstDocument: '' }
   return patchSingleDocument(document.bom + document.source, firstDocument, newValues)
 }
 
@@ -76,7 +76,7 @@ function patchStepwise(text: string, newValues: JsonObject): string | null {
 
 /** Tries the plain edit, then one that aligns comments, then one that also quotes multi-line strings. */
 function tryPatchAtOnce(document: ValuesDocument, newValues: JsonObject): string | null {
-  const quotingStyle: YamlStyle = { ...document.style, isQuoted: true }
+  const quotingStyle: YamlStyle = { ...document.style, shouldQuoteMultilineStrings: true }
   return (
     tryPatch(document, newValues) ??
     tryPatch(document, newValues, { shouldAlignComments: true }) ??
@@ -142,7 +142,7 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
   // An empty first document gets `{}`, so that the next document does not become the first. A root in braces
   // is left as `{}` anyway.
   const becomesBlank = Object.keys(newValues).length === 0 && !root?.isFlow
-  if (becomesBlank && document.rest !== '') appendText(`{}${eol}`)
+  if (becomesBlank && document.textAfterFirstDocument !== '') appendText(`{}${eol}`)
 }
 
 /** The root follows no key or dash, so its place begins with the root itself, and lacks no colon. */

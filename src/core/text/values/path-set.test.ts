@@ -9,8 +9,8 @@ test('answers like a comparison with every path', () => {
   fc.assert(
     fc.property(fc.array(path, { maxLength: 4 }), path, (all, asked) => {
       const set = new PathSet(all)
-      expect(set.covers(asked)).toBe(all.some((item) => isPathPrefix(item, asked)))
-      expect(set.overlaps(asked)).toBe(
+      expect(set.hasPathOrAncestor(asked)).toBe(all.some((item) => isPathPrefix(item, asked)))
+      expect(set.hasPathAncestorOrDescendant(asked)).toBe(
         all.some((item) => isPathPrefix(item, asked) || isPathPrefix(asked, item)),
       )
     }),

@@ -30,12 +30,12 @@ export class PathSet {
   }
 
   /** For a set with `a.b`, this is true for `a.b` and `a.b.c`, but not for `a`. */
-  covers(path: Path): boolean {
+  hasPathOrAncestor(path: Path): boolean {
     return this.#findNodeOrAncestor(path)?.isEnd === true
   }
 
   /** For a set with `a.b`, this is true for `a`, `a.b` and `a.b.c`, but not for `a.c`. */
-  overlaps(path: Path): boolean {
+  hasPathAncestorOrDescendant(path: Path): boolean {
     const node = this.#findNodeOrAncestor(path)
     return node !== null && (node.isEnd || node.children.size > 0)
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isPlaceholder, findPlaceholderPaths, removePlaceholders } from './placeholders.ts'
+import { hasExternalPlaceholder, findPlaceholderPaths, removePlaceholders } from './placeholders.ts'
 
 test.each([
   '${KUBE_VERSION}',
@@ -16,11 +16,11 @@ test.each([
   '<path:kv/data/db#password>',
   'ENC[AES256_GCM,data:Zm9v,iv:YQ==,tag:Yg==,type:str]',
   'ref+vault://kv/db#/password',
-])('%s is a placeholder', (text) => expect(isPlaceholder(text)).toBe(true))
+])('%s is a placeholder', (text) => expect(hasExternalPlaceholder(text)).toBe(true))
 
 test.each(['$host', '/$2', 'a$', '5Gi', '{}', '#!/bin/sh\necho ${HOME}\n', '<none>', 3, true, null])(
   '%j is not',
-  (value) => expect(isPlaceholder(value)).toBe(false),
+  (value) => expect(hasExternalPlaceholder(value)).toBe(false),
 )
 
 test('distinguishes values by their path', () => {

@@ -56,7 +56,7 @@ const fieldsExpandedByKubernetes = new Set(['env', 'args', 'extraArgs', 'command
  * Checks whether a value is a string that contains an external placeholder. In a multi-line string, the same
  * syntax belongs to a script.
  */
-export function isPlaceholder(value: Json | undefined, path: Path = []): boolean {
+export function hasExternalPlaceholder(value: Json | undefined, path: Path = []): boolean {
   if (typeof value !== 'string' || value.includes('\n')) return false
   if (externalPlaceholderPattern.test(removeReleaseNameVariable(value, path))) return true
   return substitutionPattern.test(value) && !path.some((key) => fieldsExpandedByKubernetes.has(key))
@@ -67,7 +67,7 @@ export function isPlaceholder(value: Json | undefined, path: Path = []): boolean
  * in values.
  */
 function hasPlaceholderInKey(key: string, mapPath: Path): boolean {
-  return isPlaceholder(removeReleaseNameVariable(key, mapPath))
+  return hasExternalPlaceholder(removeReleaseNameVariable(key, mapPath))
 }
 
 /** vCluster itself replaces `${name}` in the mappings of namespaces, so it is no placeholder there. */
@@ -82,7 +82,7 @@ function removeReleaseNameVariable(text: string, path: Path): string {
  * them cannot be checked.
  */
 export function findPlaceholderPaths(value: Json, path: Path = []): readonly Path[] {
-  if (isPlaceholder(value, path)) return [path]
+  if (hasExternalPlaceholder(value, path)) return [path]
   if (typeof value !== 'object' || value === null) return []
   return Object.entries(value as JsonObject).flatMap(([key, child]) => {
     const childPath = [...path, key]
@@ -112,7 +112,7 @@ function cleanMap(map: JsonObject, path: Path, options: RemovalOptions): JsonObj
 function cleanValue(value: Json, path: Path, options: RemovalOptions): Json | undefined {
   if (isObject(value)) return cleanMap(value, path, options)
   if (Array.isArray(value)) return cleanList(value, path, options)
-  return isPlaceholder(value, path) ? undefined : value
+  return hasExternalPlaceholder(value, path) ? undefined : value
 }
 
 /**

@@ -1,4 +1,4 @@
-import { countLeading } from '../basics.ts'
+import { countLeadingMatches } from '../basics.ts'
 
 /** A range of a text in lines and columns, which count from 1. The end is exclusive. */
 export interface TextSpan {
@@ -9,7 +9,7 @@ export interface TextSpan {
 }
 
 /** A range of a text in offsets. The end is exclusive. */
-export interface Extent {
+export interface OffsetRange {
   readonly start: number
   readonly end: number
 }
@@ -18,7 +18,7 @@ interface Positions {
   /** The offset at which each line starts. */
   readonly lineStarts: readonly number[]
   /** Converts two offsets to lines and columns. */
-  readonly span: (startOffset: number, endOffset: number) => TextSpan
+  readonly toSpan: (startOffset: number, endOffset: number) => TextSpan
 }
 
 /**
@@ -40,11 +40,11 @@ export function indexTextPositions(text: string): Positions {
     const end = toLineAndColumn(endOffset)
     return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column }
   }
-  return { lineStarts, span: convertOffsets }
+  return { lineStarts, toSpan: convertOffsets }
 }
 
 /** Returns the index (from 0) of the line that contains an offset, by binary search. */
 export function findLineIndex(lineStarts: readonly number[], offset: number): number {
-  const startedLineCount = countLeading(lineStarts, (lineStart) => lineStart <= offset)
+  const startedLineCount = countLeadingMatches(lineStarts, (lineStart) => lineStart <= offset)
   return Math.max(0, startedLineCount - 1)
 }

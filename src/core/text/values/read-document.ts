@@ -2,7 +2,7 @@ import type { JsonObject } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { extractFirstDocument } from './documents.ts'
 import { findSourceLine, type YamlNode, type YamlChild } from './nodes.ts'
-import { readYamlNodes, type ScalarRange } from './read-nodes.ts'
+import { parseYamlSyntaxTree, type ScalarRange } from './read-nodes.ts'
 import { readValues } from './yaml.ts'
 
 // Parses a values file for editing: its values, its syntax tree, its comments and its formatting.
@@ -16,8 +16,8 @@ export interface ValuesDocument {
   /** The text of the first document. It ends with a line break unless it is empty. */
   readonly source: string
   /** Whether the original lacks that final line break. */
-  readonly isUnended: boolean
-  readonly rest: string
+  readonly lacksFinalNewline: boolean
+  readonly textAfterFirstDocument: string
   /** The line break that the text uses. */
   readonly eol: string
   /** The syntax tree of the first document; null if it has no content. */
@@ -31,7 +31,7 @@ export interface ValuesDocument {
 export interface YamlComment {
   readonly start: number
   readonly end: number
-  readonly isAlone: boolean
+  readonly isOnOwnLine: boolean
   /** The offset at which its line starts. */
   readonly lineStart: number
 }
@@ -39,16 +39,16 @@ export interface YamlComment {
 /** How new values are formatted in a text. */
 export interface YamlStyle {
   /** The spaces by which a map is indented below its key. */
-  readonly map: number
+  readonly mapIndent: number
   /**
    * The spaces by which the dashes of a list are indented below its key; 0 if they are in the key's column.
    */
-  readonly list: number
+  readonly listIndent: number
   /**
    * Parsing never sets this. An edit sets it as a fallback, because a string written with `|` would swallow a
    * deeply indented comment below it.
    */
-  readonly isQuoted?: boolean
+  readonly shouldQuoteMultilineStrings?: boolean
 }
 
 const byteOrderMark = '\ufeff'
@@ -71,14 +71,14 @@ export function parseValuesDocument(text: string): ValuesDocument | null {
   const eol = lineBreakPattern.exec(firstDocumentText)?.[0] ?? '\n'
   const needsFinalNewline = firstDocumentText !== '' && !finalLineBreakPattern.test(firstDocumentText)
   const source = needsFinalNewline ? firstDocumentText + eol : firstDocumentText
-  const { roots, scalars } = readYamlNodes(source)
+  const { roots, scalars } = parseYamlSyntaxTree(source)
   const root = roots[0] ?? null
   return {
     values: parsed.values,
     bom,
     source,
-    isUnended: needsFinalNewline,
-    rest: text.slice(bom.length + firstDocumentText.length),
+    lacksFinalNewline: needsFinalNewline,
+    textAfterFirstDocument: text.slice(bom.length + firstDocumentText.length),
     eol,
     root,
     comments: findComments(source, scalars),
@@ -120,7 +120,7 @@ function readComment(source: string, hashOffset: number): YamlComment | null {
   if (/\S/.test(source.charAt(hashOffset - 1))) return null
   const line = findSourceLine(source, hashOffset)
   const textBefore = source.slice(line.start, hashOffset)
-  return { start: hashOffset, end: line.end, isAlone: textBefore.trim() === '', lineStart: line.start }
+  return { start: hashOffset, end: line.end, isOnOwnLine: textBefore.trim() === '', lineStart: line.start }
 }
 
 /**
@@ -148,7 +148,7 @@ function detectStyle(source: string, root: YamlNode | null): YamlStyle {
   if (root && !root.isFlow) visit(root)
   const spacesForMaps = Math.max(1, firstIndentsByKind.map ?? defaultIndent)
   const spacesForLists = Math.max(0, firstIndentsByKind.list ?? spacesForMaps)
-  return { map: spacesForMaps, list: spacesForLists }
+  return { mapIndent: spacesForMaps, listIndent: spacesForLists }
 }
 
 function hasAlias(node: YamlNode): boolean {

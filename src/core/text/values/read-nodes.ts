@@ -15,8 +15,8 @@ import {
   type SequenceEvent,
   YAMLException,
 } from 'js-yaml'
-import { trimBlankEnd } from '../go/line-breaks.ts'
-import { resolveScalar } from '../go/resolve-scalar.ts'
+import { trimTrailingAsciiWhitespace } from '../go/line-breaks.ts'
+import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
 import { parseYamlEvents } from './yaml.ts'
@@ -58,7 +58,7 @@ const finalLineBreakPattern = /\r?\n$|\r$/
  * Parses a YAML text into nodes with offsets.
  * @throws YAMLException
  */
-export const readYamlNodes = memoizeRecent(parseSyntaxTreeUncached)
+export const parseYamlSyntaxTree = memoizeRecent(parseSyntaxTreeUncached)
 
 /**
  * Returns the root of each document of a text. For invalid YAML the list is empty; the code that reads its
@@ -66,7 +66,7 @@ export const readYamlNodes = memoizeRecent(parseSyntaxTreeUncached)
  */
 export function parseYamlRoots(text: string): readonly YamlNode[] {
   try {
-    return readYamlNodes(text).roots
+    return parseYamlSyntaxTree(text).roots
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error
     return []
@@ -189,7 +189,9 @@ function createScalarNode(source: string, event: ScalarEvent, minOffset: number)
 function findBlockScalarEnd(source: string, event: ScalarEvent, headerOffset: number): number {
   const content = source.slice(event.valueStart, event.valueEnd)
   const keepsBlankLines = event.chomping === CHOMPING_MODE.KEEP
-  const trimmedContent = keepsBlankLines ? content.replace(finalLineBreakPattern, '') : trimBlankEnd(content)
+  const trimmedContent = keepsBlankLines
+    ? content.replace(finalLineBreakPattern, '')
+    : trimTrailingAsciiWhitespace(content)
   const headerLineEnd = findSourceLine(source, headerOffset).end
   return Math.max(event.valueStart + trimmedContent.length, headerLineEnd)
 }
@@ -272,7 +274,7 @@ function readMapEntry(reader: EventReader, minOffset: number): ChildResult {
 function resolveKey({ style, tagStart }: ScalarEvent, keyAsWritten: string): string {
   const isPlainWithoutTag = style === SCALAR_STYLE.PLAIN && tagStart < 0
   if (!isPlainWithoutTag) return keyAsWritten
-  const scalar = resolveScalar(keyAsWritten)
+  const scalar = resolveScalarLikeGo(keyAsWritten)
   const isNumberOrBoolean = 'value' in scalar
   return isNumberOrBoolean ? String(scalar.value) : keyAsWritten
 }

@@ -126,7 +126,7 @@ function extractTrailingComment(
   const firstLineEnd = findSourceLine(source, place.afterIndicatorOffset).end
   const lastLineEnd = findSourceLine(source, place.node.end).end
   const firstLineComment = oldComments.find(({ start }) => start < firstLineEnd)
-  const lastLineComment = oldComments.find((comment) => comment.end === lastLineEnd && !comment.isAlone)
+  const lastLineComment = oldComments.find((comment) => comment.end === lastLineEnd && !comment.isOnOwnLine)
   // In block style, the comment on the last line is about the last child only.
   const comment = isBlockStyle(place.node) ? firstLineComment : (firstLineComment ?? lastLineComment)
   return comment ? source.slice(findWhiteSpaceStart(source, comment.start), comment.end) : ''
@@ -143,7 +143,7 @@ function formatLaterLines(
   oldComments: readonly YamlComment[],
 ): readonly string[] {
   const valueLines = indentValueLines(place, formatted)
-  const ownLineComments = oldComments.filter((comment) => comment.isAlone)
+  const ownLineComments = oldComments.filter((comment) => comment.isOnOwnLine)
   const startsBelowKey = formatted.inlineText === ''
   if (startsBelowKey || valueLines.length === 0) {
     const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))

@@ -16,9 +16,9 @@ export function spliceDocument(document: ValuesDocument, replacements: readonly 
  */
 export function assembleFileText(document: ValuesDocument, editedSource: string): string {
   const { bom: byteOrderMark, eol } = document
-  const shouldDropFinalNewline = document.isUnended && editedSource.endsWith(eol)
+  const shouldDropFinalNewline = document.lacksFinalNewline && editedSource.endsWith(eol)
   const firstDocumentText = shouldDropFinalNewline ? editedSource.slice(0, -eol.length) : editedSource
-  return byteOrderMark + firstDocumentText + document.rest
+  return byteOrderMark + firstDocumentText + document.textAfterFirstDocument
 }
 
 /** Returns the replacement that deletes the whole lines of a comment, which must have no YAML beside it. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isObject, type Json, type Path } from '../json.ts'
-import { coalesceValues } from './coalesce.ts'
+import { computeEffectiveValues } from './coalesce.ts'
 import { anyTree } from './tree.arbitrary.ts'
 import { getAtPath } from './tree.ts'
 import { splitSecrets } from './split-secrets.ts'
@@ -59,6 +59,6 @@ test('Helm merges both files into the original, and no secret is left in the fir
       const chosen = all.length === 0 ? [] : picks.map((pick) => all[pick % all.length] ?? [])
       const { plain, secret } = splitSecrets(tree, chosen)
       for (const path of chosen) expect(getAtPath(plain, path)).toBeUndefined()
-      expect(withoutEmpty(coalesceValues(plain, secret))).toEqual(withoutEmpty(tree))
+      expect(withoutEmpty(computeEffectiveValues(plain, secret))).toEqual(withoutEmpty(tree))
     }),
   ))

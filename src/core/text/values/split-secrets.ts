@@ -64,7 +64,7 @@ function cutPathAtFirstList(values: JsonObject, path: Path): Path {
  * Returns the settings that the comment in a main file lists as kept in the secrets file, except those that
  * `knownValues` already contain.
  */
-export function readPrivateSettingPaths(mainFileText: string, knownValues: JsonObject): readonly Path[] {
+export function listPathsLeftInSecretsFile(mainFileText: string, knownValues: JsonObject): readonly Path[] {
   const list = secretsCommentPattern.exec(mainFileText)?.groups?.['list'] ?? ''
   const listedPaths = list.split(listItemPrefix).map(parseListedPath)
   return listedPaths.filter((path) => path.length > 0 && getAtPath(knownValues, path) === undefined)
@@ -80,14 +80,14 @@ function parseListedPath(text: string): Path {
  * Appends a comment that lists the settings which `splitSecrets` moved into the secrets file. It replaces an
  * existing comment, and keeps the settings from it that `values` lack.
  */
-export function appendPrivateSettingsComment(
+export function appendSecretsFileComment(
   text: string,
   values: JsonObject,
   secretPaths: readonly Path[],
 ): string {
   if (secretPaths.length === 0) return text
   const movedPaths = secretPaths.map((path) => cutPathAtFirstList(values, path))
-  const listedPaths = [...readPrivateSettingPaths(text, values), ...movedPaths]
+  const listedPaths = [...listPathsLeftInSecretsFile(text, values), ...movedPaths]
   const listLines = new Set(
     listedPaths.map((path) => `${listItemPrefix}${path.map(formatListedKey).join('.')}\n`),
   )
@@ -109,8 +109,8 @@ function formatListedKey(key: string): string {
  * Replaces the comment about the secrets file with a to-do comment for each missing setting. This is for a
  * main file that is opened without its secrets file.
  */
-export function convertPrivateSettingsToTodos(text: string, values: JsonObject): string {
-  const missingPaths = readPrivateSettingPaths(text, values).slice(0, maxTodoComments)
+export function convertSecretsCommentToTodos(text: string, values: JsonObject): string {
+  const missingPaths = listPathsLeftInSecretsFile(text, values).slice(0, maxTodoComments)
   let newText = text.replace(secretsCommentPattern, '')
   for (const path of missingPaths) newText = addTodoComment(newText, path, 'a value from the second file')
   return newText
@@ -126,7 +126,7 @@ export function listUnreadableSettings(
   { notes, values }: ReleaseWithNotes,
   valuesFiles: readonly { readonly text: string }[],
 ): readonly Path[] {
-  const pathsInSecretsFile = valuesFiles.flatMap(({ text }) => readPrivateSettingPaths(text, values))
+  const pathsInSecretsFile = valuesFiles.flatMap(({ text }) => listPathsLeftInSecretsFile(text, values))
   if (pathsInSecretsFile.length > 0) return pathsInSecretsFile
   return notes.some((note) => note.mayHideAnySetting) ? [rootPath] : []
 }

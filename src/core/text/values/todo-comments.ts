@@ -1,7 +1,7 @@
 import type { Path } from '../json.ts'
 import { type YamlChild, findChildrenAlongPath, findSourceLine, type YamlNode } from './nodes.ts'
 import { type ValuesDocument, parseValuesDocumentCached, type YamlComment } from './read-document.ts'
-import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
+import { type YamlKeyLocation, walkYamlKeys } from './keys-in.ts'
 import { createLineRemoval, spliceDocument } from './splice-document.ts'
 import { isSameJson } from './tree.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
@@ -13,7 +13,7 @@ import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
 export interface TodoComment {
   readonly path: Path
   /** What the value is: `the address of the API`. */
-  readonly words: string
+  readonly description: string
   /** The key that can replace the comment on the same line; null if its parent maps are missing, too. */
   readonly key: string | null
   /** The offsets of the comment in the first document. */
@@ -32,7 +32,7 @@ interface ParsedTodo {
 }
 
 interface EnclosingKey {
-  readonly key: WrittenKey
+  readonly key: YamlKeyLocation
   readonly column: number
 }
 
@@ -76,7 +76,7 @@ export function findDocumentTodos(document: ValuesDocument): readonly TodoCommen
     const { relativePath, start, end } = parsedTodo
     const key = relativePath.length === 1 ? (relativePath[0] ?? null) : null
     const path = [...findParentPath(parsedTodo), ...relativePath]
-    todos.push({ words: parsedTodo.description, start, end, key, path })
+    todos.push({ description: parsedTodo.description, start, end, key, path })
   }
   return todos
 }
@@ -85,7 +85,7 @@ export function findDocumentTodos(document: ValuesDocument): readonly TodoCommen
  * Parses a comment with its continuation lines. Returns null if it is no to-do comment on a line of its own.
  */
 function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
-  if (!comment.isAlone) return null
+  if (!comment.isOnOwnLine) return null
   const { start, end, lineStart } = comment
   const { dottedKeys, description = '' } = todoPattern.exec(source.slice(start, end))?.groups ?? {}
   if (dottedKeys === undefined) return null
@@ -110,15 +110,15 @@ function createParentPathFinder({ source, root }: ValuesDocument): (todo: Parsed
   let nextKey = keys.next().value
   // This stack has the last key that was passed, and the keys around it, the outermost first.
   const enclosingKeys: EnclosingKey[] = []
-  const passKey = (key: WrittenKey): void => {
-    const lineStart = source.lastIndexOf('\n', key.at - 1) + 1
-    const column = key.at - lineStart
+  const passKey = (key: YamlKeyLocation): void => {
+    const lineStart = source.lastIndexOf('\n', key.offset - 1) + 1
+    const column = key.offset - lineStart
     const parentIndex = enclosingKeys.findLastIndex((enclosing) => enclosing.column < column)
     enclosingKeys.splice(parentIndex + 1)
     enclosingKeys.push({ key, column })
   }
   return (todo) => {
-    while (nextKey && nextKey.at < todo.start) {
+    while (nextKey && nextKey.offset < todo.start) {
       passKey(nextKey)
       nextKey = keys.next().value
     }
@@ -226,13 +226,13 @@ function formatTodoComment(dottedKeys: string, description: string, column: numb
  * Updates the to-do comments in the user's text when its starting point changes. It removes the comments that
  * only the old starting point has, and adds those that only the new one has.
  */
-export function moveTodoComments(userText: string, oldStartText: string, newStartText: string): string {
+export function updateTodosForNewStart(userText: string, oldStartText: string, newStartText: string): string {
   const oldTodos = findTodoComments(oldStartText)
   const newTodos = findTodoComments(newStartText)
   const obsoleteTodos = oldTodos.filter(({ path }) => !hasTodoForPath(newTodos, path))
   const addedTodos = newTodos.filter(({ path }) => !hasTodoForPath(oldTodos, path))
   let newText = removeTodoComments(userText, obsoleteTodos)
-  for (const todo of addedTodos) newText = addTodoComment(newText, todo.path, todo.words)
+  for (const todo of addedTodos) newText = addTodoComment(newText, todo.path, todo.description)
   return newText
 }
 

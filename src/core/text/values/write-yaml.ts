@@ -7,7 +7,7 @@ import {
 } from 'js-yaml'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
-import { resolveScalar } from '../go/resolve-scalar.ts'
+import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
 import { type Json, isObject, type JsonObject } from '../json.ts'
 
 // Writes values files and manifests as YAML that people can read, and that Helm reads back unchanged.
@@ -20,7 +20,7 @@ function quoteMisreadStrings(layout: ScalarLayout): void {
   const { node, style } = layout
   const isUnquotedString = style === SCALAR_STYLE_PLAIN && node.tag.endsWith(':str')
   if (!isUnquotedString) return
-  const staysStringInHelm = resolveScalar(node.value).type === 'text'
+  const staysStringInHelm = resolveScalarLikeGo(node.value).type === 'text'
   if (!staysStringInHelm) layout.style = SCALAR_STYLE_SINGLE_QUOTED
 }
 

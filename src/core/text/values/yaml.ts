@@ -12,7 +12,7 @@ import { helmYamlOptions, createJsonMapOptions } from '../go/yaml-schema.ts'
 import { readYamlEvents } from '../go/yaml-events.ts'
 import { isObject, type Json, type JsonObject } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
-import { mergeValuesFiles } from './coalesce.ts'
+import { mergeValuesInOrder } from './coalesce.ts'
 import { extractFirstDocument, splitDocuments } from './documents.ts'
 import { explainYamlError } from './explain-yaml.ts'
 import { limitMessages, inputLimits } from './limits.ts'
@@ -21,7 +21,7 @@ import type { TextFix } from './mistakes.ts'
 // Reads the user's YAML as Helm does, within limits, and with error messages that explain the mistake.
 
 /** Why a text is not readable YAML. The line and the column count from 1. */
-export interface Unreadable {
+export interface YamlReadError {
   readonly ok: false
   /** The line and column in words, followed by the reason. */
   readonly message: string
@@ -32,8 +32,8 @@ export interface Unreadable {
   readonly fix?: TextFix
 }
 
-type YamlResult = { readonly ok: true; readonly value: Json } | Unreadable
-type ValuesResult = { readonly ok: true; readonly values: JsonObject } | Unreadable
+type YamlResult = { readonly ok: true; readonly value: Json } | YamlReadError
+type ValuesResult = { readonly ok: true; readonly values: JsonObject } | YamlReadError
 
 /**
  * When js-yaml adds a value to a map or list, our callback returns an error message, or this if the value is
@@ -92,7 +92,7 @@ function readValuesUncached(text: string): ValuesResult {
     }
     valuesByDocument.push(result.values)
   }
-  return { ok: true, values: mergeValuesFiles(valuesByDocument) }
+  return { ok: true, values: mergeValuesInOrder(valuesByDocument) }
 }
 
 /** Reads a single document, which must be a map or empty. */
@@ -119,7 +119,7 @@ export function parseYaml(text: string): YamlResult {
   )
   try {
     const value = constructJson(source)
-    const valueCount = countNodes(value, inputLimits.depth)
+    const valueCount = countValuesWithinLimits(value, inputLimits.depth)
     const isTooDeep = valueCount === Infinity
     if (isTooDeep) return createYamlError(limitMessages.depth())
     if (valueCount > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
@@ -148,12 +148,12 @@ function constructJson(source: string): Json {
  * Counts the maps, lists and scalars in a tree, and stops soon after `inputLimits.expandedValues`. Returns
  * Infinity if the tree has more than `maxDepth` levels, so that it exceeds any limit.
  */
-export function countNodes(value: Json, maxDepth: number): number {
+export function countValuesWithinLimits(value: Json, maxDepth: number): number {
   if (typeof value !== 'object' || value === null) return 1
   if (maxDepth === 0) return Infinity
   let valueCount = 1
   for (const child of Object.values(value)) {
-    valueCount += countNodes(child, maxDepth - 1)
+    valueCount += countValuesWithinLimits(child, maxDepth - 1)
     if (valueCount > inputLimits.expandedValues) break
   }
   return valueCount
@@ -174,7 +174,7 @@ function explainInvalidKey(key: unknown): string {
 }
 
 /** Creates an error whose message begins with its line and column. */
-export function createYamlError(reason: string, line = 1, column = 1): Unreadable {
+export function createYamlError(reason: string, line = 1, column = 1): YamlReadError {
   return { ok: false, message: formatMessagePrefix(line, column) + reason, line, column }
 }
 
@@ -182,7 +182,7 @@ export function createYamlError(reason: string, line = 1, column = 1): Unreadabl
  * Returns the reason that `createYamlError` was given: the message without its line and column, which change
  * if the text is embedded in another file.
  */
-export function getYamlErrorReason({ message, line, column }: Unreadable): string {
+export function getYamlErrorReason({ message, line, column }: YamlReadError): string {
   return message.slice(formatMessagePrefix(line, column).length)
 }
 

@@ -23,9 +23,10 @@ import {
   EvaluatorLimitationError,
   tryEvaluating,
 } from './not-evaluated.ts'
-import { openTemplates, type ParameterTemplates } from './parameter-templates.ts'
+import { createParameterRenderer, type ParameterRenderer } from './parameter-templates.ts'
 
-// Expands an Argo CD ApplicationSet into its Applications. Each generator yields sets of parameters, and each set is filled into the template. Source: argoproj/argo-cd, applicationset/controllers/template.
+// Expands an Argo CD ApplicationSet into its Applications. Each generator yields sets of parameters, and each
+// set is filled into the template. Source: argoproj/argo-cd, applicationset/controllers/template.
 
 interface GeneratedApplications {
   readonly applications: readonly TracedMap[]
@@ -37,7 +38,7 @@ interface GeneratedApplications {
 interface Expansion {
   readonly applicationSet: TracedMap
   readonly repository: Repository
-  readonly renderer: ParameterTemplates
+  readonly renderer: ParameterRenderer
   readonly applicationByName: Map<string, TracedMap>
   readonly reportProblem: (problem: NotEvaluatedError) => void
 }
@@ -45,13 +46,19 @@ interface Expansion {
 /** An ApplicationSet that creates more Applications is not evaluated. */
 const maxApplications = 10_000
 
-/** Returns the Applications that an ApplicationSet creates. A problem with one generator or one Application does not stop the others. */
-export function generateApplications(applicationSet: TracedMap, repository: Repository): GeneratedApplications {
+/**
+ * Returns the Applications that an ApplicationSet creates. A problem with one generator or one Application
+ * does not stop the others.
+ */
+export function generateApplications(
+  applicationSet: TracedMap,
+  repository: Repository,
+): GeneratedApplications {
   const problems: NotEvaluatedError[] = []
   const expansion: Expansion = {
     applicationSet,
     repository,
-    renderer: openTemplates(applicationSet),
+    renderer: createParameterRenderer(applicationSet),
     applicationByName: new Map(),
     reportProblem: (problem) => void problems.push(problem),
   }
@@ -60,8 +67,10 @@ export function generateApplications(applicationSet: TracedMap, repository: Repo
   }
 
   const applications = [...expansion.applicationByName.values()]
-  const needsExternalData = applications.length === 0 && problems.some((problem) => problem instanceof ExternalGeneratorError)
-  // A generator may need data that we do not have, such as the list of host clusters. If the release does not depend on that data, the unfilled template stands for all Applications.
+  const needsExternalData =
+    applications.length === 0 && problems.some((problem) => problem instanceof ExternalGeneratorError)
+  // A generator may need data that we do not have, such as the list of host clusters. If the release does not
+  // depend on that data, the unfilled template stands for all Applications.
   if (needsExternalData && alwaysInstallsSameRelease(applicationSet)) {
     return { applications: [createApplication(getCommonTemplate(applicationSet), applicationSet)], problems }
   }
@@ -77,7 +86,10 @@ function addGeneratorApplications(generator: TracedMap, expansion: Expansion): v
       const application = renderApplication(template, parameters, expansion)
       const name = getStringOrEmpty(application, metadataNamePath)
       if (applicationByName.has(name)) {
-        throw new NotEvaluatedError(t`Several Applications have the name ${name}. Only the first is created.`, generator.location)
+        throw new NotEvaluatedError(
+          t`Several Applications have the name ${name}. Only the first is created.`,
+          generator.location,
+        )
       }
       applicationByName.set(name, application)
     })
@@ -85,24 +97,38 @@ function addGeneratorApplications(generator: TracedMap, expansion: Expansion): v
 }
 
 /** Runs a generator, and throws if it yields nothing or too much. */
-function listParameterSets(generator: TracedMap, { repository, renderer, applicationByName }: Expansion): readonly TracedMap[] {
+function listParameterSets(
+  generator: TracedMap,
+  { repository, renderer, applicationByName }: Expansion,
+): readonly TracedMap[] {
   const parameterSets = generateParameters(generator, { repository, renderer })
-  // A list generator has its items in the file. Any other may be empty because it reads a repository that we do not have.
+  // A list generator has its items in the file. Any other may be empty because it reads a repository that we
+  // do not have.
   const isListGenerator = generator.entries.has('list')
   if (parameterSets.length === 0 && !isListGenerator) {
-    throw new EvaluatorLimitationError(t`A generator finds nothing in this folder. It may read another one.`, generator.location)
+    throw new EvaluatorLimitationError(
+      t`A generator finds nothing in this folder. It may read another one.`,
+      generator.location,
+    )
   }
   if (parameterSets.length + applicationByName.size > maxApplications) {
-    throw new EvaluatorLimitationError(t`It creates more than ${maxApplications} Applications.`, generator.location)
+    throw new EvaluatorLimitationError(
+      t`It creates more than ${maxApplications} Applications.`,
+      generator.location,
+    )
   }
   return parameterSets
 }
 
 /** Fills the parameters into the template and into `templatePatch`, and applies the latter to the former. */
-function renderApplication(template: TracedMap, parameters: TracedMap, { applicationSet, renderer }: Expansion): TracedMap {
-  const filledTemplate = renderer.fill(template, parameters)
+function renderApplication(
+  template: TracedMap,
+  parameters: TracedMap,
+  { applicationSet, renderer }: Expansion,
+): TracedMap {
+  const filledTemplate = renderer.render(template, parameters)
   const patchText = findTemplatePatch(applicationSet)
-  const patch = patchText && parseTemplatePatch(renderer.fill(patchText, parameters))
+  const patch = patchText && parseTemplatePatch(renderer.render(patchText, parameters))
   const patchedTemplate = patch ? mergePatch(filledTemplate, patch) : filledTemplate
   return createApplication(patchedTemplate, applicationSet)
 }
@@ -128,24 +154,31 @@ function findTemplatePatch(applicationSet: TracedMap): TracedValue | undefined {
 function parseTemplatePatch(patchText: TracedValue): TracedMap | null {
   if (patchText.kind !== 'scalar' || String(patchText.value ?? '').trim() === '') return null
   const result = parseEmbeddedValues(patchText)
-  if (!result.ok) throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.location)
+  if (!result.ok)
+    throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.location)
   return result.values
 }
 
-/** Adds the API version and kind to a template. The Application gets the file and line of its ApplicationSet. */
+/**
+ * Adds the API version and kind to a template. The Application gets the file and line of its ApplicationSet.
+ */
 function createApplication(template: TracedMap, { location }: TracedMap): TracedMap {
   const typeFields = traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, location)
   return { ...mergeTraced(typeFields, template), location }
 }
 
-/** Checks whether an ApplicationSet installs the same release whatever its parameters are, such as one on each host cluster. */
+/**
+ * Checks whether an ApplicationSet installs the same release whatever its parameters are, such as one on each
+ * host cluster.
+ */
 function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
   if (findTemplatePatch(applicationSet)) return false
   const template = getCommonTemplate(applicationSet)
   const namespace = getTracedString(template, ['spec', 'destination', 'namespace'])
   if (!isConstant(namespace)) return false
   return listApplicationSources(template).every((source) => {
-    const releaseName = getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
+    const releaseName =
+      getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
     return isConstant(source) && (isReferenceOnlySource(source) || isConstant(releaseName))
   })
 }

@@ -8,7 +8,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportOtherChart } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../other-charts.ts'
 import {
   type EvaluationContext,
   toNormalizedPath,
@@ -27,11 +27,11 @@ import {
   createTracedMap,
   type TracedString,
 } from '../traced.ts'
-import { toObjectFields } from '../traced-fields.ts'
+import { createTracedFieldReader } from '../traced-fields.ts'
 import { findKustomizationFile } from '../kustomize/kustomize.ts'
-import { type ChartSource, mergeHelmValues } from './helm-values.ts'
+import { type ArgoChartSource, mergeArgoHelmValues } from './helm-values.ts'
 import { NotEvaluatedError, EvaluatorLimitationError, tryEvaluating } from './not-evaluated.ts'
-import { installRepositoryChart } from './install-chart.ts'
+import { evaluateRepositoryChart } from './install-chart.ts'
 import { isChartFolder } from './repository-chart.ts'
 import { listSourceOverrideFiles, applySourceOverrides } from './source-overrides.ts'
 import { readArgoDirectorySource } from './directory-source.ts'
@@ -68,7 +68,7 @@ const addedKustomizeFields = ['components', 'namePrefix', 'nameSuffix', 'namespa
  * Returns the virtual clusters and objects that all sources of an Application install. A source that cannot
  * be evaluated goes to `reportProblem`, and does not stop the others.
  */
-export function installApplication(
+export function evaluateApplication(
   application: TracedMap,
   context: EvaluationContext,
   reportProblem: (problem: NotEvaluatedError) => void,
@@ -132,8 +132,8 @@ function evaluateRegistryChart(context: SourceContext, chartName: TracedString):
   }
   // Problems with the values of another chart are of no interest, so they are captured instead of reported.
   const chartSource = toChartSource(context, { folder: null })
-  const [mergedValues] = repository.captureGaps(() => mergeHelmValues(chartSource, repository))
-  reportOtherChart(repository, chartName, mergedValues.values)
+  const [mergedValues] = repository.captureGaps(() => mergeArgoHelmValues(chartSource, repository))
+  reportExternalChartIfRelevant(repository, chartName, mergedValues.values)
   return nothingInstalled
 }
 
@@ -174,7 +174,7 @@ function evaluateFolder(context: SourceContext, folder: string): InstalledConten
       throw new EvaluatorLimitationError(t`A plugin renders its files.`, source.location)
     case 'helm':
       installedPaths.add(folder)
-      return installRepositoryChart(repository, folder, createCluster(context, { folder, version: null }))
+      return evaluateRepositoryChart(repository, folder, createCluster(context, { folder, version: null }))
     case 'kustomize':
       return { clusters: [], objects: buildKustomizeSource(context, folder) }
     case 'directory':
@@ -222,8 +222,8 @@ function buildKustomizeSource(
 function createCluster(context: SourceContext, origin: ChartOrigin): TracedCluster {
   const { application, repository } = context
   const chartSource = toChartSource(context, origin)
-  const mergedValues = mergeHelmValues(chartSource, repository)
-  const { name, namespace } = readArgoReleaseName(chartSource.fields)
+  const mergedValues = mergeArgoHelmValues(chartSource, repository)
+  const { name, namespace } = readArgoReleaseName(chartSource.fieldReaders)
   const destinations = ['server', 'name'].map(
     (key) => getTracedString(application, ['spec', 'destination', key])?.value,
   )
@@ -245,7 +245,10 @@ function createCluster(context: SourceContext, origin: ChartOrigin): TracedClust
 function toChartSource(
   { application, source, sourceByRef }: SourceContext,
   { folder }: Pick<ChartOrigin, 'folder'>,
-): ChartSource {
-  const fields = { application: toObjectFields(application), source: toObjectFields(source) }
-  return { source, folder, references: sourceByRef, fields }
+): ArgoChartSource {
+  const fields = {
+    application: createTracedFieldReader(application),
+    source: createTracedFieldReader(source),
+  }
+  return { source, folder, sourcesByRef: sourceByRef, fieldReaders: fields }
 }

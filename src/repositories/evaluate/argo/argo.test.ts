@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findRepositoryClusters } from '../find-clusters.ts'
 import { application, repositoryOf, clusterSummary } from './repository.fixture.ts'
-import { findWrapperCharts } from './wrapper-charts.ts'
+import { findClustersOfAllWrapperCharts } from './wrapper-charts.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 
 const clustersIn = (text: string) => findRepositoryClusters(repositoryOf(text)).clusters.map(clusterSummary)
@@ -241,7 +241,7 @@ cluster: { a: 0, b: 2 }
 
 test('finds the vCluster chart in other charts', () => {
   const repository = repositoryOf(wrapper)
-  expect(findWrapperCharts(repository).map(clusterSummary)).toEqual([
+  expect(findClustersOfAllWrapperCharts(repository).map(clusterSummary)).toEqual([
     {
       title: '-/team 0.34.2',
       values: { a: 1, b: 2 },
@@ -253,7 +253,7 @@ test('finds the vCluster chart in other charts', () => {
       },
     },
   ])
-  expect(findWrapperCharts(repository, new Set(['charts/team']))).toEqual([])
+  expect(findClustersOfAllWrapperCharts(repository, new Set(['charts/team']))).toEqual([])
 })
 
 const installedWith = (parameter: string): readonly string[] =>
@@ -276,9 +276,9 @@ ${application('one')}
 === apps/below/two.yaml
 ${application('two')}
 `)
-  const { clusters, spare } = findRepositoryClusters(repository)
+  const { clusters, unreferencedClusters } = findRepositoryClusters(repository)
   expect(clusters.map(({ name }) => name.value)).toEqual(['beside', 'one'])
-  expect(spare.map(({ name }) => name.value)).toEqual(['two'])
+  expect(unreferencedClusters.map(({ name }) => name.value)).toEqual(['two'])
 })
 
 test.each([
@@ -370,7 +370,7 @@ test('reports an override file that Argo CD rejects', () => {
 
 test('reports a lock file that the chart does not allow, and takes the version of the chart', () => {
   const repository = repositoryOf(wrapper.replace('~0.34.0', '0.35.1'))
-  expect(findWrapperCharts(repository).map(({ version }) => version?.value)).toEqual(['0.35.1'])
+  expect(findClustersOfAllWrapperCharts(repository).map(({ version }) => version?.value)).toEqual(['0.35.1'])
   expect(repository.gaps).toMatchObject([
     { file: 'charts/base/Chart.yaml', line: 4, reason: expect.stringContaining('Chart.lock has 0.34.2') },
   ])

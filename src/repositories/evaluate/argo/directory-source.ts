@@ -1,7 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import { type EvaluationContext, listFilesRecursively, readFileObjects, type Repository } from '../repository.ts'
+import {
+  type EvaluationContext,
+  listFilesRecursively,
+  readFileObjects,
+  type Repository,
+} from '../repository.ts'
 import { getTracedMap, getTracedString, isTracedTrue, type TracedMap } from '../traced.ts'
-import { compilePathPattern, type PatternStyle } from './path-pattern.ts'
+import { compileGlobPattern, type GlobStyle } from './path-pattern.ts'
 
 // Reads a source of an Argo CD Application that is a plain directory of manifests.
 
@@ -16,10 +21,13 @@ const manifestExtensionPattern = /\.(?:ya?ml|json)$/
 const skipFileMarker = '+argocd:skip-file-rendering'
 
 /** In the patterns of `include` and `exclude`, a `*` also matches slashes. */
-const includePatternStyle: PatternStyle = 'manifests'
+const includePatternStyle: GlobStyle = 'manifests'
 
 /** Returns the objects in the manifests of a folder, and records these files as installed. */
-export function readArgoDirectorySource(context: DirectorySourceContext, folder: string): readonly TracedMap[] {
+export function readArgoDirectorySource(
+  context: DirectorySourceContext,
+  folder: string,
+): readonly TracedMap[] {
   const { source, repository, installedPaths } = context
   const files = listSelectedFiles(source, folder, repository)
   reportJsonnetGaps(context, files)
@@ -49,16 +57,23 @@ function listSelectedFiles(source: TracedMap, folder: string, repository: Reposi
 }
 
 /** Returns null if the source does not have the field. */
-function compileFileFilter(source: TracedMap, field: 'include' | 'exclude'): ((relativePath: string) => boolean) | null {
+function compileFileFilter(
+  source: TracedMap,
+  field: 'include' | 'exclude',
+): ((relativePath: string) => boolean) | null {
   const pattern = getTracedString(source, ['directory', field])
-  return pattern && compilePathPattern(pattern.value, includePatternStyle)
+  return pattern && compileGlobPattern(pattern.value, includePatternStyle)
 }
 
 /** Reports the first Jsonnet file, and the Application that uses Jsonnet, so that both files have a gap. */
-function reportJsonnetGaps({ application, source, repository }: DirectorySourceContext, files: readonly string[]): void {
+function reportJsonnetGaps(
+  { application, source, repository }: DirectorySourceContext,
+  files: readonly string[],
+): void {
   const reason = t`Jsonnet is not evaluated.`
   const jsonnetFile = files.find((file) => file.endsWith('.jsonnet'))
   if (jsonnetFile) repository.reportGap({ file: jsonnetFile, reason, isOurLimitation: true })
   const hasJsonnetSettings = Boolean(getTracedMap(source, ['directory', 'jsonnet'])?.entries.size)
-  if (jsonnetFile || hasJsonnetSettings) repository.reportGap({ ...application.location, reason, isOurLimitation: true })
+  if (jsonnetFile || hasJsonnetSettings)
+    repository.reportGap({ ...application.location, reason, isOurLimitation: true })
 }

@@ -1,12 +1,23 @@
 import { t } from '../../../i18n/index.ts'
 import { parseTracedYaml } from '../read-traced.ts'
-import { type FileLine, getTracedValue, getTracedMap, getTracedMaps, mergeTraced, toPlainJson, setInTracedMap, getStringList, type TracedMap } from '../traced.ts'
+import {
+  type FileLine,
+  getTracedValue,
+  getTracedMap,
+  getTracedMaps,
+  mergeTraced,
+  toPlainJson,
+  setInTracedMap,
+  getStringList,
+  type TracedMap,
+} from '../traced.ts'
 import { runArgoGitGenerator } from './git-generator.ts'
 import { ExternalGeneratorError, NotEvaluatedError } from './not-evaluated.ts'
 import { type ArgoGeneratorContext, flattenParameterSet } from './parameter-sets.ts'
 import { compileLabelSelector } from './selector.ts'
 
-// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one set of parameters for each Application. Each parameter knows the file and line that it comes from.
+// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one set
+// of parameters for each Application. Each parameter knows the file and line that it comes from.
 
 /** These count towards the limit on the work for a repository, in which one object counts as 1. */
 const workPerGenerator = 1
@@ -25,7 +36,10 @@ const externalGeneratorReasons: Readonly<Record<string, () => string>> = {
  * Runs a generator, and applies its selector. Without Go templates, each result is a flat map of strings.
  * @throws NotEvaluatedError
  */
-export function generateParameters(generator: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
+export function generateParameters(
+  generator: TracedMap,
+  context: ArgoGeneratorContext,
+): readonly TracedMap[] {
   const parameterSets = runGenerator(generator, context)
   context.repository.chargeWorkBudget(workPerGenerator + workPerParameterSet * parameterSets.length)
   const selector = getTracedMap(generator, ['selector'])
@@ -36,7 +50,9 @@ export function generateParameters(generator: TracedMap, context: ArgoGeneratorC
 
 function runGenerator(generator: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   for (const [kind, settings] of generator.entries) {
-    const describeReason = Object.hasOwn(externalGeneratorReasons, kind) ? externalGeneratorReasons[kind] : undefined
+    const describeReason = Object.hasOwn(externalGeneratorReasons, kind)
+      ? externalGeneratorReasons[kind]
+      : undefined
     if (describeReason) throw new ExternalGeneratorError(describeReason(), settings.location)
     if (settings.kind !== 'map') continue
     if (kind === 'list') return runListGenerator(settings, context)
@@ -51,7 +67,7 @@ function runListGenerator(settings: TracedMap, { renderer }: ArgoGeneratorContex
   const elements = getTracedMaps(settings, ['elements'])
   const elementsFromYaml = parseElementsYaml(settings)
   const allElements = [...elements, ...elementsFromYaml]
-  const usesGoTemplates = renderer.isGo
+  const usesGoTemplates = renderer.usesGoTemplates
   if (usesGoTemplates) return allElements
   for (const element of elements) {
     requireStringParameters(element)
@@ -66,7 +82,8 @@ function parseElementsYaml(settings: TracedMap): readonly TracedMap[] {
   // If the lines of the text are not lines of a file, everything in it gets the location of the field.
   const locateLine = field.locateLine ?? (() => field.location)
   const result = parseTracedYaml(String(field.value), locateLine)
-  if (!result.ok) throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${result.message}`, result.location)
+  if (!result.ok)
+    throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${result.message}`, result.location)
   return getTracedMaps(result.documents[0], [])
 }
 
@@ -75,22 +92,31 @@ function requireStringParameters(element: TracedMap): void {
   for (const [key, value] of element.entries) {
     const isValuesMap = key === 'values' && value.kind === 'map'
     const parameters = isValuesMap ? [...value.entries.values()] : [value]
-    const nonString = parameters.find((parameter) => parameter.kind !== 'scalar' || typeof parameter.value !== 'string')
-    if (nonString) throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.location)
+    const nonString = parameters.find(
+      (parameter) => parameter.kind !== 'scalar' || typeof parameter.value !== 'string',
+    )
+    if (nonString)
+      throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.location)
   }
 }
 
-/** Combines every result of the first generator with every result of the second. If both set a parameter, the first wins. */
+/**
+ * Combines every result of the first generator with every result of the second. If both set a parameter, the
+ * first wins.
+ */
 function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   const [firstGenerator, secondGenerator, ...extraGenerators] = getTracedMaps(settings, ['generators'])
   if (!firstGenerator || !secondGenerator || extraGenerators.length > 0) {
     throw new NotEvaluatedError(t`A matrix must have 2 generators.`, settings.location)
   }
-  const usesGoTemplates = context.renderer.isGo
+  const usesGoTemplates = context.renderer.usesGoTemplates
   const combinations: TracedMap[] = []
   for (const firstParameters of generateParameters(firstGenerator, context)) {
     const filledGenerator = fillSecondGenerator(secondGenerator, firstParameters, context)
-    const secondResults = generateParameters(filledGenerator, { ...context, matrixParameters: firstParameters })
+    const secondResults = generateParameters(filledGenerator, {
+      ...context,
+      matrixParameters: firstParameters,
+    })
     for (const secondParameters of secondResults) {
       if (!usesGoTemplates) requireNoConflict(firstParameters, secondParameters, settings.location)
       combinations.push(mergeTraced(secondParameters, firstParameters))
@@ -99,30 +125,47 @@ function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext):
   return combinations
 }
 
-/** Fills the parameters of a matrix's first generator into the second. The `values` of a git generator are left out, because it fills them itself. */
-function fillSecondGenerator(generator: TracedMap, firstParameters: TracedMap, { renderer }: ArgoGeneratorContext): TracedMap {
+/**
+ * Fills the parameters of a matrix's first generator into the second. The `values` of a git generator are
+ * left out, because it fills them itself.
+ */
+function fillSecondGenerator(
+  generator: TracedMap,
+  firstParameters: TracedMap,
+  { renderer }: ArgoGeneratorContext,
+): TracedMap {
   const gitValuesPath = ['git', 'values']
   const values = getTracedMap(generator, gitValuesPath)
-  if (!values) return renderer.fill(generator, firstParameters)
+  if (!values) return renderer.render(generator, firstParameters)
   const generatorWithoutValues = setInTracedMap(generator, gitValuesPath, undefined)
-  const filledGenerator = renderer.fill(generatorWithoutValues, firstParameters)
+  const filledGenerator = renderer.render(generatorWithoutValues, firstParameters)
   return setInTracedMap(filledGenerator, gitValuesPath, values)
 }
 
 /** Without Go templates, both generators of a matrix may only repeat a parameter with the same value. */
-function requireNoConflict(firstParameters: TracedMap, secondParameters: TracedMap, location: FileLine): void {
+function requireNoConflict(
+  firstParameters: TracedMap,
+  secondParameters: TracedMap,
+  location: FileLine,
+): void {
   for (const [key, firstValue] of firstParameters.entries) {
     const secondValue = secondParameters.entries.get(key)
-    const isConflict = firstValue.kind === 'scalar' && secondValue?.kind === 'scalar' && secondValue.value !== firstValue.value
+    const isConflict =
+      firstValue.kind === 'scalar' && secondValue?.kind === 'scalar' && secondValue.value !== firstValue.value
     if (isConflict) throw new NotEvaluatedError(t`Both generators of the matrix set ${key}.`, location)
   }
 }
 
-/** Returns the results of the first generator, each merged with the results of the others that have the same `mergeKeys`. Later generators win. */
+/**
+ * Returns the results of the first generator, each merged with the results of the others that have the same
+ * `mergeKeys`. Later generators win.
+ */
 function runMergeGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   const mergeKeys = getStringList(settings, ['mergeKeys'])
   const generators = getTracedMaps(settings, ['generators'])
-  const [baseResults, ...laterResults] = generators.map((generator) => runAndIndexGenerator(generator, mergeKeys, context))
+  const [baseResults, ...laterResults] = generators.map((generator) =>
+    runAndIndexGenerator(generator, mergeKeys, context),
+  )
   if (!baseResults || laterResults.length === 0 || mergeKeys.length === 0) {
     throw new NotEvaluatedError(t`A merge must have mergeKeys and several generators.`, settings.location)
   }
@@ -137,16 +180,25 @@ function runMergeGenerator(settings: TracedMap, context: ArgoGeneratorContext): 
 }
 
 /** Returns the results of a generator by their merge ID, which must be unique. */
-function runAndIndexGenerator(generator: TracedMap, mergeKeys: readonly string[], context: ArgoGeneratorContext): ReadonlyMap<string, TracedMap> {
+function runAndIndexGenerator(
+  generator: TracedMap,
+  mergeKeys: readonly string[],
+  context: ArgoGeneratorContext,
+): ReadonlyMap<string, TracedMap> {
   const parameterSets = generateParameters(generator, context)
-  const parametersByMergeId = new Map(parameterSets.map((parameters) => [formatMergeId(parameters, mergeKeys), parameters]))
+  const parametersByMergeId = new Map(
+    parameterSets.map((parameters) => [formatMergeId(parameters, mergeKeys), parameters]),
+  )
   if (parametersByMergeId.size < parameterSets.length) {
     throw new NotEvaluatedError(t`Several results have the same ${mergeKeys.join(', ')}.`, generator.location)
   }
   return parametersByMergeId
 }
 
-/** Returns a text that is equal for sets with the same values for all `mergeKeys`. A missing parameter counts as an empty map. */
+/**
+ * Returns a text that is equal for sets with the same values for all `mergeKeys`. A missing parameter counts
+ * as an empty map.
+ */
 function formatMergeId(parameters: TracedMap, mergeKeys: readonly string[]): string {
   const values = mergeKeys.map((key) => {
     const value = parameters.entries.get(key)

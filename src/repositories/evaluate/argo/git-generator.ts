@@ -1,14 +1,27 @@
 import { t } from '../../../i18n/index.ts'
 import { getBaseName, getFolderPath } from '../../../core/text/basics.ts'
 import type { Repository } from '../repository.ts'
-import { createTracedMap, getStringOrEmpty, getTracedItems, getTracedMap, isTracedMap, isTracedTrue, mergeTraced, type TracedMap, type TracedScalar, type TracedValue } from '../traced.ts'
+import {
+  createTracedMap,
+  getStringOrEmpty,
+  getTracedItems,
+  getTracedMap,
+  isTracedMap,
+  isTracedTrue,
+  mergeTraced,
+  type TracedMap,
+  type TracedScalar,
+  type TracedValue,
+} from '../traced.ts'
 import { normalizeArgoName } from './go-parameters.ts'
 import { noFileLine } from './markers.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { type ArgoGeneratorContext, flattenUnlessGoTemplate } from './parameter-sets.ts'
-import { listMatchingPaths } from './path-pattern.ts'
+import { listPathsMatchingGlob } from './path-pattern.ts'
 
-// Runs the git generator of an Argo CD ApplicationSet. It yields parameters for each folder that matches its `directories`, or for each file that matches its `files`. Parameters that no file contains have the location `noFileLine`.
+// Runs the git generator of an Argo CD ApplicationSet. It yields parameters for each folder that matches its
+// `directories`, or for each file that matches its `files`. Parameters that no file contains have the
+// location `noFileLine`.
 
 /** A folder or file that the generator has found. */
 interface MatchedPath {
@@ -24,7 +37,10 @@ const leadingSlashPattern = /^\.?\//
  * Returns one set of parameters for each Application.
  * @param settings the map below the key `git`
  */
-export function runArgoGitGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
+export function runArgoGitGenerator(
+  settings: TracedMap,
+  context: ArgoGeneratorContext,
+): readonly TracedMap[] {
   const parameterSets = listParametersOfMatches(settings, context)
   const values = getTracedMap(settings, ['values'])
   if (!values) return parameterSets
@@ -45,15 +61,21 @@ function listParametersOfMatches(settings: TracedMap, context: ArgoGeneratorCont
   return selectPaths(context.repository, filePatterns, 'files').flatMap((file) => {
     const match = { folder: getFolderPath(file) || '.', fileName: getBaseName(file) }
     const parameterSets = readParameterFile(file, context)
-    return parameterSets.map((parameters) => mergeTraced(parameters, createPathParameters(match, settings, context)))
+    return parameterSets.map((parameters) =>
+      mergeTraced(parameters, createPathParameters(match, settings, context)),
+    )
   })
 }
 
 /** Lists the paths that match the patterns, sorted. An exclusion always wins, wherever it is in the list. */
-function selectPaths(repository: Repository, patterns: readonly TracedValue[], kind: 'folders' | 'files'): readonly string[] {
+function selectPaths(
+  repository: Repository,
+  patterns: readonly TracedValue[],
+  kind: 'folders' | 'files',
+): readonly string[] {
   const listMatches = (pattern: TracedValue): readonly string[] => {
     const relativePattern = getStringOrEmpty(pattern, ['path']).replace(leadingSlashPattern, '')
-    return listMatchingPaths(repository, relativePattern, kind)
+    return listPathsMatchingGlob(repository, relativePattern, kind)
   }
   const excludedPaths = new Set(patterns.filter(isExclusion).flatMap(listMatches))
   const includedPaths = new Set(patterns.filter((pattern) => !isExclusion(pattern)).flatMap(listMatches))
@@ -78,9 +100,15 @@ function readParameterFile(file: string, context: ArgoGeneratorContext): readonl
 }
 
 /** Creates the parameters that describe a matched path, such as `path.basename`. */
-function createPathParameters(match: MatchedPath, settings: TracedMap, { renderer }: ArgoGeneratorContext): TracedMap {
+function createPathParameters(
+  match: MatchedPath,
+  settings: TracedMap,
+  { renderer }: ArgoGeneratorContext,
+): TracedMap {
   const prefix = getStringOrEmpty(settings, ['pathParamPrefix'])
-  return renderer.isGo ? createNestedPathParameters(match, prefix) : createFlatPathParameters(match, prefix)
+  return renderer.usesGoTemplates
+    ? createNestedPathParameters(match, prefix)
+    : createFlatPathParameters(match, prefix)
 }
 
 /** Creates `{ path: { path, basename, …, segments } }`, below the key `prefix` if there is one. */
@@ -95,7 +123,9 @@ function createNestedPathParameters(match: MatchedPath, prefix: string): TracedM
   return prefix ? createTracedMap(noFileLine, [[prefix, parameters]]) : parameters
 }
 
-/** Creates the keys `path`, `path.basename`, …, `path[0]`, `path[1]`, after `PREFIX.` if there is a prefix. */
+/**
+ * Creates the keys `path`, `path.basename`, …, `path[0]`, `path[1]`, after `PREFIX.` if there is a prefix.
+ */
 function createFlatPathParameters(match: MatchedPath, prefix: string): TracedMap {
   const pathKey = prefix ? `${prefix}.path` : 'path'
   const entries = new Map([[pathKey, createScalar(match.folder)]])
@@ -108,7 +138,10 @@ function createFlatPathParameters(match: MatchedPath, prefix: string): TracedMap
   return createTracedMap(noFileLine, entries)
 }
 
-/** Creates `basename` and, for a file, `filename`. Each also has a form such as `basenameNormalized`, which is valid as a name in Kubernetes. */
+/**
+ * Creates `basename` and, for a file, `filename`. Each also has a form such as `basenameNormalized`, which is
+ * valid as a name in Kubernetes.
+ */
 function createNameParameters({ folder, fileName }: MatchedPath): ReadonlyMap<string, TracedScalar> {
   const parameters = new Map<string, TracedScalar>()
   const addName = (key: string, name: string): void => {
@@ -124,11 +157,18 @@ function createScalar(value: string): TracedScalar {
   return { kind: 'scalar', value, location: noFileLine }
 }
 
-/** Adds the generator's own `values`, which can use the other parameters. In a matrix, those of the first generator win. */
-function addGeneratorValues(parameters: TracedMap, values: TracedMap, context: ArgoGeneratorContext): TracedMap {
+/**
+ * Adds the generator's own `values`, which can use the other parameters. In a matrix, those of the first
+ * generator win.
+ */
+function addGeneratorValues(
+  parameters: TracedMap,
+  values: TracedMap,
+  context: ArgoGeneratorContext,
+): TracedMap {
   const { renderer, matrixParameters } = context
   const availableParameters = matrixParameters ? mergeTraced(parameters, matrixParameters) : parameters
-  const filledValues = renderer.fill(values, availableParameters)
+  const filledValues = renderer.render(values, availableParameters)
   const addedParameters = createTracedMap(values.location, [['values', filledValues]])
   return mergeTraced(parameters, flattenUnlessGoTemplate(addedParameters, context))
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
+import type { MissingKeyMode } from '../../../core/text/go/template/evaluate.ts'
 import {
   defineGoFunction,
   type GoFunctionTable,
@@ -21,7 +21,7 @@ import { WorkBudget } from '../../../core/text/go/template/work-budget.ts'
 // that Argo CD adds to Go's.
 
 /** Renders one string of an ApplicationSet with the parameters from a generator. */
-export type FillText = (template: TracedScalar, parameters: TracedMap) => TracedScalar
+export type TemplateStringRenderer = (template: TracedScalar, parameters: TracedMap) => TracedScalar
 
 const maxNameLength = 253
 const maxSlugInputLength = 1000
@@ -44,7 +44,7 @@ const applicationSetFunctions: GoFunctionTable = {
  * Returns a function that renders a string as a Go template. If the output may be YAML with several values,
  * it also gets a `locateLine` that finds the origin of each.
  */
-export function createGoTemplateFiller(missingKey: MissingKey): FillText {
+export function createGoTemplateRenderer(missingKey: MissingKeyMode): TemplateStringRenderer {
   const context = { functions: applicationSetFunctions, missingKey }
   const sharedRun = startTemplateRun(context)
   const toTemplateData = memoizePerObject((parameters: TracedMap) => deepCopyGoValue(toPlainJson(parameters)))
@@ -63,7 +63,7 @@ function startTemplateRun(context: RunContext): TemplateRun {
 
 function renderOrThrow(run: TemplateRun, template: TracedScalar, data: GoValue): string {
   try {
-    return run.renderPlain(String(template.value), data)
+    return run.renderKeepingPlaceholders(String(template.value), data)
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
     throw new NotEvaluatedError(t`The template fails: ${error.message}`, template.location)
@@ -90,11 +90,14 @@ function createOutputLocator(
   const getMarkerAtOffset = createTemplateMarkerLookup(template, markerRegistry)
   const markedRun = startTemplateRun({
     ...context,
-    evaluator: (environment, data) =>
+    createEvaluator: (environment, data) =>
       new TracingEvaluator(environment, data, valueFactory, getMarkerAtOffset),
   })
   try {
-    const markedOutput = markedRun.renderPlain(String(template.value), valueFactory.toMarkedData(parameters))
+    const markedOutput = markedRun.renderKeepingPlaceholders(
+      String(template.value),
+      valueFactory.toMarkedData(parameters),
+    )
     if (stripMarkers(markedOutput) !== expectedOutput) return undefined
     return markerRegistry.createLocator(markedOutput, template.location)
   } catch (error) {

@@ -26,14 +26,14 @@ import { type ArgoValuesFile, listArgoValuesFiles } from './values-files.ts'
 // line that set it.
 
 /** A source of an Application that installs a chart. */
-export interface ChartSource {
+export interface ArgoChartSource {
   readonly source: TracedMap
   /** The folder of the chart; null if it is in a registry. */
   readonly folder: string | null
   /** The other sources of the Application, by their `ref`. */
-  readonly references: ReadonlyMap<string, TracedMap>
+  readonly sourcesByRef: ReadonlyMap<string, TracedMap>
   /** The fields of the Application and of this source, in the form that `argo-rules.ts` reads. */
-  readonly fields: ArgoSource<TracedString>
+  readonly fieldReaders: ArgoSource<TracedString>
 }
 
 type MergedValues = Pick<TracedCluster, 'values' | 'unreadableValues' | 'gitOpsValuesFiles'>
@@ -43,7 +43,7 @@ type MergedValues = Pick<TracedCluster, 'values' | 'unreadableValues' | 'gitOpsV
  * read. Source: argoproj/argo-cd, reposerver/repository.
  * @throws NotEvaluatedError if Argo CD rejects the values
  */
-export function mergeHelmValues(chart: ChartSource, repository: Repository): MergedValues {
+export function mergeArgoHelmValues(chart: ArgoChartSource, repository: Repository): MergedValues {
   const helmSection = getTracedMap(chart.source, ['helm']) ?? createTracedMap(chart.source.location)
   const mergedFiles = mergeValuesFiles(helmSection, chart, repository)
   let values = mergeTraced(mergedFiles.values, readInlineValues(helmSection))
@@ -52,7 +52,11 @@ export function mergeHelmValues(chart: ChartSource, repository: Repository): Mer
   return { ...mergedFiles, values }
 }
 
-function mergeValuesFiles(helmSection: TracedMap, chart: ChartSource, repository: Repository): MergedValues {
+function mergeValuesFiles(
+  helmSection: TracedMap,
+  chart: ArgoChartSource,
+  repository: Repository,
+): MergedValues {
   const unreadableValues: UnreadableValuesSource[] = []
   const mergedFilePaths: string[] = []
   let values = createTracedMap(helmSection.location)
@@ -100,15 +104,15 @@ function readInlineValues(helmSection: TracedMap): TracedMap {
 }
 
 /** Applies `helm.parameters`, which Argo CD passes to Helm as options such as `--set name=value`. */
-function applyParameters(baseValues: TracedMap, helmSection: TracedMap, chart: ChartSource): TracedMap {
+function applyParameters(baseValues: TracedMap, helmSection: TracedMap, chart: ArgoChartSource): TracedMap {
   let values = baseValues
-  for (const parameter of readArgoParameters(chart.fields)) {
-    const valueLocation = parameter.written?.location
-    const location = valueLocation ?? parameter.name?.location ?? helmSection.location
+  for (const parameter of readArgoParameters(chart.fieldReaders)) {
+    const valueLocation = parameter.valueField?.location
+    const location = valueLocation ?? parameter.nameField?.location ?? helmSection.location
     const { assignments, syntaxError } = parseSetOption(parameter.text, parameter.kind)
     if (syntaxError) {
       throw new NotEvaluatedError(
-        t`Helm rejects the parameter ${parameter.name?.value ?? ''}: ${syntaxError}.`,
+        t`Helm rejects the parameter ${parameter.nameField?.value ?? ''}: ${syntaxError}.`,
         location,
       )
     }
@@ -123,7 +127,7 @@ function applyParameters(baseValues: TracedMap, helmSection: TracedMap, chart: C
 function applyFileParameters(
   baseValues: TracedMap,
   helmSection: TracedMap,
-  chart: ChartSource,
+  chart: ArgoChartSource,
   repository: Repository,
 ): TracedMap {
   let values = baseValues

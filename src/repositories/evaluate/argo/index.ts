@@ -8,7 +8,7 @@ import {
   type TracedMap,
   type TracedString,
 } from '../traced.ts'
-import { installApplication } from './application.ts'
+import { evaluateApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
 import { type NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import { guessApplicationFiles, guessInstalledPaths } from './possible-files.ts'
@@ -17,10 +17,10 @@ import { memoizePerObject } from '../../../core/text/once-for.ts'
 // The entry point for evaluating Argo CD's Applications and ApplicationSets.
 
 /** The content that one Application installs, and its destination. */
-export interface SyncedApplication extends InstalledContent {
+export interface EvaluatedApplication extends InstalledContent {
   readonly application: TracedMap
   /** The address or name of the host cluster, or null for the one in which Argo CD runs. */
-  readonly server: string | null
+  readonly hostCluster: string | null
   readonly namespace: TracedString | null
 }
 
@@ -38,11 +38,11 @@ export const isArgoObject = (object: TracedValue): boolean =>
  * charts involved to `installedPaths`. A part that cannot be evaluated is reported to the repository as a
  * gap.
  */
-export function syncApplications(
+export function evaluateArgoObject(
   argoObject: TracedMap,
   repository: Repository,
   installedPaths: Set<string>,
-): readonly SyncedApplication[] {
+): readonly EvaluatedApplication[] {
   const reportError = createErrorReporter(argoObject, repository)
   const { applications, problems: generatorErrors } = isApplicationSet(argoObject)
     ? generateApplications(argoObject, repository)
@@ -54,9 +54,9 @@ export function syncApplications(
     for (const filePath of guessInstalledPaths(argoObject, repository)) installedPaths.add(filePath)
   }
   return applications.map((application) => ({
-    ...installApplication(application, { repository, installedPaths }, reportError),
+    ...evaluateApplication(application, { repository, installedPaths }, reportError),
     application,
-    server: readHostCluster(application),
+    hostCluster: readHostCluster(application),
     namespace: getTracedString(application, ['spec', 'destination', 'namespace']),
   }))
 }

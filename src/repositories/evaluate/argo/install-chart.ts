@@ -2,7 +2,7 @@ import { type TracedCluster, type InstalledContent, toVersionOrRangeFields } fro
 import type { Repository } from '../repository.ts'
 import { isTracedMap } from '../traced.ts'
 import { renderRepositoryChart } from './render-chart.ts'
-import { findChartCopyVersion, openRepositoryChart, type RepositoryChart } from './repository-chart.ts'
+import { findVclusterCopyVersion, openRepositoryChart, type RepositoryChart } from './repository-chart.ts'
 import { findVclusterDependencies } from './vcluster-dependencies.ts'
 
 // Works out what Helm installs for a chart that is stored in the repository. That chart may be a copy of
@@ -16,13 +16,13 @@ import { findVclusterDependencies } from './vcluster-dependencies.ts'
  *   `values.yaml` with the values of `baseCluster` on top.
  * @throws NotEvaluatedError if Helm rejects the chart
  */
-export function installRepositoryChart(
+export function evaluateRepositoryChart(
   repository: Repository,
   folder: string,
   baseCluster: TracedCluster,
   chartWithCustomValues?: RepositoryChart,
 ): InstalledContent {
-  const vclusterCopyVersion = findChartCopyVersion(repository, folder)
+  const vclusterCopyVersion = findVclusterCopyVersion(repository, folder)
   if (vclusterCopyVersion) {
     const cluster = { ...baseCluster, ...toVersionOrRangeFields(vclusterCopyVersion) }
     return { clusters: [cluster], objects: [] }

@@ -1,14 +1,15 @@
 import { formatGoValue } from '../../../core/text/go/template/value.ts'
 import type { Repository } from '../repository.ts'
 import { listTracedChildren, type TracedMap, type TracedValue } from '../traced.ts'
-import type { ParameterTemplates } from './parameter-templates.ts'
+import type { ParameterRenderer } from './parameter-templates.ts'
 
-// Has what all generators of an Argo CD ApplicationSet need. With `goTemplate: true`, a set of parameters is a tree. Without it, a set is a flat map of strings.
+// Has what all generators of an Argo CD ApplicationSet need. With `goTemplate: true`, a set of parameters is
+// a tree. Without it, a set is a flat map of strings.
 
 export interface ArgoGeneratorContext {
   readonly repository: Repository
   /** Fills parameters into templates, and knows whether the ApplicationSet has `goTemplate: true`. */
-  readonly renderer: ParameterTemplates
+  readonly renderer: ParameterRenderer
   /** For the second generator of a matrix, the current parameters of the first. */
   readonly matrixParameters?: TracedMap
 }
@@ -27,6 +28,9 @@ export function flattenParameterSet(parameters: TracedMap): TracedMap {
 }
 
 /** Flattens a set of parameters, unless the ApplicationSet uses Go templates. */
-export function flattenUnlessGoTemplate(parameters: TracedMap, { renderer }: ArgoGeneratorContext): TracedMap {
-  return renderer.isGo ? parameters : flattenParameterSet(parameters)
+export function flattenUnlessGoTemplate(
+  parameters: TracedMap,
+  { renderer }: ArgoGeneratorContext,
+): TracedMap {
+  return renderer.usesGoTemplates ? parameters : flattenParameterSet(parameters)
 }

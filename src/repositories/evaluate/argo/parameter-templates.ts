@@ -1,4 +1,4 @@
-import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
+import type { MissingKeyMode } from '../../../core/text/go/template/evaluate.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import {
   isTracedTrue,
@@ -12,20 +12,20 @@ import {
   type TracedMap,
   type TracedScalar,
 } from '../traced.ts'
-import { createGoTemplateFiller, type FillText } from './go-parameters.ts'
+import { createGoTemplateRenderer, type TemplateStringRenderer } from './go-parameters.ts'
 import { noFileLine } from './markers.ts'
 
 // Renders the `{{…}}` templates in an Argo CD ApplicationSet with the parameters from one of its generators.
 // The `location` of each rendered value is the file and line that the user must edit to change it.
 
-export interface ParameterTemplates {
+export interface ParameterRenderer {
   /** If this is false, the ApplicationSet uses plain `{{name}}` replacements. */
-  readonly isGo: boolean
+  readonly usesGoTemplates: boolean
   /**
    * Renders each string and each key in a tree.
    * @throws NotEvaluatedError if a template fails
    */
-  fill<T extends TracedValue>(node: T, parameters: TracedMap): T
+  render<T extends TracedValue>(node: T, parameters: TracedMap): T
 }
 
 const openingBraces = '{{'
@@ -37,10 +37,10 @@ const singleParameterPattern = /^\{\{-?\s*\.?(?<name>[^\s{}|()"]+)\s*-?\}\}$/
 const parameterNamePattern = /\.?(?<name>[A-Za-z_][\w.[\]-]*)/g
 
 /** Creates the renderer for the template syntax and options that an ApplicationSet has chosen. */
-export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
+export function createParameterRenderer(applicationSet: TracedMap): ParameterRenderer {
   const hasGoSyntax = isTracedTrue(applicationSet, ['spec', 'goTemplate'])
-  const renderString: FillText = hasGoSyntax
-    ? createGoTemplateFiller(readMissingKeyOption(applicationSet))
+  const renderString: TemplateStringRenderer = hasGoSyntax
+    ? createGoTemplateRenderer(readMissingKeyOption(applicationSet))
     : replacePlainParameters
   const findParameter = hasGoSyntax ? findNestedParameter : findFlatParameter
   const useCountsByName = countParameterUses(applicationSet)
@@ -62,7 +62,10 @@ export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
     const renderKey = (key: TracedScalar) => String(renderScalar(key, parameters).value)
     return mapScalarsAndKeys(node, renderValue, renderKey)
   }
-  return { isGo: hasGoSyntax, fill: (node, parameters) => renderTree(node, parameters) as typeof node }
+  return {
+    usesGoTemplates: hasGoSyntax,
+    render: (node, parameters) => renderTree(node, parameters) as typeof node,
+  }
 }
 
 /** In a Go template, `cluster.name` is a path into nested maps. */
@@ -80,7 +83,7 @@ function getEditableLocation(parameter: TracedValue | undefined): FileLine | und
 }
 
 /** Reads how a Go template treats a missing key. The last option wins. */
-function readMissingKeyOption(applicationSet: TracedMap): MissingKey {
+function readMissingKeyOption(applicationSet: TracedMap): MissingKeyMode {
   const option = getStringList(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
   if (option === 'missingkey=error') return 'error'
   if (option === 'missingkey=zero') return 'zero'

@@ -1,4 +1,4 @@
-import { quoteMeta, Regex } from '../../../core/text/go/regex/regex.ts'
+import { escapeForGoRegex, GoRegex } from '../../../core/text/go/regex/regex.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
@@ -45,7 +45,7 @@ const syntaxByStyle = {
   shell: wildcardsAcrossSlashes,
 }
 
-export type PatternStyle = keyof typeof syntaxByStyle
+export type GlobStyle = keyof typeof syntaxByStyle
 
 /** One element of a glob, with the regular expression for it. */
 interface GlobToken {
@@ -63,14 +63,14 @@ const hiddenFolderPattern = /(?:^|\/)\.[^/]*\/$/
 
 const getMatchCache = memoizePerObject(() => new Map<string, readonly string[]>())
 
-export const isPattern = (filePath: string): boolean => wildcardPattern.test(filePath)
+export const isGlobPattern = (filePath: string): boolean => wildcardPattern.test(filePath)
 
 /**
  * Returns a function that tests a path against a glob. Its time is proportional to the length of the path,
  * for any glob.
  */
-export function compilePathPattern(glob: string, style: PatternStyle): (filePath: string) => boolean {
-  const regex = new Regex(convertGlobToRegex(glob, syntaxByStyle[style]))
+export function compileGlobPattern(glob: string, style: GlobStyle): (filePath: string) => boolean {
+  const regex = new GoRegex(convertGlobToRegex(glob, syntaxByStyle[style]))
   return (filePath) => regex.matches(filePath)
 }
 
@@ -123,19 +123,20 @@ function readWildcard(glob: string, syntax: GlobSyntax): GlobToken | null {
 /** Reads one ordinary character, or a backslash and the character that it escapes. */
 function readLiteral(glob: string): GlobToken {
   const firstCharacter = glob.charAt(0)
-  if (firstCharacter !== '\\') return { globText: firstCharacter, regexSource: quoteMeta(firstCharacter) }
+  if (firstCharacter !== '\\')
+    return { globText: firstCharacter, regexSource: escapeForGoRegex(firstCharacter) }
   const escapedCharacter = glob.charAt(1)
-  return { globText: firstCharacter + escapedCharacter, regexSource: quoteMeta(escapedCharacter) }
+  return { globText: firstCharacter + escapedCharacter, regexSource: escapeForGoRegex(escapedCharacter) }
 }
 
 /**
  * Lists the files that match a glob or, in the style `folders`, the folders that match it and are not hidden.
  * Results are cached, because many Applications use the same globs.
  */
-export function listMatchingPaths(
+export function listPathsMatchingGlob(
   repository: Repository,
   glob: string,
-  style: PatternStyle,
+  style: GlobStyle,
 ): readonly string[] {
   const cache = getMatchCache(repository)
   const cacheKey = `${style} ${glob}`
@@ -144,9 +145,9 @@ export function listMatchingPaths(
   return matchingPaths
 }
 
-function searchRepository(repository: Repository, glob: string, style: PatternStyle): readonly string[] {
+function searchRepository(repository: Repository, glob: string, style: GlobStyle): readonly string[] {
   const isFolderSearch = style === 'folders'
-  if (!isPattern(glob)) {
+  if (!isGlobPattern(glob)) {
     const literalPath = toNormalizedPath(glob)
     const isPresent = isFolderSearch
       ? repository.listFolder(literalPath).length > 0
@@ -159,7 +160,7 @@ function searchRepository(repository: Repository, glob: string, style: PatternSt
   const candidates = isFolderSearch
     ? listVisibleFolders(repository, baseFolder)
     : listFilesRecursively(repository, baseFolder)
-  return candidates.filter(compilePathPattern(glob, style))
+  return candidates.filter(compileGlobPattern(glob, style))
 }
 
 /** Lists the folders below a folder, at any depth, without a slash at the end. */

@@ -1,4 +1,4 @@
-import { tryMatchPaths } from '../named-paths.ts'
+import { listMatchingFilesOrFolders } from '../named-paths.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
   getTracedItems,
@@ -10,7 +10,7 @@ import {
   type TracedMap,
 } from '../traced.ts'
 import { listApplicationSources } from './application.ts'
-import { listLocalSubcharts } from './repository-chart.ts'
+import { listLocalSubchartFolders } from './repository-chart.ts'
 
 // Guesses which files an Argo CD Application or ApplicationSet uses when we cannot evaluate it. Each template
 // parameter in its paths is treated as a wildcard.
@@ -51,12 +51,14 @@ export function guessApplicationFiles(argoObject: TracedMap, repository: Reposit
   const sources = listSources(argoObject)
   const sourceFolders = sources.flatMap((source) => guessSourceFolders(source, repository))
   const generatorFolders = listGitGeneratorGlobs(argoObject, 'directories').flatMap((glob) =>
-    tryMatchPaths(repository, glob, 'folders'),
+    listMatchingFilesOrFolders(repository, glob, 'folders'),
   )
   const folders = addSubchartFolders([...sourceFolders, ...generatorFolders], repository)
   const filePaths = [
     argoObject.location.file,
-    ...listGitGeneratorGlobs(argoObject, 'files').flatMap((glob) => tryMatchPaths(repository, glob, 'files')),
+    ...listGitGeneratorGlobs(argoObject, 'files').flatMap((glob) =>
+      listMatchingFilesOrFolders(repository, glob, 'files'),
+    ),
     ...sources.flatMap((source) => guessValuesFiles(source, repository)),
     ...folders.flatMap((folder) => listFilesRecursively(repository, folder)),
   ]
@@ -71,7 +73,7 @@ function listSources(argoObject: TracedMap): readonly TracedMap[] {
 
 function guessSourceFolders(source: TracedMap, repository: Repository): readonly string[] {
   const glob = toGlob(getStringOrEmpty(source, ['path']))
-  return isSpecificGlob(glob) ? tryMatchPaths(repository, toNormalizedPath(glob), 'folders') : []
+  return isSpecificGlob(glob) ? listMatchingFilesOrFolders(repository, toNormalizedPath(glob), 'folders') : []
 }
 
 /** Lists the globs in one field of all git generators, including those inside a `matrix` or `merge`. */
@@ -91,7 +93,7 @@ function addSubchartFolders(folders: readonly string[], repository: Repository):
   const allFolders = new Set(folders)
   // The loop also visits the folders that it adds.
   for (const folder of allFolders) {
-    for (const subchartFolder of listLocalSubcharts(repository, folder)) allFolders.add(subchartFolder)
+    for (const subchartFolder of listLocalSubchartFolders(repository, folder)) allFolders.add(subchartFolder)
   }
   return [...allFolders]
 }
@@ -106,7 +108,7 @@ function guessValuesFiles(source: TracedMap, repository: Repository): readonly s
     const fullPath = isRelative ? `${chartFolder}/${filePath}` : filePath
     const glob = toGlob(fullPath).replaceAll(argoVariableInGlobPattern, '*')
     // In a search for files, wildcards also match slashes, which a parameter can contain.
-    return isSpecificGlob(glob) ? tryMatchPaths(repository, toNormalizedPath(glob), 'files') : []
+    return isSpecificGlob(glob) ? listMatchingFilesOrFolders(repository, toNormalizedPath(glob), 'files') : []
   })
 }
 

@@ -5,7 +5,7 @@ import { defaultKubeVersion } from '../../../core/config.ts'
 import type { SourceFile } from '../../../core/text/go/template/template-set.ts'
 import { buildHelmReleaseObject } from '../../../core/text/go/template/built-in.ts'
 import { deepCopyGoValue, type GoMap } from '../../../core/text/go/template/value.ts'
-import type { PackedChart } from '../../../core/chart/package/chart.ts'
+import type { ParsedChart } from '../../../core/chart/package/chart.ts'
 import {
   convertToRenderFailure,
   runTemplates,
@@ -29,7 +29,7 @@ import {
 import { MarkerRegistry, stripMarkers } from './markers.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
-  canInstallClusters,
+  canRenderInstallerObjects,
   isChartFolder,
   packRepositoryChart,
   type RepositoryChart,
@@ -45,7 +45,7 @@ import { defaultRenderLimits, WorkBudget } from '../../../core/text/go/template/
 type ReleaseIdentity = Pick<TracedCluster, 'name' | 'namespace'>
 
 interface RenderInput {
-  readonly chart: PackedChart
+  readonly chart: ParsedChart
   readonly folder: string
   readonly release: ReleaseIdentity
 }
@@ -75,7 +75,7 @@ export function renderRepositoryChart(
   const chartYamlPath = toNormalizedPath(folder, 'Chart.yaml')
   if (!isChartFolder(repository, folder))
     throw new NotEvaluatedError(t`${chartYamlPath} is not in this repository.`)
-  if (!canInstallClusters(repository, folder)) return []
+  if (!canRenderInstallerObjects(repository, folder)) return []
   repository.chargeWorkBudget(workStepsPerChart)
   try {
     return renderDocuments(repository, chart, release)
@@ -149,7 +149,7 @@ function runMarkedTemplates(
   }
   return runTemplates(input.chart, templateData, defaultKubeVersion, {
     budget: new WorkBudget(defaultRenderLimits),
-    evaluator: (environment, data, template) => {
+    createEvaluator: (environment, data, template) => {
       const getMarkerAtOffset = template ? (offset: number) => getTemplateMarker(template, offset) : null
       return new TracingEvaluator(environment, data, valueFactory, getMarkerAtOffset)
     },

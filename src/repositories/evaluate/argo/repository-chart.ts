@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { encodeUtf8 } from '../../../core/text/go/encodings.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { type Dependency, type PackedChart, readChart } from '../../../core/chart/package/chart.ts'
+import { type ChartDependency, type ParsedChart, readChart } from '../../../core/chart/package/chart.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
@@ -128,7 +128,7 @@ export function findDependencyFolder(
 }
 
 /** Lists the folders of a chart's dependencies that are in this repository. */
-export function listLocalSubcharts(repository: Repository, folder: string): readonly string[] {
+export function listLocalSubchartFolders(repository: Repository, folder: string): readonly string[] {
   return listChartDependencies(repository, folder)
     .map((dependency) => findDependencyFolder(repository, folder, dependency))
     .filter((subchartFolder) => subchartFolder !== null)
@@ -138,7 +138,7 @@ export function listLocalSubcharts(repository: Repository, folder: string): read
  * Returns the version of the chart in `folder` if it is a copy of the published vCluster chart, and otherwise
  * null.
  */
-export function findChartCopyVersion(repository: Repository, folder: string): TracedString | null {
+export function findVclusterCopyVersion(repository: Repository, folder: string): TracedString | null {
   const [chartYaml] = repository.readDocuments(toNormalizedPath(folder, 'Chart.yaml'))
   if (!isVclusterChart(getStringOrEmpty(chartYaml, ['name']))) return null
   const [chartDefaults] = repository.readDocuments(toNormalizedPath(folder, 'values.yaml'))
@@ -151,11 +151,11 @@ export function findChartCopyVersion(repository: Repository, folder: string): Tr
 }
 
 /** Returns the chart as Helm reads it. Dependencies that are not in the repository are left out. */
-export function packRepositoryChart(repository: Repository, folder: string): PackedChart {
+export function packRepositoryChart(repository: Repository, folder: string): ParsedChart {
   const chart = readChart(collectChartFiles(repository, folder))
-  const isAvailable = ({ name }: Dependency): boolean =>
+  const isAvailable = ({ name }: ChartDependency): boolean =>
     chart.subcharts.some((subchart) => subchart.name === name)
-  return { ...chart, requirements: chart.requirements?.filter(isAvailable) ?? null }
+  return { ...chart, dependencies: chart.dependencies?.filter(isAvailable) ?? null }
 }
 
 /**
@@ -172,7 +172,7 @@ function collectChartFiles(repository: Repository, folder: string, depth = 0): C
   repository.chargeWorkBudget(filesInFolder.length)
 
   const chartsFolderPrefix = `${toNormalizedPath(folder, 'charts')}/`
-  const subchartFolders = [...new Set(listLocalSubcharts(repository, folder))]
+  const subchartFolders = [...new Set(listLocalSubchartFolders(repository, folder))]
   const foldersToCopy = subchartFolders.filter(
     (subchartFolder) => !subchartFolder.startsWith(chartsFolderPrefix),
   )
@@ -188,7 +188,7 @@ function collectChartFiles(repository: Repository, folder: string, depth = 0): C
  * Checks whether the templates of a chart or its subcharts contain objects that can install virtual clusters.
  * Other charts need not be rendered.
  */
-export function canInstallClusters(repository: Repository, folder: string): boolean {
+export function canRenderInstallerObjects(repository: Repository, folder: string): boolean {
   const answersByFolder = getInstallerAnswersByFolder(repository)
   const cachedAnswer = answersByFolder.get(folder)
   if (cachedAnswer !== undefined) return cachedAnswer
@@ -200,14 +200,14 @@ export function canInstallClusters(repository: Repository, folder: string): bool
 }
 
 function searchForInstallerTemplates(repository: Repository, folder: string): boolean {
-  const isVclusterCopy = findChartCopyVersion(repository, folder) !== null
+  const isVclusterCopy = findVclusterCopyVersion(repository, folder) !== null
   if (isVclusterCopy) return false
   const templatePaths = listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
   const hasInstallerTemplate = templatePaths.some((filePath) =>
     installerKindPattern.test(repository.files.get(filePath) ?? ''),
   )
   if (hasInstallerTemplate) return true
-  return listLocalSubcharts(repository, folder).some((subchartFolder) =>
-    canInstallClusters(repository, subchartFolder),
+  return listLocalSubchartFolders(repository, folder).some((subchartFolder) =>
+    canRenderInstallerObjects(repository, subchartFolder),
   )
 }

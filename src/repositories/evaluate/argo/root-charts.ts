@@ -10,8 +10,8 @@ import {
 } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { renderRepositoryChart } from './render-chart.ts'
-import { canInstallClusters, openRepositoryChart } from './repository-chart.ts'
-import { listTopLevelCharts } from './wrapper-charts.ts'
+import { canRenderInstallerObjects, openRepositoryChart } from './repository-chart.ts'
+import { listTopLevelChartFolders } from './wrapper-charts.ts'
 
 // Handles "root charts": top-level Helm charts that render Applications or releases. If nothing in the
 // repository installs such a chart, we assume that it is installed by hand.
@@ -23,7 +23,9 @@ const internalFolderPattern = /^(?:templates|charts|ci|tests)\//
 
 /** Lists the folders of the root charts. */
 export function findRootCharts(repository: Repository): readonly string[] {
-  return listTopLevelCharts(repository).filter((folder) => canInstallClusters(repository, folder))
+  return listTopLevelChartFolders(repository).filter((folder) =>
+    canRenderInstallerObjects(repository, folder),
+  )
 }
 
 /**

@@ -1,5 +1,5 @@
 import { compareUtf8Bytes } from '../../../core/text/go/print.ts'
-import { Evaluator, type Environment } from '../../../core/text/go/template/evaluate.ts'
+import { Evaluator, type EvaluatorEnvironment } from '../../../core/text/go/template/evaluate.ts'
 import {
   formatGoValue,
   type GoFunction,
@@ -69,7 +69,7 @@ export class TracingEvaluator extends Evaluator {
   private readonly getMarkerAtOffset: TemplateMarkerLookup | null
 
   constructor(
-    environment: Environment,
+    environment: EvaluatorEnvironment,
     data: GoValue,
     valueFactory: MarkedValueFactory,
     getMarkerAtOffset: TemplateMarkerLookup | null,
@@ -80,33 +80,37 @@ export class TracingEvaluator extends Evaluator {
   }
 
   /** Marks each line of the literal text between the actions of the template. */
-  protected override writtenText({ text, offset: textStart }: TextStatement): string {
+  protected override renderTextStatement({ text, offset: textStart }: TextStatement): string {
     const { getMarkerAtOffset } = this
     if (!getMarkerAtOffset) return text
     return markLinesByOffset(text, (offsetInText) => getMarkerAtOffset(textStart + offsetInText))
   }
 
   /** Appends the marker of a value to the text that an action prints for it. */
-  protected override printed(value: GoValue): string {
-    if (!(value instanceof MarkedValue)) return super.printed(value)
+  protected override formatActionValue(value: GoValue): string {
+    if (!(value instanceof MarkedValue)) return super.formatActionValue(value)
     return markUnmarkedLines(formatGoValue(value.data), value.marker)
   }
 
   /** Marks the keys of a map in a `range` loop. */
-  protected override entries(collection: GoValue): readonly (readonly [GoValue, GoValue])[] {
-    const entries = super.entries(collection)
+  protected override listRangeEntries(collection: GoValue): readonly (readonly [GoValue, GoValue])[] {
+    const entries = super.listRangeEntries(collection)
     if (!isGoMap(collection)) return entries
     return entries.map(([key, item]) => [this.valueFactory.markKey(collection, key), item])
   }
 
   /** Keeps the marker of an argument while it is converted to the type of its parameter. */
-  protected override convert(value: GoValue, type: ParameterType): unknown {
-    if (!(value instanceof MarkedValue) || type === 'any') return super.convert(value, type)
-    return new MarkedValue(super.convert(value.data, type) as GoValue, value.marker)
+  protected override convertToParameterType(value: GoValue, type: ParameterType): unknown {
+    if (!(value instanceof MarkedValue) || type === 'any') return super.convertToParameterType(value, type)
+    return new MarkedValue(super.convertToParameterType(value.data, type) as GoValue, value.marker)
   }
 
   /** Calls a template function in the way that preserves the most markers. */
-  protected override result(functionName: string, goFunction: GoFunction, args: readonly unknown[]): GoValue {
+  protected override applyGoFunction(
+    functionName: string,
+    goFunction: GoFunction,
+    args: readonly unknown[],
+  ): GoValue {
     const name = removeMustPrefix(functionName)
     const call: FunctionCall = { name, args, invoke: (newArgs) => goFunction.call(newArgs, this.environment) }
     if (passThroughFunctions.has(name)) return call.invoke(unwrapTypedArguments(goFunction, args))
@@ -147,7 +151,7 @@ export class TracingEvaluator extends Evaluator {
   }
 
   private getActionMarker(): string {
-    const actionOffset = this.environment.at
+    const actionOffset = this.environment.statementOffset
     return this.getMarkerAtOffset?.(actionOffset) ?? ''
   }
 }

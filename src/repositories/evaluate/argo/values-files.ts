@@ -10,9 +10,9 @@ import {
   type TracedMap,
   type TracedString,
 } from '../traced.ts'
-import type { ChartSource } from './helm-values.ts'
+import type { ArgoChartSource } from './helm-values.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { isPattern, listMatchingPaths, type PatternStyle } from './path-pattern.ts'
+import { isGlobPattern, listPathsMatchingGlob, type GlobStyle } from './path-pattern.ts'
 
 // Finds the files that `helm.valueFiles` of an Argo CD Application names. An entry can be a path, a glob
 // pattern, a URL, or a path in another source of the Application, such as `$values/teams/shop.yaml`.
@@ -37,7 +37,7 @@ const refEntryPattern = /^(?:[\w+-]+:\/\/)?\$(?<sourceRef>[\w-]+)\/(?<pathInSour
 const helmSecretsPrefixPattern = /^secrets(?:\+[\w-]+)?:\/\/(?:[^?]*\?)?/
 const urlSchemePattern = /^[\w+-]+:\/\//
 
-const valuesFilePatternStyle: PatternStyle = 'valueFiles'
+const valuesFilePatternStyle: GlobStyle = 'valueFiles'
 
 /**
  * Lists the values files in the order in which Helm merges them. A file that may be in another repository is
@@ -46,19 +46,19 @@ const valuesFilePatternStyle: PatternStyle = 'valueFiles'
  */
 export function listArgoValuesFiles(
   helmSection: TracedMap,
-  chart: ChartSource,
+  chart: ArgoChartSource,
   repository: Repository,
 ): readonly ArgoValuesFile[] {
   const canFilesBeMissing = isTracedTrue(helmSection, ['ignoreMissingValueFiles'])
   const entries = resolveEntries(helmSection, chart, repository)
   // A pattern skips the files that have an entry of their own, or that an earlier pattern has matched.
   const claimedPaths = new Set(
-    entries.map(({ filePath }) => filePath).filter((filePath) => !isPattern(filePath)),
+    entries.map(({ filePath }) => filePath).filter((filePath) => !isGlobPattern(filePath)),
   )
   const files: ArgoValuesFile[] = []
   for (const entry of entries) {
     const existingPaths = listExistingFiles(entry.filePath, repository)
-    const pathsToMerge = isPattern(entry.filePath)
+    const pathsToMerge = isGlobPattern(entry.filePath)
       ? existingPaths.filter((filePath) => !claimedPaths.has(filePath))
       : existingPaths
     repository.chargeWorkBudget(pathsToMerge.length)
@@ -84,7 +84,7 @@ function createMissingFileError(
 
 function resolveEntries(
   helmSection: TracedMap,
-  chart: ChartSource,
+  chart: ArgoChartSource,
   repository: Repository,
 ): readonly ResolvedEntry[] {
   const entries = getTracedStringList(helmSection, ['valueFiles']).map((entry) =>
@@ -101,12 +101,12 @@ function resolveEntries(
   })
 }
 
-function resolveEntry(entry: TracedString, chart: ChartSource, repository: Repository): ResolvedEntry {
+function resolveEntry(entry: TracedString, chart: ArgoChartSource, repository: Repository): ResolvedEntry {
   const { sourceRef = '', pathInSource = '' } = refEntryPattern.exec(entry.value)?.groups ?? {}
-  const referencedSource = chart.references.get(sourceRef)
+  const referencedSource = chart.sourcesByRef.get(sourceRef)
   if (referencedSource) {
     return {
-      filePath: toNormalizedPath(fillArgoVariables(pathInSource, chart.fields)),
+      filePath: toNormalizedPath(fillArgoVariables(pathInSource, chart.fieldReaders)),
       entryLocation: entry.location,
       isKnownToBeLocal: hasLocalFolder(referencedSource, repository),
       sourceRef,
@@ -120,9 +120,9 @@ function resolveEntry(entry: TracedString, chart: ChartSource, repository: Repos
 
 function resolveEntryWithoutRef(
   { value, location: entryLocation }: TracedString,
-  chart: ChartSource,
+  chart: ArgoChartSource,
 ): ResolvedEntry {
-  const filePath = fillArgoVariables(value.replace(helmSecretsPrefixPattern, ''), chart.fields)
+  const filePath = fillArgoVariables(value.replace(helmSecretsPrefixPattern, ''), chart.fieldReaders)
   if (urlSchemePattern.test(filePath)) return { filePath, entryLocation, isKnownToBeLocal: false }
   const startFolder = filePath.startsWith('/') ? '' : chart.folder
   if (startFolder === null) {
@@ -140,8 +140,8 @@ function hasLocalFolder(source: TracedMap, repository: Repository): boolean {
 
 /** Lists the matching files in sorted order, with the files of each folder before those in its subfolders. */
 function listExistingFiles(pathOrPattern: string, repository: Repository): readonly string[] {
-  if (!isPattern(pathOrPattern)) return repository.files.has(pathOrPattern) ? [pathOrPattern] : []
-  const filePaths = listMatchingPaths(repository, pathOrPattern, valuesFilePatternStyle)
+  if (!isGlobPattern(pathOrPattern)) return repository.files.has(pathOrPattern) ? [pathOrPattern] : []
+  const filePaths = listPathsMatchingGlob(repository, pathOrPattern, valuesFilePatternStyle)
   return filePaths.toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
 }
 

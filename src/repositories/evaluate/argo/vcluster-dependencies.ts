@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isSubchartEnabled, satisfiesVersionConstraint } from '../../../core/chart/package/values.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { reportOtherChart } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../other-charts.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
 import {
@@ -18,7 +18,7 @@ import {
   type TracedString,
 } from '../traced.ts'
 import {
-  findChartCopyVersion,
+  findVclusterCopyVersion,
   findDependencyFolder,
   listChartDependencies,
   openRepositoryChart,
@@ -85,7 +85,11 @@ export function findVclusterDependencies(
         lockedVersion ?? dependency.vclusterCopyVersion ?? getTracedString(declaration, ['version'])
       vclusters.push({ version, values, wrapperChart: { key: [valuesKey], valuesFile } })
     } else {
-      reportOtherChart(repository, { kind: 'scalar', value: name, location: declaration.location }, values)
+      reportExternalChartIfRelevant(
+        repository,
+        { kind: 'scalar', value: name, location: declaration.location },
+        values,
+      )
     }
   }
   return vclusters
@@ -116,7 +120,7 @@ function resolveDependency(
 
   const folder = findDependencyFolder(repository, parentChart.folder, declaration)
   if (folder === null) return dependency
-  const vclusterCopyVersion = findChartCopyVersion(repository, folder)
+  const vclusterCopyVersion = findVclusterCopyVersion(repository, folder)
   if (vclusterCopyVersion) return { ...dependency, vclusterCopyVersion }
   return { ...dependency, localSubchart: openRepositoryChart(repository, folder, values) }
 }

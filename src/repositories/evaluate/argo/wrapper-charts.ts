@@ -2,7 +2,7 @@ import { type TracedCluster, toVersionOrRangeFields } from '../traced-cluster.ts
 import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
 import { getTracedString, type TracedMap, createTracedMap } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { listLocalSubcharts, openRepositoryChart } from './repository-chart.ts'
+import { listLocalSubchartFolders, openRepositoryChart } from './repository-chart.ts'
 import { findVclusterDependencies } from './vcluster-dependencies.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 
@@ -15,19 +15,19 @@ const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
  * Lists the virtual clusters of all top-level wrapper charts, with the values of their own `values.yaml`.
  * @param installedFolders charts to skip, because another tool installs them with its own values
  */
-export function findWrapperCharts(
+export function findClustersOfAllWrapperCharts(
   repository: Repository,
   installedFolders: ReadonlySet<string> = new Set(),
 ): readonly TracedCluster[] {
-  return listTopLevelCharts(repository)
+  return listTopLevelChartFolders(repository)
     .filter((folder) => !installedFolders.has(folder))
-    .flatMap((folder) => listWrapperChartClusters(repository, folder))
+    .flatMap((folder) => listClustersOfWrapperChart(repository, folder))
 }
 
 /** Lists the folders of the charts that no other chart contains. */
-export function listTopLevelCharts(repository: Repository): readonly string[] {
+export function listTopLevelChartFolders(repository: Repository): readonly string[] {
   const folders = [...repository.files.keys()].filter(isRealChartYaml).map(getFolderPath)
-  const subchartFolders = new Set(folders.flatMap((folder) => listLocalSubcharts(repository, folder)))
+  const subchartFolders = new Set(folders.flatMap((folder) => listLocalSubchartFolders(repository, folder)))
   return folders.filter((folder) => !subchartFolders.has(folder))
 }
 
@@ -40,7 +40,7 @@ function isRealChartYaml(filePath: string): boolean {
  * Lists the virtual clusters of the chart in `folder`, with `overrides` on top of its `values.yaml`. The
  * release gets the name of the chart, because its real name is not in the repository.
  */
-export function listWrapperChartClusters(
+export function listClustersOfWrapperChart(
   repository: Repository,
   folder: string,
   overrides?: TracedMap,

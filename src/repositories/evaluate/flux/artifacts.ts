@@ -44,7 +44,10 @@ export function listGeneratedArtifacts(generator: TracedMap): readonly TracedMap
  * complete copy of exactly one. For example, after copying `@repo/apps/**` to `@artifact/`, the folder `shop`
  * comes from `apps/shop`.
  */
-export function findOriginalFolder(artifact: TracedMap, artifactFolder: string): FluxSourceFolder | null {
+export function findFolderCopiedToArtifact(
+  artifact: TracedMap,
+  artifactFolder: string,
+): FluxSourceFolder | null {
   const operations = getTracedItems(artifact, ['copy']).filter((operation) =>
     doFoldersOverlap(readDestination(operation), artifactFolder),
   )

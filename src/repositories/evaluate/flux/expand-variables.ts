@@ -17,7 +17,7 @@ export interface FluxVariables {
    * Set if some variables may be in a ConfigMap or Secret that we do not have. It is called for an unknown
    * variable, unless the expression has a default.
    */
-  readonly unknown?: ((name: string) => FluxVariable) | undefined
+  readonly createPlaceholder?: ((name: string) => FluxVariable) | undefined
 }
 
 /** A text after the substitution, and the variables that went into it. */
@@ -53,7 +53,7 @@ export const hasFluxVariableSyntax = (text: string): boolean => dollarSyntaxPatt
  * becomes `$`, also before a brace. Once the output exceeds our size limit, the rest of the text is left as
  * it is.
  */
-export function expandVariables(text: string, variables: FluxVariables, depth = 0): TextExpansion {
+export function expandFluxVariables(text: string, variables: FluxVariables, depth = 0): TextExpansion {
   const usedVariables: FluxVariable[] = []
   let output = ''
   let remainingText = text
@@ -99,13 +99,15 @@ function evaluateExpression(expression: string, variables: FluxVariables, depth:
   const { lengthSign, name = '', modifier = '' } = expressionPattern.exec(textInBraces)?.groups ?? {}
   const { defaultText } = defaultModifierPattern.exec(modifier)?.groups ?? {}
   const hasDefault = defaultText !== undefined
-  const variable = hasDefault ? variables.get(name) : (variables.get(name) ?? variables.unknown?.(name))
+  const variable = hasDefault
+    ? variables.get(name)
+    : (variables.get(name) ?? variables.createPlaceholder?.(name))
   const value = variable?.value ?? ''
   const usedVariables = variable ? [variable] : []
   if (lengthSign === '#') return { text: String(Array.from(value).length), usedVariables }
 
   const shouldUseDefault = hasDefault && value === '' && depth <= maxNestingDepth
-  if (shouldUseDefault) return expandVariables(defaultText, variables, depth + 1)
+  if (shouldUseDefault) return expandFluxVariables(defaultText, variables, depth + 1)
 
   const hasOperator = modifier !== '' && !hasDefault
   const isPlaceholder = variable?.encryptedText !== undefined

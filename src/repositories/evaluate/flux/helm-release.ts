@@ -1,11 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import {
   readFluxChart,
-  readFluxRelease,
+  readFluxReleaseSettings,
   readFluxObjectReference,
 } from '../../../core/exchange/import/flux-rules.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { installRepositoryChart } from '../argo/install-chart.ts'
+import { evaluateRepositoryChart } from '../argo/install-chart.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'
 import { isChartFolder, mergeFilesThenOverrides } from '../argo/repository-chart.ts'
 import {
@@ -14,7 +14,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportOtherChart } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../other-charts.ts'
 import { isKind, type Repository, toNormalizedPath } from '../repository.ts'
 import {
   getStringList,
@@ -27,11 +27,11 @@ import {
   type TracedString,
   getTracedStringList,
 } from '../traced.ts'
-import { toObjectFields } from '../traced-fields.ts'
-import type { FluxSite } from './kustomization.ts'
+import { createTracedFieldReader } from '../traced-fields.ts'
+import type { FluxEvaluationContext } from './kustomization.ts'
 import type { ObjectStore } from './object-store.ts'
 import { mergeHelmReleaseValues } from './release-values.ts'
-import { tracksDigests } from './sources.ts'
+import { isDigestTrackingEnabled } from './sources.ts'
 
 // Evaluates a Flux HelmRelease: finds its chart, merges its values, and works out which virtual clusters it
 // installs.
@@ -60,9 +60,9 @@ export const isHelmRelease = (object: TracedMap): boolean =>
  * repository. The folder of such a chart is added to `installedPaths`.
  * @throws NotEvaluatedError, or its subclass EvaluatorLimitationError if the chart is in another repository
  */
-export function installHelmRelease(
+export function evaluateHelmRelease(
   release: TracedMap,
-  { store, repository, installedPaths }: FluxSite,
+  { store, repository, installedPaths }: FluxEvaluationContext,
 ): InstalledContent {
   const chart = findRequestedChart(release, store)
   if (!chart) return nothingInstalled
@@ -87,7 +87,7 @@ export function installHelmRelease(
 function findRequestedChart(release: TracedMap, store: ObjectStore): RequestedChart | null {
   const hasChartRef = getTracedMap(release, ['spec', 'chartRef']) !== null
   if (!hasChartRef) return readChartSpec(getTracedMap(release, ['spec', 'chart', 'spec']))
-  const reference = readFluxObjectReference(toObjectFields(release), 'spec', 'chartRef')
+  const reference = readFluxObjectReference(createTracedFieldReader(release), 'spec', 'chartRef')
   const source = store.findReferencedObject(
     { ...reference, namespace: reference.namespace ?? '' },
     { referrer: release },
@@ -101,7 +101,7 @@ function findRequestedChart(release: TracedMap, store: ObjectStore): RequestedCh
 
 function readChartSpec(chartSpec: TracedMap | null): RequestedChart | null {
   if (!chartSpec) return null
-  const { name, version } = readFluxChart(toObjectFields(chartSpec))
+  const { name, version } = readFluxChart(createTracedFieldReader(chartSpec))
   if (!name) return null
   if (version || readSourceKind(chartSpec) !== 'HelmRepository') return { name, version, chartSpec }
   // Without a version, Flux installs the newest one of a Helm repository. No line says so, so the range
@@ -119,7 +119,7 @@ function createCluster(
   chart: RequestedChart,
   mergedValues: ReturnType<typeof mergeHelmReleaseValues>,
 ): TracedCluster {
-  const releaseFields = readFluxRelease(toObjectFields(release))
+  const releaseFields = readFluxReleaseSettings(createTracedFieldReader(release))
   const cluster: TracedCluster = {
     tool: 'flux',
     ...releaseFields,
@@ -145,7 +145,7 @@ function evaluateForeignChart(
   const sourceKind = readSourceKind(chartSpec)
   const isNameFolderPath = sourceKind === 'GitRepository' || sourceKind === 'Bucket'
   if (isNameFolderPath) throw new EvaluatorLimitationError(t`${name.value} is not in this repository.`)
-  reportOtherChart(repository, name, values)
+  reportExternalChartIfRelevant(repository, name, values)
   return nothingInstalled
 }
 
@@ -159,7 +159,7 @@ function evaluatePublishedChart(
   reportUnknownValuesFiles(chart, repository)
   const isFromOciRepository = getStringOrEmpty(release, ['spec', 'chartRef', 'kind']) === 'OCIRepository'
   const installerObject =
-    isFromOciRepository && tracksDigests(repository)
+    isFromOciRepository && isDigestTrackingEnabled(repository)
       ? { ...cluster.installerObject, tracksDigest: true as const }
       : { ...cluster.installerObject }
   return { clusters: [{ ...cluster, installerObject }], objects: [] }
@@ -184,7 +184,7 @@ function evaluateLocalChart(
   const valuesFilePaths = getStringList(chartSpec, ['valuesFiles']).map((filePath) =>
     toNormalizedPath(filePath),
   )
-  if (valuesFilePaths.length === 0) return installRepositoryChart(repository, folder, cluster)
+  if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
   // A copy of vCluster's chart needs only the overrides, so its own values.yaml, which has the chart
@@ -202,7 +202,7 @@ function evaluateLocalChart(
     folder,
     values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values),
   }
-  return installRepositoryChart(repository, folder, clusterWithOverrides, chartWithListedValues)
+  return evaluateRepositoryChart(repository, folder, clusterWithOverrides, chartWithListedValues)
 }
 
 function requireValuesFiles(filePaths: readonly string[], repository: Repository): void {

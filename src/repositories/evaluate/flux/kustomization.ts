@@ -26,14 +26,14 @@ import {
   isFluxInstance,
   isFluxKustomization,
   getKustomizationPath,
-  getKustomizationSource,
+  getKustomizationSourceName,
 } from './sources.ts'
-import { substituteObject } from './substitute.ts'
+import { substituteVariablesInObject } from './substitute.ts'
 import { listVariableSources, collectFluxVariables } from './variables.ts'
 
 // Evaluates a Flux Kustomization: builds its folder with Kustomize, and then substitutes its variables.
 
-export interface FluxSite extends EvaluationContext {
+export interface FluxEvaluationContext extends EvaluationContext {
   /** The objects that have been applied to the host cluster so far. */
   readonly store: ObjectStore
 }
@@ -57,7 +57,10 @@ const kustomizeFieldByFluxField = {
  * `installedPaths`. A Kustomization that is among its own objects is built twice, and also adds objects to
  * the store.
  */
-export function applyKustomization(kustomization: TracedMap, context: FluxSite): readonly TracedMap[] {
+export function evaluateFluxKustomization(
+  kustomization: TracedMap,
+  context: FluxEvaluationContext,
+): readonly TracedMap[] {
   const { repository, store } = context
   const kustomizationLine = formatFileLine(kustomization.location)
   const isSameKustomization = ({ location }: TracedMap): boolean =>
@@ -82,7 +85,7 @@ export function applyKustomization(kustomization: TracedMap, context: FluxSite):
  * Each ConfigMap or Secret with variables that is not there yet counts 1; some may never appear. An unmet
  * `dependsOn` counts far more.
  */
-export function scoreUnmetNeeds(kustomization: TracedMap, store: ObjectStore): number {
+export function scoreMissingPrerequisites(kustomization: TracedMap, store: ObjectStore): number {
   const missingSources = listVariableSources(kustomization, store).filter(({ sourceObject }) => !sourceObject)
   // With all of its variables present, waiting for `dependsOn` would not change what it builds.
   if (missingSources.length === 0) return 0
@@ -98,7 +101,7 @@ function hasUnmetDependency(kustomization: TracedMap, store: ObjectStore): boole
   })
 }
 
-function buildObjects(kustomization: TracedMap, context: FluxSite): readonly TracedMap[] {
+function buildObjects(kustomization: TracedMap, context: FluxEvaluationContext): readonly TracedMap[] {
   const { repository, installedPaths } = context
   const folder = findAppliedFolder(kustomization, repository)
   if (folder === null) {
@@ -114,7 +117,7 @@ function buildObjects(kustomization: TracedMap, context: FluxSite): readonly Tra
 }
 
 function reportAbsentFolder(kustomization: TracedMap, repository: Repository): void {
-  const sourceName = getKustomizationSource(kustomization)
+  const sourceName = getKustomizationSourceName(kustomization)
   const folder = getKustomizationPath(kustomization)
   // The source `flux-system` is this repository, so its folder should exist. But if even the top folder is
   // absent, the user may have opened only a part of the repository.
@@ -131,12 +134,12 @@ function reportAbsentFolder(kustomization: TracedMap, repository: Repository): v
 function substituteVariables(
   objects: readonly TracedMap[],
   kustomization: TracedMap,
-  { repository, store }: FluxSite,
+  { repository, store }: FluxEvaluationContext,
 ): readonly TracedMap[] {
   const variables = collectFluxVariables(kustomization, store, repository)
   if (!variables) return objects
   try {
-    return objects.map((object) => substituteObject(object, variables))
+    return objects.map((object) => substituteVariablesInObject(object, variables))
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof HelmError)) throw error
     const reason = t`Flux rejects ${formatObjectTitle(kustomization)}: ${error.message}.`

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { isPlaceholder } from '../../../core/text/values/placeholders.ts'
-import { readInput } from '../../../core/exchange/import/index.ts'
+import { hasExternalPlaceholder } from '../../../core/text/values/placeholders.ts'
+import { importFileText } from '../../../core/exchange/import/index.ts'
 import {
   evaluate,
   fluxEntryPoint,
@@ -71,7 +71,7 @@ test.each([
 ])('merges %s in order, in a folder and in one file', async (spec, a) => {
   const text = release('a', spec) + holder('ConfigMap', 'v', '{one: single, values.yaml: "sync: {a: file}"}')
   expect(evaluate('=== r.yaml', text).values).toEqual([{ sync: { a } }])
-  expect(await readInput(text)).toMatchObject({ values: { sync: { a } } })
+  expect(await importFileText(text)).toMatchObject({ values: { sync: { a } } })
 })
 
 test('an OCIRepository adds its digest, unless a feature gate is enabled', async () => {
@@ -84,7 +84,7 @@ test('an OCIRepository adds its digest, unless a feature gate is enabled', async
     )
   const gate = '- --feature-gates=DisableChartDigestTracking=true'
   expect([tracks(`# ${gate}`), tracks(gate)]).toEqual([[true], [undefined]])
-  expect(await readInput(text)).toMatchObject({ installer: { tracksDigest: true } })
+  expect(await importFileText(text)).toMatchObject({ installer: { tracksDigest: true } })
 })
 
 test('keeps post renderers', () => {
@@ -144,7 +144,7 @@ test.each(['inputsFrom: [{name: pulls}]', 'inputs: [{name: a}]'])('names a Resou
 
 test('an input is a placeholder in a single file', () => {
   const texts = ['<< inputs.size | int >>', 'cat << EOF >> log']
-  expect(texts.map((text) => isPlaceholder(text))).toEqual([true, false])
+  expect(texts.map((text) => hasExternalPlaceholder(text))).toEqual([true, false])
 })
 
 test('a component and variables apply beside a remote base', () => {

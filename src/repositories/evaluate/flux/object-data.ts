@@ -1,5 +1,5 @@
 import { decodeBase64 } from '../../../core/text/go/encodings.ts'
-import { isEncryptedText, createEncryptedPlaceholder } from '../encrypted.ts'
+import { isEncryptedText, createUnreadableTextPlaceholder } from '../encrypted.ts'
 import { stripHashSuffix } from '../kustomize/references.ts'
 import { isKind, metadataNamePath } from '../repository.ts'
 import {
@@ -53,10 +53,11 @@ export function hasDataKeys(object: TracedMap): boolean {
 export function readTracedDataKey(object: TracedMap, key: string): TracedString | null {
   const keyDescription = formatKeyReference(getEffectiveKindAndName(object), key)
   const sealedText = isSealedSecret(object) ? getTracedString(object, ['spec', 'encryptedData', key]) : null
-  if (sealedText) return createEncryptedPlaceholder(keyDescription, sealedText.value, sealedText.location)
+  if (sealedText)
+    return createUnreadableTextPlaceholder(keyDescription, sealedText.value, sealedText.location)
   const content = readDecodedText(object, key)
   if (!content || !isEncryptedText(content.value)) return content
-  return createEncryptedPlaceholder(keyDescription, content.value, content.location)
+  return createUnreadableTextPlaceholder(keyDescription, content.value, content.location)
 }
 
 /** Reads a key of `stringData` or `data`. In a Secret, the latter is Base64, unless it is encrypted. */

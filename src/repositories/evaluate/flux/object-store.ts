@@ -6,7 +6,7 @@ import { getEffectiveKindAndName } from './object-data.ts'
 // Keeps the Kubernetes objects that have been applied to a simulated host cluster, so that Flux objects can
 // look up the ConfigMaps, Secrets and sources that they refer to.
 
-export interface ObjectName {
+export interface HostObjectReference {
   readonly kind: string
   /** Empty if it is not known. */
   readonly namespace: string
@@ -17,7 +17,10 @@ export interface ObjectName {
  * Finds an object among the files of the repository, in the folder closest to the file that refers to it.
  * This is for cases where we do not know what is applied together with that file.
  */
-export type FallbackObjectFinder = (reference: ObjectName, referringFilePath: string) => TracedMap | undefined
+export type ClosestFolderObjectFinder = (
+  reference: HostObjectReference,
+  referringFilePath: string,
+) => TracedMap | undefined
 
 /** The namespace of an object or reference that names none. */
 const noNamespace = ''
@@ -27,9 +30,9 @@ const anyNamespace = '*'
 /** The objects that a host cluster has, by kind, namespace and name. */
 export class ObjectStore {
   private readonly objectsByKey = new Map<string, TracedMap>()
-  private readonly findInRepository: FallbackObjectFinder | undefined
+  private readonly findInRepository: ClosestFolderObjectFinder | undefined
 
-  constructor(findInRepository?: FallbackObjectFinder) {
+  constructor(findInRepository?: ClosestFolderObjectFinder) {
     this.findInRepository = findInRepository
   }
 
@@ -37,13 +40,13 @@ export class ObjectStore {
     for (const key of listStorageKeys(object)) this.objectsByKey.set(key, object)
   }
 
-  findAppliedObject(reference: ObjectName): TracedMap | undefined {
+  findAppliedObject(reference: HostObjectReference): TracedMap | undefined {
     return findByReference(this.objectsByKey, reference)
   }
 
   /** Finds an applied object, or else one in the files near the object that refers to it. */
   findReferencedObject(
-    reference: ObjectName,
+    reference: HostObjectReference,
     { referrer }: { readonly referrer: TracedMap },
   ): TracedMap | undefined {
     return this.findAppliedObject(reference) ?? this.findInRepository?.(reference, referrer.location.file)
@@ -55,7 +58,7 @@ export class ObjectStore {
  * parent folder, and so on. The folders of several host clusters often use the same names, so the closest
  * match is the most likely one.
  */
-export function createNearestObjectFinder(objects: readonly TracedMap[]): FallbackObjectFinder {
+export function createClosestFolderObjectFinder(objects: readonly TracedMap[]): ClosestFolderObjectFinder {
   const indexesByPath = indexObjectsByEnclosingPath(objects)
   return (reference, referringFilePath) => {
     for (const enclosingPath of listPathAndParents(referringFilePath)) {
@@ -109,7 +112,7 @@ function listStorageKeys(object: TracedMap): readonly string[] {
  */
 function findByReference(
   objectsByKey: ReadonlyMap<string, TracedMap>,
-  reference: ObjectName,
+  reference: HostObjectReference,
 ): TracedMap | undefined {
   const exactMatch = objectsByKey.get(formatKey(reference))
   if (exactMatch) return exactMatch
@@ -117,6 +120,6 @@ function findByReference(
   return objectsByKey.get(formatKey({ ...reference, namespace }))
 }
 
-function formatKey({ kind, namespace, name }: ObjectName): string {
+function formatKey({ kind, namespace, name }: HostObjectReference): string {
   return `${kind} ${namespace}/${name}`
 }

@@ -1,6 +1,6 @@
 import { readFluxObjectReference } from '../../../core/exchange/import/flux-rules.ts'
 import type { Path } from '../../../core/text/json.ts'
-import { toObjectFields } from '../traced-fields.ts'
+import { createTracedFieldReader } from '../traced-fields.ts'
 import { getTracedMap, getStringOrEmpty, type TracedMap } from '../traced.ts'
 import type { ObjectStore } from './object-store.ts'
 
@@ -14,14 +14,14 @@ const sourceReferenceFields = [
 ]
 
 /** Returns the path of the field with which an object refers to its source. */
-export const findReferencePath = (object: TracedMap): Path | undefined =>
+export const findSourceReferenceField = (object: TracedMap): Path | undefined =>
   sourceReferenceFields.find((fieldPath) => getTracedMap(object, fieldPath))
 
 /**
  * Lists the sources behind an object, as far as we have them. Usually that is one. If it is a HelmChart, the
  * source of that HelmChart is the second item.
  */
-export function findFluxSources(object: TracedMap, store: ObjectStore): readonly TracedMap[] {
+export function listFluxSourceChain(object: TracedMap, store: ObjectStore): readonly TracedMap[] {
   const directSource = findDirectSource(object, store)
   if (!directSource) return []
   if (getStringOrEmpty(directSource, ['kind']) !== 'HelmChart') return [directSource]
@@ -30,8 +30,8 @@ export function findFluxSources(object: TracedMap, store: ObjectStore): readonly
 }
 
 function findDirectSource(referrer: TracedMap, store: ObjectStore): TracedMap | undefined {
-  const fieldPath = findReferencePath(referrer)
+  const fieldPath = findSourceReferenceField(referrer)
   if (!fieldPath) return undefined
-  const reference = readFluxObjectReference(toObjectFields(referrer), ...fieldPath)
+  const reference = readFluxObjectReference(createTracedFieldReader(referrer), ...fieldPath)
   return store.findReferencedObject({ ...reference, namespace: reference.namespace ?? '' }, { referrer })
 }

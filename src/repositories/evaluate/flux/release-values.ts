@@ -5,7 +5,11 @@ import {
   orderFluxValuesReferences,
   type ValuesReference,
 } from '../../../core/exchange/import/flux-rules.ts'
-import { hasEncryptedPlaceholder, createEncryptedPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
+import {
+  hasEncryptedPlaceholder,
+  createUnreadableTextPlaceholder,
+  replaceEncryptedValues,
+} from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
 import { metadataNamespacePath, type Repository } from '../repository.ts'
 import { parseEmbeddedValues } from '../read-traced.ts'
@@ -21,7 +25,7 @@ import {
   type TracedString,
   traceJson,
 } from '../traced.ts'
-import { toObjectFields } from '../traced-fields.ts'
+import { createTracedFieldReader } from '../traced-fields.ts'
 import { readTracedDataKey, isExternalSecret, formatKeyReference } from './object-data.ts'
 import type { ObjectStore } from './object-store.ts'
 
@@ -65,10 +69,13 @@ export function mergeHelmReleaseValues(
     }
   }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
-  const referenceOrder = orderFluxValuesReferences(toObjectFields(release), toPlainJson(inlineValues))
-  mergeReferences(referenceOrder.before)
+  const referenceOrder = orderFluxValuesReferences(
+    createTracedFieldReader(release),
+    toPlainJson(inlineValues),
+  )
+  mergeReferences(referenceOrder.beforeInlineValues)
   state.values = mergeTraced(state.values, replaceEncryptedValues(inlineValues))
-  mergeReferences(referenceOrder.after)
+  mergeReferences(referenceOrder.afterInlineValues)
   return state
 }
 
@@ -93,7 +100,7 @@ function readReferencedText(
   // An ExternalSecret gets its keys from another system, so even an optional key may exist.
   const isFilledExternally = object !== undefined && isExternalSecret(object)
   if (reference.isOptional && !isFilledExternally) return null
-  return createEncryptedPlaceholder(
+  return createUnreadableTextPlaceholder(
     formatKeyReference(reference, reference.key),
     absentEncryptedText,
     entryLocation,
@@ -109,9 +116,9 @@ function mergeReferencedText(
   // This flag keeps secret values out of our output. It is not needed for placeholders, which reveal nothing.
   if (reference.kind === 'Secret' && !hasUnreadablePart(content)) state.hasValuesFromSecret = true
   if (!content) return
-  if (reference.target !== null) {
+  if (reference.targetPath !== null) {
     state.values = setAtTargetPath(state.values, content, {
-      targetPath: reference.target,
+      targetPath: reference.targetPath,
       isLiteral: reference.isLiteral,
     })
     return

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { NotEvaluatedError } from '../argo/not-evaluated.ts'
-import { openTemplates, type ParameterTemplates } from '../argo/parameter-templates.ts'
+import { createParameterRenderer, type ParameterRenderer } from '../argo/parameter-templates.ts'
 import { isKind, metadataNamespacePath, formatObjectTitle, type Repository } from '../repository.ts'
 import { parseEmbeddedYaml } from '../read-traced.ts'
 import {
@@ -26,7 +26,7 @@ import { parseYamlFieldValue, printSingleLineYaml } from './yaml-scalars.ts'
 // Source: fluxoperator.dev/docs/crd.
 
 interface RenderContext {
-  readonly renderer: ParameterTemplates
+  readonly renderer: ParameterRenderer
   readonly input: TracedMap
 }
 
@@ -95,9 +95,9 @@ function renderUniqueObjects(
  * Creates a renderer for Go templates that fails on a missing key. It takes its options from an
  * ApplicationSet, so we make one up.
  */
-function createStrictGoRenderer(location: FileLine): ParameterTemplates {
+function createStrictGoRenderer(location: FileLine): ParameterRenderer {
   const applicationSet = { spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'] } }
-  return openTemplates(traceJson(applicationSet, location))
+  return createParameterRenderer(traceJson(applicationSet, location))
 }
 
 function isDisabled(object: TracedMap): boolean {
@@ -159,7 +159,7 @@ function findSingleInputLocation(template: string, input: TracedMap): FileLine |
 
 function renderText(scalar: TracedScalar, { renderer, input }: RenderContext): TracedScalar {
   if (!String(scalar.value).includes(actionOpening)) return scalar
-  return renderer.fill(convertToGoTemplate(scalar), input)
+  return renderer.render(convertToGoTemplate(scalar), input)
 }
 
 /**

@@ -1,4 +1,4 @@
-import { compilePathPattern } from '../argo/path-pattern.ts'
+import { compileGlobPattern } from '../argo/path-pattern.ts'
 
 // Implements the operators of a shell that Flux allows after the name of a variable, as in `${name^^}`,
 // `${name:1:3}`, `${name/old/new}` and `${name#prefix}`.
@@ -85,7 +85,7 @@ function removeGlobMatch(
   glob: string,
   { isSuffix, prefersLongest }: { readonly isSuffix: boolean; readonly prefersLongest: boolean },
 ): string {
-  const matchesGlob = compilePathPattern(glob, 'shell')
+  const matchesGlob = compileGlobPattern(glob, 'shell')
   const maxLength = Math.min(value.length, maxGlobMatchLength)
   const ascendingLengths = Array.from({ length: maxLength + 1 }, (_, length) => length)
   for (const affixLength of prefersLongest ? ascendingLengths.toReversed() : ascendingLengths) {

@@ -7,8 +7,8 @@ import {
   type Repository,
 } from '../repository.ts'
 import { getStringOrEmpty, getTracedString, type TracedMap } from '../traced.ts'
-import { listGeneratedArtifacts, findOriginalFolder, type FluxSourceFolder } from './artifacts.ts'
-import { type FallbackObjectFinder, createNearestObjectFinder } from './object-store.ts'
+import { listGeneratedArtifacts, findFolderCopiedToArtifact, type FluxSourceFolder } from './artifacts.ts'
+import { type ClosestFolderObjectFinder, createClosestFolderObjectFinder } from './object-store.ts'
 
 // Answers questions about the sources of Flux, above all whether the folder that a Kustomization applies is
 // in this repository. A Kustomization only names a source, such as a GitRepository, and the files do not say
@@ -31,7 +31,7 @@ interface SourceIndex {
    */
   readonly sourcesWithLocalFolders: ReadonlySet<string>
   /** Finds an artifact: a source that an ArtifactGenerator builds by copying folders from other sources. */
-  readonly findArtifact: FallbackObjectFinder
+  readonly findArtifact: ClosestFolderObjectFinder
 }
 
 /** Matches the start of a Flux variable (`${`), a Go template (`{{`) or a ResourceSet template (`<<`). */
@@ -61,7 +61,7 @@ export function getKustomizationPath(object: TracedMap): string {
   return toNormalizedPath(folder?.value ?? '')
 }
 
-export function getKustomizationSource(object: TracedMap): string {
+export function getKustomizationSourceName(object: TracedMap): string {
   const sourceName =
     getTracedString(object, ['spec', 'sourceRef', 'name']) ??
     getTracedString(object, ['spec', 'sync', 'name'])
@@ -73,7 +73,7 @@ export function getKustomizationSource(object: TracedMap): string {
  * another repository, even if this one has the same path.
  */
 export function findAppliedFolder(kustomization: TracedMap, repository: Repository): string | null {
-  const sourceName = getKustomizationSource(kustomization)
+  const sourceName = getKustomizationSourceName(kustomization)
   const folder = getKustomizationPath(kustomization)
   const sourceKind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
   const referenceWithoutNamespace = { kind: sourceKind, name: sourceName, namespace: '' }
@@ -81,7 +81,7 @@ export function findAppliedFolder(kustomization: TracedMap, repository: Reposito
     referenceWithoutNamespace,
     kustomization.location.file,
   )
-  const origin = artifact ? findOriginalFolder(artifact, folder) : { sourceName, folder }
+  const origin = artifact ? findFolderCopiedToArtifact(artifact, folder) : { sourceName, folder }
   return origin && isInThisRepository(origin, kustomization, repository) ? origin.folder : null
 }
 
@@ -121,7 +121,7 @@ function indexSources(repository: Repository): SourceIndex {
   const bootstrapSources = new Set(['flux-system'])
   const sourcesWithLocalFolders = new Set<string>()
   for (const kustomization of objects.filter(isFluxKustomization)) {
-    const sourceName = getKustomizationSource(kustomization)
+    const sourceName = getKustomizationSourceName(kustomization)
     const folder = getKustomizationPath(kustomization)
     const isLocalSubfolder = folder !== '' && repository.listFolder(folder).length > 0
     if (isLocalSubfolder) sourcesWithLocalFolders.add(sourceName)
@@ -130,7 +130,7 @@ function indexSources(repository: Repository): SourceIndex {
   const bootstrapGitNames = new Set(
     [...bootstrapSources].flatMap((sourceName) => [...(gitNamesBySource.get(sourceName) ?? [])]),
   )
-  const findArtifact = createNearestObjectFinder(objects.flatMap(listGeneratedArtifacts))
+  const findArtifact = createClosestFolderObjectFinder(objects.flatMap(listGeneratedArtifacts))
   return { gitNamesBySource, bootstrapSources, bootstrapGitNames, sourcesWithLocalFolders, findArtifact }
 }
 
@@ -156,7 +156,7 @@ function indexGitNames(objects: readonly TracedMap[]): SourceIndex['gitNamesBySo
     const gitName = readGitName(object)
     if (gitName === null) continue
     const sourceName = isFluxKustomization(object)
-      ? getKustomizationSource(object)
+      ? getKustomizationSourceName(object)
       : getStringOrEmpty(object, metadataNamePath)
     const gitNames = gitNamesBySource.get(sourceName) ?? new Set<string>()
     gitNamesBySource.set(sourceName, gitNames.add(gitName))
@@ -180,7 +180,7 @@ function readGitName(object: TracedMap): string | null {
  * Checks whether Flux's helm-controller adds the digest of an OCI source to chart versions. It does, unless
  * some file sets the feature gate that turns this off.
  */
-export const tracksDigests = memoizePerObject(
+export const isDigestTrackingEnabled = memoizePerObject(
   ({ files }: Repository) => ![...files].some(([filePath, text]) => disablesDigestTracking(filePath, text)),
 )
 

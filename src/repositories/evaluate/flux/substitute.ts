@@ -10,7 +10,7 @@ import {
   traceJson,
 } from '../traced.ts'
 import {
-  expandVariables,
+  expandFluxVariables,
   type FluxVariable,
   type FluxVariables,
   hasFluxVariableSyntax,
@@ -27,14 +27,14 @@ const optOutKey = 'kustomize.toolkit.fluxcd.io/substitute'
  * Replaces the variables in the keys and values of an object, unless a label or annotation disables that.
  * @throws BuildError if a value becomes too long, or is no longer valid YAML
  */
-export function substituteObject(object: TracedMap, variables: FluxVariables): TracedMap {
+export function substituteVariablesInObject(object: TracedMap, variables: FluxVariables): TracedMap {
   const isOptedOut = ['labels', 'annotations'].some(
     (field) => getTracedString(object, ['metadata', field, optOutKey])?.value === 'disabled',
   )
   if (isOptedOut) return object
   const substituteValue = (scalar: TracedScalar) => substituteScalar(scalar, variables)
   const substituteKey = ({ value: key }: { readonly value: string }) =>
-    key.includes('${') ? expandVariables(key, variables).text : key
+    key.includes('${') ? expandFluxVariables(key, variables).text : key
   return mapScalarsAndKeys(object, substituteValue, substituteKey)
 }
 
@@ -72,7 +72,7 @@ function substituteSingleLine(template: string, scalar: TracedScalar, variables:
 }
 
 function expandWithinSizeLimit(template: string, { location }: TracedScalar, variables: FluxVariables) {
-  const expansion = expandVariables(template, variables)
+  const expansion = expandFluxVariables(template, variables)
   if (expansion.text.length > inputLimits.textCharacters) {
     throw new BuildError(`${formatFileLine(location)} is longer than 1 MiB with its variables`)
   }

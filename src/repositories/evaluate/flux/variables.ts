@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { createEncryptedPlaceholder } from '../encrypted.ts'
+import { createUnreadableTextPlaceholder } from '../encrypted.ts'
 import { metadataNamespacePath, type Repository, formatObjectTitle } from '../repository.ts'
 import {
   isTracedTrue,
@@ -11,13 +11,13 @@ import {
 } from '../traced.ts'
 import type { FluxVariable, FluxVariables } from './expand-variables.ts'
 import { readTracedDataKey, hasDataKeys, isExternalSecret, formatKeyReference } from './object-data.ts'
-import type { ObjectName, ObjectStore } from './object-store.ts'
+import type { HostObjectReference, ObjectStore } from './object-store.ts'
 
 // Collects the variables that a Flux Kustomization substitutes: those in `postBuild.substitute`, and those in
 // the ConfigMaps and Secrets of `postBuild.substituteFrom`.
 
 /** An entry of `substituteFrom`. */
-interface VariableSource extends ObjectName {
+interface VariableSource extends HostObjectReference {
   readonly isOptional: boolean
   /** The ConfigMap or Secret, if we have found it. */
   readonly sourceObject: TracedMap | undefined
@@ -52,7 +52,7 @@ export function collectFluxVariables(
   const [firstMissingSource] = missingSources
   return {
     get: (name) => findVariable(name, inlineVariables, sourceObjects),
-    unknown: firstMissingSource
+    createPlaceholder: firstMissingSource
       ? (name) => createMissingVariable(name, firstMissingSource, kustomization)
       : undefined,
   }
@@ -114,7 +114,7 @@ function toVariable(scalar: TracedScalar): FluxVariable {
  * `${Secret db, key password}`.
  */
 function createMissingVariable(name: string, source: VariableSource, kustomization: TracedMap): FluxVariable {
-  return createEncryptedPlaceholder(
+  return createUnreadableTextPlaceholder(
     formatKeyReference(source, name),
     absentEncryptedText,
     kustomization.location,

@@ -1,4 +1,4 @@
-import { writeScalar } from '../../../core/text/go/write-scalar.ts'
+import { writeGoYamlString } from '../../../core/text/go/write-scalar.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { parseYaml } from '../../../core/text/values/yaml.ts'
 
@@ -12,8 +12,8 @@ type ValueParseResult =
 
 /** Prints a string of one line as Go's YAML library does, with quotes if it needs them. */
 export function printSingleLineYaml(text: string): string {
-  // `simpleKey` keeps a long string from being folded.
-  return writeScalar(text, { column: 0, indent: 0, simpleKey: true })
+  // `isSingleLineKey` keeps a long string from being folded.
+  return writeGoYamlString(text, { startColumn: 0, continuationIndent: 0, isSingleLineKey: true })
 }
 
 /** Parses the text that follows a key in YAML. For example, `3` gives a number, and `"3"` a string. */

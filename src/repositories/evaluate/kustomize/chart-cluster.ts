@@ -1,5 +1,5 @@
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { installRepositoryChart } from '../argo/install-chart.ts'
+import { evaluateRepositoryChart } from '../argo/install-chart.ts'
 import { isChartFolder } from '../argo/repository-chart.ts'
 import {
   type TracedCluster,
@@ -8,7 +8,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportOtherChart } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../other-charts.ts'
 import { type EvaluationContext, metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
   getStringList,
@@ -25,7 +25,7 @@ import { helmChartPlaceholderKind } from './resource.ts'
 // `helm-charts.ts` represents each entry as a placeholder object, which has the entry in `spec` and its
 // merged values in `values`.
 
-export const isRenderedChart = (object: TracedMap): boolean =>
+export const isChartPlaceholder = (object: TracedMap): boolean =>
   getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind
 
 /**
@@ -33,7 +33,7 @@ export const isRenderedChart = (object: TracedMap): boolean =>
  * stored in the repository. The folder of such a chart is added to `installedPaths`.
  * @throws NotEvaluatedError if Helm rejects a chart of the repository
  */
-export function installRenderedChart(
+export function evaluateChartPlaceholder(
   placeholder: TracedMap,
   { repository, installedPaths }: EvaluationContext,
 ): InstalledContent {
@@ -45,10 +45,10 @@ export function installRenderedChart(
   const isLocalChart = chartFolder !== undefined && isChartFolder(repository, chartFolder)
   if (isLocalChart) {
     installedPaths.add(chartFolder)
-    return installRepositoryChart(repository, chartFolder, cluster)
+    return evaluateRepositoryChart(repository, chartFolder, cluster)
   }
   if (isVclusterChart(chartName.value)) return { clusters: [cluster], objects: [] }
-  reportOtherChart(repository, chartName, cluster.values)
+  reportExternalChartIfRelevant(repository, chartName, cluster.values)
   return nothingInstalled
 }
 

@@ -30,24 +30,29 @@ export interface NameReference extends TypePattern {
 }
 
 /** Additional fields that Kustomize changes, from `configurations`. */
-export interface Configuration {
-  readonly references: readonly NameReference[]
-  readonly prefixes: readonly FieldSpec[]
-  readonly suffixes: readonly FieldSpec[]
-  readonly namespaces: readonly FieldSpec[]
+export interface TransformerConfiguration {
+  readonly nameReferences: readonly NameReference[]
+  readonly namePrefixFields: readonly FieldSpec[]
+  readonly nameSuffixFields: readonly FieldSpec[]
+  readonly namespaceFields: readonly FieldSpec[]
 }
 
-export const noConfiguration: Configuration = { references: [], prefixes: [], suffixes: [], namespaces: [] }
+export const noConfiguration: TransformerConfiguration = {
+  nameReferences: [],
+  namePrefixFields: [],
+  nameSuffixFields: [],
+  namespaceFields: [],
+}
 
 const serializeOnce = memoizePerObject((item: object) => JSON.stringify(item))
 
 /** Reads one of the files under `configurations`. */
-export function readConfiguration(document: TracedValue): Configuration {
+export function readConfiguration(document: TracedValue): TransformerConfiguration {
   return {
-    references: getTracedItems(document, ['nameReference']).map(readNameReference),
-    prefixes: getTracedItems(document, ['namePrefix']).map(readFieldSpec),
-    suffixes: getTracedItems(document, ['nameSuffix']).map(readFieldSpec),
-    namespaces: getTracedItems(document, ['namespace']).map(readFieldSpec),
+    nameReferences: getTracedItems(document, ['nameReference']).map(readNameReference),
+    namePrefixFields: getTracedItems(document, ['namePrefix']).map(readFieldSpec),
+    nameSuffixFields: getTracedItems(document, ['nameSuffix']).map(readFieldSpec),
+    namespaceFields: getTracedItems(document, ['namespace']).map(readFieldSpec),
   }
 }
 
@@ -73,15 +78,18 @@ function readTypePattern(item: TracedValue): TypePattern {
   }
 }
 
-export function mergeConfigurations(first: Configuration, second: Configuration): Configuration {
+export function mergeConfigurations(
+  first: TransformerConfiguration,
+  second: TransformerConfiguration,
+): TransformerConfiguration {
   // Most folders have no configuration, or share that of their base, so there is nothing to copy.
   if (first === noConfiguration || first === second) return second
   if (second === noConfiguration) return first
   return {
-    references: concatUnique(first.references, second.references),
-    prefixes: concatUnique(first.prefixes, second.prefixes),
-    suffixes: concatUnique(first.suffixes, second.suffixes),
-    namespaces: concatUnique(first.namespaces, second.namespaces),
+    nameReferences: concatUnique(first.nameReferences, second.nameReferences),
+    namePrefixFields: concatUnique(first.namePrefixFields, second.namePrefixFields),
+    nameSuffixFields: concatUnique(first.nameSuffixFields, second.nameSuffixFields),
+    namespaceFields: concatUnique(first.namespaceFields, second.namespaceFields),
   }
 }
 
@@ -94,7 +102,7 @@ function concatUnique<T extends object>(firstList: readonly T[], secondList: rea
   return [...itemsByJson.values()]
 }
 
-export function fitsType(pattern: TypePattern, objectType: GroupVersionKind): boolean {
+export function matchesGroupVersionKind(pattern: TypePattern, objectType: GroupVersionKind): boolean {
   const matchesPart = (part: keyof GroupVersionKind): boolean =>
     pattern[part] === null || pattern[part] === objectType[part]
   return matchesPart('group') && matchesPart('version') && matchesPart('kind')
@@ -106,7 +114,7 @@ type ScalarUpdate = (scalar: TracedScalar) => TracedScalar
  * Returns the tree with each scalar at a path updated. A path leads through all items of a list, whether or
  * not its key is marked as one, as in `volumes[]`. If nothing changes, the result is the same object.
  */
-export function mapField(node: TracedValue, path: Path, update: ScalarUpdate): TracedValue {
+export function updateScalarsAtPath(node: TracedValue, path: Path, update: ScalarUpdate): TracedValue {
   if (node.kind === 'list') return updateListItems(node, path, update)
   const [firstSegment, ...remainingPath] = path
   if (firstSegment === undefined) return updateIfScalar(node, update)
@@ -115,14 +123,14 @@ export function mapField(node: TracedValue, path: Path, update: ScalarUpdate): T
   const key = firstSegment.replace(/\[\]$/, '')
   const oldChild = node.entries.get(key)
   if (!oldChild) return node
-  const newChild = mapField(oldChild, remainingPath, update)
+  const newChild = updateScalarsAtPath(oldChild, remainingPath, update)
   return newChild === oldChild ? node : { ...node, entries: new Map(node.entries).set(key, newChild) }
 }
 
 function updateListItems(list: TracedList, path: Path, update: ScalarUpdate): TracedList {
   const isEndOfPath = path.length === 0
   const items = list.items.map((item) =>
-    isEndOfPath ? updateIfScalar(item, update) : mapField(item, path, update),
+    isEndOfPath ? updateIfScalar(item, update) : updateScalarsAtPath(item, path, update),
   )
   const isUnchanged = items.every((item, index) => item === list.items[index])
   return isUnchanged ? list : { ...list, items }

@@ -1,4 +1,4 @@
-import { Regex } from '../../../core/text/go/regex/regex.ts'
+import { GoRegex } from '../../../core/text/go/regex/regex.ts'
 import { toYaml } from '../../../core/text/go/to-yaml.ts'
 import { parseEmbeddedYaml, parseTracedYaml } from '../read-traced.ts'
 import {
@@ -69,7 +69,7 @@ export function splitFieldPath(fieldPath: string): readonly string[] {
  * Returns the one value that the source of a replacement names. A filter selects the first item with exactly
  * its value.
  */
-export function getField(root: TracedValue, segments: readonly string[]): TracedValue | undefined {
+export function getAtFieldPath(root: TracedValue, segments: readonly string[]): TracedValue | undefined {
   let node: TracedValue | undefined = root
   for (const segment of segments) {
     const filter = parseFilter(segment)
@@ -90,7 +90,7 @@ function findItemWithValue(
  * source, the value of a filter is a regular expression, and may select several items.
  * @throws BuildError if a field is missing and cannot be created
  */
-export function changeField(
+export function changeAtFieldPath(
   root: TracedValue,
   segments: readonly string[],
   fieldChange: FieldChange,
@@ -138,7 +138,7 @@ function listMatchingIndexes(
   items: readonly TracedValue[],
   { pathInItem, expectedValue }: ItemFilter,
 ): readonly number[] {
-  const valuePattern = new Regex(expectedValue)
+  const valuePattern = new GoRegex(expectedValue)
   return [...items.keys()].filter((index) => {
     const actualValue = getTracedString(items[index], pathInItem)
     return actualValue !== null && valuePattern.matches(actualValue.value)

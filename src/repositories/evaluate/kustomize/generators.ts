@@ -32,7 +32,7 @@ import { ResourceList } from './resource-list.ts'
 // with which they, and other fields, read the files that they name.
 
 /** The kustomization that is being built. */
-export interface KustomizationPlace {
+export interface KustomizationContext {
   readonly repository: Repository
   readonly folder: string
   /** The path of its kustomization.yaml, for messages. */
@@ -60,7 +60,11 @@ const folderPrefixPattern = /^.*\//
 /**
  * Adds the ConfigMaps and Secrets that a kustomization generates to the objects that have been built so far.
  */
-export function generateObjects(context: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
+export function addGeneratedObjects(
+  context: KustomizationContext,
+  kustomization: TracedMap,
+  build: Build,
+): Build {
   const generators = listGenerators(kustomization)
   if (generators.length === 0) return build
   const commonOptions = getTracedMap(kustomization, ['generatorOptions'])
@@ -87,7 +91,7 @@ function listGenerators(kustomization: TracedMap): readonly ObjectGenerator[] {
 }
 
 function runGenerator(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   generator: ObjectGenerator,
   commonOptions: TracedMap | null,
 ): Resource {
@@ -102,7 +106,7 @@ function runGenerator(
 }
 
 function createConfigMapOrSecret(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   { settings, kind }: ObjectGenerator,
 ): TracedMap {
   const { location } = settings
@@ -130,11 +134,14 @@ function encodeValuesAsBase64(data: TracedMap): TracedMap {
 }
 
 /** Reads the `KEY=value` lines of the files in `envs` and `env`. */
-function readEnvFiles(context: KustomizationPlace, settings: TracedValue): ReadonlyMap<string, TracedValue> {
+function readEnvFiles(
+  context: KustomizationContext,
+  settings: TracedValue,
+): ReadonlyMap<string, TracedValue> {
   const fileNames = [...getTracedStringList(settings, ['envs']), getTracedString(settings, ['env'])]
   const valuesByKey = new Map<string, TracedValue>()
   for (const fileName of fileNames.filter((name) => name !== null)) {
-    const content = readKustomizationFile(context, fileName)
+    const content = readFileNamedByKustomization(context, fileName)
     if (!content) continue
     for (const [lineIndex, lineText] of content.value.split(/\r?\n/).entries()) {
       const { key, text = '' } = envLinePattern.exec(lineText)?.groups ?? {}
@@ -149,11 +156,14 @@ function readEnvFiles(context: KustomizationPlace, settings: TracedValue): Reado
  * Reads the files in `files`. Each becomes one value, whose key is the file's name unless the item sets
  * another.
  */
-function readDataFiles(context: KustomizationPlace, settings: TracedValue): ReadonlyMap<string, TracedValue> {
+function readDataFiles(
+  context: KustomizationContext,
+  settings: TracedValue,
+): ReadonlyMap<string, TracedValue> {
   const valuesByKey = new Map<string, TracedValue>()
   for (const item of getTracedStringList(settings, ['files'])) {
     const { key, filePath = '' } = fileEntryPattern.exec(item.value)?.groups ?? {}
-    const content = readKustomizationFile(context, { ...item, value: filePath })
+    const content = readFileNamedByKustomization(context, { ...item, value: filePath })
     if (content) valuesByKey.set(key ?? filePath.replace(folderPrefixPattern, ''), content)
   }
   return valuesByKey
@@ -211,8 +221,8 @@ function combineWithExisting(
  * Returns the text of a file whose path is relative to a kustomization. If the repository does not have it,
  * reports that and returns null.
  */
-export function readKustomizationFile(
-  { repository, folder }: KustomizationPlace,
+export function readFileNamedByKustomization(
+  { repository, folder }: KustomizationContext,
   relativePath: TracedString,
 ): TracedString | null {
   const file = toNormalizedPath(folder, relativePath.value)

@@ -1,4 +1,4 @@
-import { isEncryptedText, createEncryptedPlaceholder } from '../encrypted.ts'
+import { isEncryptedText, createUnreadableTextPlaceholder } from '../encrypted.ts'
 import { mergePatch } from '../merge-patch.ts'
 import { toNormalizedPath } from '../repository.ts'
 import { parseEmbeddedValues } from '../read-traced.ts'
@@ -16,7 +16,7 @@ import {
   type TracedString,
   traceJson,
 } from '../traced.ts'
-import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
+import { type KustomizationContext, readFileNamedByKustomization } from './generators.ts'
 import { type Build, BuildError, helmChartPlaceholderKind, createResource } from './resource.ts'
 
 // Handles the `helmCharts` of a kustomization.yaml. Kustomize renders each chart during its build. We only
@@ -37,7 +37,11 @@ const absentEncryptedText = ''
  * Adds one placeholder object for each entry of `helmCharts`, so that the kustomization's `namespace` applies
  * to the charts as well.
  */
-export function generateCharts(context: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
+export function addChartPlaceholders(
+  context: KustomizationContext,
+  kustomization: TracedMap,
+  build: Build,
+): Build {
   const charts = getTracedMaps(kustomization, ['helmCharts'])
   if (charts.length === 0) return build
   const relativeChartHome = getTracedString(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts'
@@ -51,7 +55,7 @@ export function generateCharts(context: KustomizationPlace, kustomization: Trace
 
 /** Creates an object of a made-up kind, with everything that is needed to evaluate the chart later. */
 function createPlaceholderObject(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   chart: TracedMap,
   chartHome: string,
 ): TracedMap {
@@ -84,7 +88,7 @@ function findLocalChartFolder(chart: TracedMap, chartHome: string): string | nul
 }
 
 /** Merges `valuesFile` and `valuesInline`, and then each of the `additionalValuesFiles` on top. */
-function loadAllValues(context: KustomizationPlace, chart: TracedMap): LoadedValues {
+function loadAllValues(context: KustomizationContext, chart: TracedMap): LoadedValues {
   const mainValues = loadMainValues(context, chart)
   const additionalValues = getTracedStringList(chart, ['additionalValuesFiles']).map((relativePath) =>
     loadValuesFile(context, chart, relativePath),
@@ -101,7 +105,7 @@ function loadAllValues(context: KustomizationPlace, chart: TracedMap): LoadedVal
  * Combines `valuesFile` and `valuesInline` as `valuesMerge` says. With `override`, the inline values win.
  * With `merge`, the file wins. With `replace`, inline values replace the whole file.
  */
-function loadMainValues(context: KustomizationPlace, chart: TracedMap): LoadedValues {
+function loadMainValues(context: KustomizationContext, chart: TracedMap): LoadedValues {
   const inlineValues = getTracedMap(chart, ['valuesInline']) ?? createTracedMap(chart.location)
   const mergeMode = getTracedString(chart, ['valuesMerge'])?.value ?? 'override'
   const isFileReplaced = mergeMode === 'replace' && inlineValues.entries.size > 0
@@ -127,7 +131,7 @@ function mergeLikeKustomize({
 
 /** The values are empty if there is no path, or if the file is encrypted or absent. */
 function loadValuesFile(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   chart: TracedMap,
   relativePath: TracedString | null,
 ): LoadedValues {
@@ -137,10 +141,10 @@ function loadValuesFile(
     readableFilePaths: [],
   }
   if (!relativePath) return noValues
-  const content = readKustomizationFile(context, relativePath)
+  const content = readFileNamedByKustomization(context, relativePath)
   if (!content || isEncryptedText(content.value)) {
     const encryptedText = content?.value ?? absentEncryptedText
-    const standIn = createEncryptedPlaceholder(relativePath.value, encryptedText, relativePath.location)
+    const standIn = createUnreadableTextPlaceholder(relativePath.value, encryptedText, relativePath.location)
     return { ...noValues, unreadableFiles: [standIn] }
   }
   const result = parseEmbeddedValues(content)

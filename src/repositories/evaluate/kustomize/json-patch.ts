@@ -26,7 +26,7 @@ interface EditableNode {
 }
 
 /** The maps and lists that patches have already cloned, and may therefore edit in place. */
-export type PatchedCopies = Map<TracedValue, EditableChildren>
+export type EditableNodeCache = Map<TracedValue, EditableChildren>
 
 /**
  * Applies a JSON patch (RFC 6902). As in Kustomize, `replace` also adds a key.
@@ -35,7 +35,7 @@ export type PatchedCopies = Map<TracedValue, EditableChildren>
 export function applyJsonPatch(
   target: TracedMap,
   operations: readonly TracedValue[],
-  editableNodes: PatchedCopies,
+  editableNodes: EditableNodeCache,
 ): TracedMap {
   // The target and its `metadata` must stay as they are, so that the caller can still read the old name and
   // namespace.
@@ -51,10 +51,10 @@ export function applyJsonPatch(
 /** An object while the operations of one patch are applied to it. */
 class PatchedDocument {
   root: TracedValue
-  private readonly editableNodes: PatchedCopies
+  private readonly editableNodes: EditableNodeCache
   private totalSizeOfCopyOperations = 0
 
-  constructor(root: TracedValue, editableNodes: PatchedCopies) {
+  constructor(root: TracedValue, editableNodes: EditableNodeCache) {
     this.root = root
     this.editableNodes = editableNodes
   }

@@ -24,7 +24,7 @@ const itemFieldsByListField = {
 }
 
 /** @throws BuildError if a kustomization has a field that Kustomize does not know */
-export function requireKnownFields(kustomization: TracedMap): void {
+export function rejectUnknownKustomizationFields(kustomization: TracedMap): void {
   rejectUnknownFields(kustomization, topLevelFields)
   for (const [listField, itemFields] of Object.entries(itemFieldsByListField)) {
     for (const item of getTracedItems(kustomization, [listField])) {

@@ -13,16 +13,16 @@ import {
   getTracedStringList,
 } from '../traced.ts'
 import {
-  type Configuration,
+  type TransformerConfiguration,
   mergeConfigurations,
   noConfiguration,
   readConfiguration,
 } from './configuration.ts'
-import { generateObjects, type KustomizationPlace } from './generators.ts'
-import { generateCharts } from './helm-charts.ts'
-import { requireKnownFields } from './known-fields.ts'
+import { addGeneratedObjects, type KustomizationContext } from './generators.ts'
+import { addChartPlaceholders } from './helm-charts.ts'
+import { rejectUnknownKustomizationFields } from './known-fields.ts'
 import { applyPatches } from './patches.ts'
-import { finishObjects } from './references.ts'
+import { finalizeNamesAndReferences } from './references.ts'
 import { replaceFields } from './replacements.ts'
 import {
   type Build,
@@ -38,7 +38,7 @@ import { transformObjects } from './transformers.ts'
 // has produced so far. What we cannot evaluate is reported to the repository as a "gap". Source:
 // kubernetes-sigs/kustomize, api/internal/target.
 
-interface BuildContext extends KustomizationPlace {
+interface BuildContext extends KustomizationContext {
   /** The folders that lead to this kustomization, including its own, to find cycles. */
   readonly folderStack: readonly string[]
 }
@@ -79,12 +79,12 @@ const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, re
  * @throws BuildError if Kustomize rejects it
  */
 export function buildKustomization(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   kustomization: TracedMap,
 ): readonly TracedMap[] {
   const build = runBuildSteps({ ...context, folderStack: [context.folder] }, kustomization, emptyBuild)
   // Hash suffixes are added, and references to renamed objects are updated, only once for the whole build.
-  return finishObjects(build)
+  return finalizeNamesAndReferences(build)
 }
 
 /** Returns the kustomization file of a folder, or null if it has none. */
@@ -117,8 +117,8 @@ function runBuildSteps(context: BuildContext, kustomization: TracedMap, initialB
   context.repository.chargeWorkBudget(workStepsPerFolder + build.resources.length)
   validateObjects(build)
 
-  build = generateObjects(context, kustomization, build)
-  build = generateCharts(context, kustomization, build)
+  build = addGeneratedObjects(context, kustomization, build)
+  build = addChartPlaceholders(context, kustomization, build)
   for (const entry of getTracedStringList(kustomization, ['components'])) {
     build = applyComponent(context, entry, build)
   }
@@ -168,7 +168,7 @@ function addListedResources(context: BuildContext, kustomization: TracedMap, ini
 function readConfigurationFiles(
   { repository, folder }: BuildContext,
   kustomization: TracedMap,
-): readonly Configuration[] {
+): readonly TransformerConfiguration[] {
   return getStringList(kustomization, ['configurations'])
     .flatMap((relativePath) => repository.readDocuments(toNormalizedPath(folder, relativePath)))
     .map(readConfiguration)
@@ -240,7 +240,7 @@ function buildIncludedFolder(
     throw new BuildError(`its folders are more than ${maxFolderDepth} levels deep`)
   const [kustomization] = repository.readDocuments(file)
   if (kustomization?.kind !== 'map') return { ...initialBuild, hasUnknownObjects: true }
-  requireKnownFields(kustomization)
+  rejectUnknownKustomizationFields(kustomization)
 
   const isComponent = getTracedString(kustomization, ['kind'])?.value === 'Component'
   const isListedAsComponent = parentBuild !== undefined

@@ -11,8 +11,8 @@ import {
   type TracedValue,
   type TracedString,
 } from '../traced.ts'
-import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
-import { applyJsonPatch, type PatchedCopies } from './json-patch.ts'
+import { type KustomizationContext, readFileNamedByKustomization } from './generators.ts'
+import { applyJsonPatch, type EditableNodeCache } from './json-patch.ts'
 import {
   type Build,
   BuildError,
@@ -42,7 +42,7 @@ interface PatchRun {
   /**
    * The maps and lists that JSON patches have cloned so far. Later JSON patches edit these clones in place.
    */
-  readonly editableNodes: PatchedCopies
+  readonly editableNodes: EditableNodeCache
   /** Whether the build has objects that we could not evaluate. */
   readonly hasUnknownObjects: boolean
 }
@@ -51,7 +51,7 @@ interface PatchRun {
  * Applies the entries of a kustomization's `patches`, `patchesStrategicMerge` or `patchesJson6902`, in order.
  */
 export function applyPatches(
-  context: KustomizationPlace,
+  context: KustomizationContext,
   entries: readonly TracedValue[],
   build: Build,
 ): Build {
@@ -97,7 +97,7 @@ function createPatchSelector(target: TracedValue | undefined, patch: TracedValue
 }
 
 /** Returns the patches of an entry: one for each YAML document in its text or file. */
-function readPatches(context: KustomizationPlace, entry: TracedValue): readonly TracedValue[] {
+function readPatches(context: KustomizationContext, entry: TracedValue): readonly TracedValue[] {
   // An entry of `patchesStrategicMerge` is a string: a file path, or the patch itself.
   const entryAsString = getTracedString(entry, [])
   if (entryAsString) {
@@ -110,8 +110,8 @@ function readPatches(context: KustomizationPlace, entry: TracedValue): readonly 
   return patchText ? parsePatchText(patchText) : []
 }
 
-function readPatchFile(context: KustomizationPlace, relativePath: TracedString): readonly TracedValue[] {
-  const fileContent = readKustomizationFile(context, relativePath)
+function readPatchFile(context: KustomizationContext, relativePath: TracedString): readonly TracedValue[] {
+  const fileContent = readFileNamedByKustomization(context, relativePath)
   if (!fileContent) return []
   const filePath = fileContent.location.file
   const patches = context.repository.readDocuments(filePath, yamlDialect)
@@ -130,7 +130,7 @@ function patchResource(
   resource: Resource,
   patch: TracedList | TracedMap,
   entry: TracedValue,
-  editableNodes: PatchedCopies,
+  editableNodes: EditableNodeCache,
 ): Resource | null {
   const { object } = resource
   if (patch.kind === 'list')

@@ -8,7 +8,7 @@ import {
   type TracedMap,
   type TracedScalar,
 } from '../traced.ts'
-import { fitsType, mapField, type NameReference } from './configuration.ts'
+import { matchesGroupVersionKind, updateScalarsAtPath, type NameReference } from './configuration.ts'
 import {
   type Build,
   updateResource,
@@ -38,8 +38,8 @@ interface NameIndex {
 }
 
 /** Returns the objects of a build with their final names, and with references that use these names. */
-export function finishObjects({ resources, configuration }: Build): readonly TracedMap[] {
-  const referenceSpecs = configuration.references
+export function finalizeNamesAndReferences({ resources, configuration }: Build): readonly TracedMap[] {
+  const referenceSpecs = configuration.nameReferences
   const finalResources = resources.filter((resource) => !isLocalConfig(resource)).map(appendHashIfNeeded)
   if (referenceSpecs.length === 0) return finalResources.map(({ object }) => object)
   const nameIndex = indexByName(finalResources)
@@ -119,10 +119,12 @@ function updateReferences(
       const isRenamed = finalName && finalName.value !== writtenName.value
       return isRenamed ? { ...writtenName, value: finalName.value } : writtenName
     }
-    const referringFields = referenceSpec.fields.filter((field) => fitsType(field, referrerType))
+    const referringFields = referenceSpec.fields.filter((field) =>
+      matchesGroupVersionKind(field, referrerType),
+    )
     for (const { path } of referringFields) {
       // Only scalars are replaced, so the result is still a map.
-      object = mapField(object, path, toFinalName) as TracedMap
+      object = updateScalarsAtPath(object, path, toFinalName) as TracedMap
     }
   }
   return object
@@ -140,7 +142,7 @@ function findTarget(
   nameIndex: NameIndex,
 ): Resource | undefined {
   const hasTargetType = ({ object }: Resource): boolean =>
-    fitsType(referenceSpec, parseGroupVersionKind(object))
+    matchesGroupVersionKind(referenceSpec, parseGroupVersionKind(object))
 
   const resourcesWithSameAffixes =
     nameIndex.resourcesByNameAndAffixes.get(formatNameAndAffixesKey(referrer, name)) ?? []

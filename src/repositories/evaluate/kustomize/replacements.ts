@@ -1,4 +1,4 @@
-import { resolveScalar } from '../../../core/text/go/resolve-scalar.ts'
+import { resolveScalarLikeGo } from '../../../core/text/go/resolve-scalar.ts'
 import { parseTracedFile } from '../read-traced.ts'
 import {
   isTracedTrue,
@@ -11,8 +11,8 @@ import {
   getStringList,
   type TracedScalar,
 } from '../traced.ts'
-import { changeField, getField, splitFieldPath } from './field-path.ts'
-import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
+import { changeAtFieldPath, getAtFieldPath, splitFieldPath } from './field-path.ts'
+import { type KustomizationContext, readFileNamedByKustomization } from './generators.ts'
 import {
   type Build,
   BuildError,
@@ -38,7 +38,11 @@ interface PartSelection {
 }
 
 /** Returns the build after all replacements, which are applied in order. */
-export function replaceFields(context: KustomizationPlace, kustomization: TracedValue, build: Build): Build {
+export function replaceFields(
+  context: KustomizationContext,
+  kustomization: TracedValue,
+  build: Build,
+): Build {
   const entries = getTracedItems(kustomization, ['replacements'])
   const replacements = entries.flatMap((entry) => readReplacements(context, entry))
   if (replacements.length === 0) return build
@@ -57,10 +61,10 @@ export function replaceFields(context: KustomizationPlace, kustomization: Traced
  * Returns the replacements in the file that an entry names. An entry without a `path` is itself a
  * replacement.
  */
-function readReplacements(context: KustomizationPlace, entry: TracedValue): readonly TracedValue[] {
+function readReplacements(context: KustomizationContext, entry: TracedValue): readonly TracedValue[] {
   const filePath = getTracedString(entry, ['path'])
   if (!filePath) return [entry]
-  const fileContent = readKustomizationFile(context, filePath)
+  const fileContent = readFileNamedByKustomization(context, filePath)
   if (!fileContent) return []
   const result = parseTracedFile(fileContent.value, fileContent.location.file)
   if (!result.ok) throw new BuildError(`${filePath.value}: ${result.message}`)
@@ -91,7 +95,7 @@ function findSourceValue(
  */
 function readSourceField(object: TracedValue, source: TracedValue): TracedValue {
   const path = splitFieldPath(getTracedString(source, ['fieldPath'])?.value ?? defaultFieldPath)
-  const field = getField(object, path)
+  const field = getAtFieldPath(object, path)
   if (!field) throw new BuildError(`the source of a replacement has no ${path.join('.')}`)
   const partSelection = readPartSelection(source)
   if (!partSelection || field.kind !== 'scalar') return field
@@ -125,7 +129,7 @@ function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceVal
     const isRejected = rejectSelectors.some((selector) => selector.matches(resource))
     if (isRejected) continue
     let object: TracedValue = resource.object
-    for (const path of paths) object = returnIfWithinSizeLimit(changeField(object, path, fieldUpdate))
+    for (const path of paths) object = returnIfWithinSizeLimit(changeAtFieldPath(object, path, fieldUpdate))
     if (object.kind === 'map') resourceList.set(position, updateResource(resource, object))
   }
 }
@@ -175,7 +179,7 @@ function convertToOldType(newText: string, oldScalar: TracedScalar['value']): Tr
 /** Gives a text its YAML type: `3` becomes a number, and `abc` stays text. */
 function parseScalarText(text: string): TracedScalar['value'] {
   if (booleanWordPattern.test(text)) return text
-  const typedScalar = resolveScalar(text)
+  const typedScalar = resolveScalarLikeGo(text)
   const isBooleanOrNumber = 'value' in typedScalar
   return isBooleanOrNumber ? typedScalar.value : text
 }

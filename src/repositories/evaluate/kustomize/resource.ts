@@ -1,4 +1,4 @@
-import { Regex } from '../../../core/text/go/regex/regex.ts'
+import { GoRegex } from '../../../core/text/go/regex/regex.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
 import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
@@ -12,7 +12,7 @@ import {
   type TracedValue,
   type TracedMap,
 } from '../traced.ts'
-import type { Configuration, GroupVersionKind } from './configuration.ts'
+import type { TransformerConfiguration, GroupVersionKind } from './configuration.ts'
 
 // Defines the objects of a Kustomize build, and the selectors with which patches and replacements find them.
 
@@ -40,7 +40,7 @@ export interface Resource {
 /** The objects that a folder has produced so far. */
 export interface Build {
   readonly resources: readonly Resource[]
-  readonly configuration: Configuration
+  readonly configuration: TransformerConfiguration
   /** Whether some objects are unknown, so that a patch may be meant for one of them. */
   readonly hasUnknownObjects: boolean
 }
@@ -182,7 +182,7 @@ function createFieldTest(
   const pattern = getTracedString(selector, [field])?.value
   if (pattern === undefined) return () => true
   if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
-  const regex = new Regex(`^(?:${pattern})$`)
+  const regex = new GoRegex(`^(?:${pattern})$`)
   return (text) => text === pattern || regex.matches(text)
 }
 

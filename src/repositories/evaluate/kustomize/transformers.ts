@@ -11,7 +11,12 @@ import {
   type TracedScalar,
   type TracedString,
 } from '../traced.ts'
-import { type Configuration, type FieldSpec, fitsType, mapField } from './configuration.ts'
+import {
+  type TransformerConfiguration,
+  type FieldSpec,
+  matchesGroupVersionKind,
+  updateScalarsAtPath,
+} from './configuration.ts'
 import {
   addLabelsAndAnnotations,
   updateResource,
@@ -41,7 +46,7 @@ type ScalarUpdate = (scalar: TracedScalar) => TracedScalar
 export function transformObjects(
   resources: readonly Resource[],
   kustomization: TracedMap,
-  configuration: Configuration,
+  configuration: TransformerConfiguration,
 ): readonly Resource[] {
   const namespace = getTracedString(kustomization, ['namespace'])
   const prefix = getTracedString(kustomization, ['namePrefix'])
@@ -52,9 +57,9 @@ export function transformObjects(
 
   return resources.map((originalResource) => {
     let resource = originalResource
-    if (namespace) resource = setNamespace(resource, namespace, configuration.namespaces)
-    if (prefix) resource = addNamePrefix(resource, prefix, configuration.prefixes)
-    if (suffix) resource = addNameSuffix(resource, suffix, configuration.suffixes)
+    if (namespace) resource = setNamespace(resource, namespace, configuration.namespaceFields)
+    if (prefix) resource = addNamePrefix(resource, prefix, configuration.namePrefixFields)
+    if (suffix) resource = addNameSuffix(resource, suffix, configuration.nameSuffixFields)
     return addMetadata(resource, metadataAdditions)
   })
 }
@@ -126,7 +131,7 @@ function updateExtraFields(
 ): TracedMap {
   if (extraFields.length === 0) return object
   const objectType = parseGroupVersionKind(object)
-  const fieldsOfObject = extraFields.filter((field) => fitsType(field, objectType))
+  const fieldsOfObject = extraFields.filter((field) => matchesGroupVersionKind(field, objectType))
   let updatedObject = object
   for (const { path, createsIfMissing } of fieldsOfObject) {
     if (createsIfMissing && !getTracedValue(updatedObject, path)) {
@@ -134,7 +139,7 @@ function updateExtraFields(
       updatedObject = setInTracedMap(updatedObject, path, update(emptyText))
     } else {
       // Only scalars are replaced, so the result is still a map.
-      updatedObject = mapField(updatedObject, path, update) as TracedMap
+      updatedObject = updateScalarsAtPath(updatedObject, path, update) as TracedMap
     }
   }
   return updatedObject

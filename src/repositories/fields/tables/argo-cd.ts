@@ -14,7 +14,7 @@ import {
   uncheckedUnlessFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
-import { createObjectTable, syncOptions } from './metadata.ts'
+import { createObjectTableFromSpec, syncOptions } from './metadata.ts'
 
 // Gives each field of Argo CD's objects a role, which says what a change of the field means for a release:
 // - `input`, `version`: we compute the release's name, values or chart version from it, and compare the
@@ -130,10 +130,10 @@ const commonSourceFields: FieldTable = {
  * manifests/crds.
  * @checked 2026-12-29
  */
-export const argoTables = {
+export const argoFieldRoles = {
   // These two keys are Kubernetes kinds.
-  Application: createObjectTable(applicationSpecFields, argoMetadataFields),
-  ApplicationSet: createObjectTable(applicationSetSpecFields, argoMetadataFields),
+  Application: createObjectTableFromSpec(applicationSpecFields, argoMetadataFields),
+  ApplicationSet: createObjectTableFromSpec(applicationSetSpecFields, argoMetadataFields),
   // A source of an Application has either a chart, or files from Git.
   chartSource: { ...commonSourceFields, chart: 'origin', targetRevision: roleUnlessPlaceholder('version') },
   gitSource: { ...commonSourceFields, targetRevision: harmlessIfOneOfElse(['HEAD'], 'origin') },

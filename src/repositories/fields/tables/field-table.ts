@@ -1,4 +1,4 @@
-import { isPlaceholder } from '../../../core/text/values/placeholders.ts'
+import { hasExternalPlaceholder } from '../../../core/text/values/placeholders.ts'
 import { getStringOrEmpty, type TracedValue } from '../../evaluate/traced.ts'
 
 // Types and helpers for the tables that classify the fields of an installer's object, such as a Flux
@@ -63,7 +63,7 @@ export const uncheckedUnlessFalse = harmlessIfOneOfElse(['false'])
 export const roleUnlessPlaceholder =
   (role: 'input' | 'version'): FieldRoleSpec =>
   (value) =>
-    isPlaceholder(readFieldText(value)) ? 'origin' : role
+    hasExternalPlaceholder(readFieldText(value)) ? 'origin' : role
 
 function readFieldText(value: TracedValue): string {
   const rootPath = [] as const

@@ -5,7 +5,7 @@ import {
   uncheckedUnlessFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
-import { createObjectTable, labelAndAnnotationTable } from './metadata.ts'
+import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.ts'
 
 // Gives each field of Flux's objects a role, which says what a change of the field means for a release:
 // - `input`, `version`: we compute the release's name, values or chart version from it, and compare the
@@ -198,25 +198,25 @@ const fluxInstanceSpecFields: FieldTable = {
  * source-controller 1.9 and controlplaneio-fluxcd/flux-operator 0.58.
  * @checked 2026-12-29
  */
-export const fluxTables: Readonly<Record<string, FieldTable>> = {
-  HelmRelease: createObjectTable(helmReleaseSpecFields),
-  Kustomization: createObjectTable(kustomizationSpecFields),
-  ResourceSet: createObjectTable(resourceSetSpecFields),
-  FluxInstance: createObjectTable(fluxInstanceSpecFields),
-  HelmChart: createObjectTable({ ...chartSpecFields, suspend: uncheckedUnlessFalse }),
-  HelmRepository: createObjectTable({
+export const fluxFieldRolesByKind: Readonly<Record<string, FieldTable>> = {
+  HelmRelease: createObjectTableFromSpec(helmReleaseSpecFields),
+  Kustomization: createObjectTableFromSpec(kustomizationSpecFields),
+  ResourceSet: createObjectTableFromSpec(resourceSetSpecFields),
+  FluxInstance: createObjectTableFromSpec(fluxInstanceSpecFields),
+  HelmChart: createObjectTableFromSpec({ ...chartSpecFields, suspend: uncheckedUnlessFalse }),
+  HelmRepository: createObjectTableFromSpec({
     ...commonSourceFields,
     type: harmlessIfOneOfElse(['default'], 'origin'),
   }),
-  OCIRepository: createObjectTable({
+  OCIRepository: createObjectTableFromSpec({
     ...commonSourceFields,
     ...assignRoleToFields('origin', ['ignore', 'layerSelector', 'ref']),
   }),
-  GitRepository: createObjectTable({
+  GitRepository: createObjectTableFromSpec({
     ...commonSourceFields,
     ...assignRoleToFields('origin', ['ignore', 'include', 'recurseSubmodules', 'ref', 'sparseCheckout']),
   }),
-  Bucket: createObjectTable({
+  Bucket: createObjectTableFromSpec({
     ...commonSourceFields,
     ...assignRoleToFields('origin', ['bucketName', 'endpoint', 'ignore', 'prefix', 'region', 'sts']),
   }),
@@ -225,7 +225,7 @@ export const fluxTables: Readonly<Record<string, FieldTable>> = {
 /**
  * An OCIRepository that has the chart, and not the files of a Kustomization. Its tag is the chart version.
  */
-export const ociChartTable: FieldTable = createObjectTable({
+export const ociChartFieldRoles: FieldTable = createObjectTableFromSpec({
   ...commonSourceFields,
   ...assignRoleToFields('origin', ['ignore', 'layerSelector']),
   ref: { ...assignRoleToFields(roleUnlessPlaceholder('version'), ['semver', 'tag']), digest: 'origin' },

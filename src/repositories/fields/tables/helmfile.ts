@@ -113,10 +113,10 @@ const topLevelFields: FieldTable = {
  * The fields of a Helmfile. Source: helmfile/helmfile 1.7, pkg/state/state.go and pkg/state/environment.go.
  * @checked 2026-12-29
  */
-export const helmfileTables = {
+export const helmfileFieldRoles = {
   release: releaseFields,
-  defaults: helmDefaultsFields,
-  file: topLevelFields,
+  helmDefaults: helmDefaultsFields,
+  topLevel: topLevelFields,
   repository: {
     name: 'input',
     ...assignRoleToFields('origin', [

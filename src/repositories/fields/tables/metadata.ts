@@ -117,7 +117,10 @@ const commonMetadataFields: FieldTable = {
 const knownApiVersionPattern = /\/v[12](?:(?:alpha|beta)\d)?$/
 
 /** Creates the table for a whole Kubernetes object from the table of its `spec`. */
-export function createObjectTable(specFields: FieldTable, extraMetadataFields: FieldTable = {}): FieldTable {
+export function createObjectTableFromSpec(
+  specFields: FieldTable,
+  extraMetadataFields: FieldTable = {},
+): FieldTable {
   return {
     apiVersion: (value) =>
       value.kind === 'scalar' && knownApiVersionPattern.test(String(value.value)) ? 'harmless' : 'unchecked',

@@ -116,7 +116,7 @@ const helmProviderArguments: FieldTable = {
  * docs/resources/release.md and docs/index.md; the Terraform manual, "Meta-arguments".
  * @checked 2026-12-29
  */
-export const terraformTables = {
+export const terraformFieldRoles = {
   release: helmReleaseArguments,
   provider: helmProviderArguments,
   // The other arguments of a module in the repository are filled into its release, and are compared there.
@@ -127,7 +127,7 @@ export const terraformTables = {
     '*': 'input',
   },
   // We assume that a module from outside the repository passes these arguments to a helm_release.
-  otherModule: {
+  remoteModule: {
     ...helmReleaseArguments,
     chart_name: 'origin',
     chart_version: roleUnlessPlaceholder('version'),

@@ -1,11 +1,10 @@
-import type { Edit } from '../../../core/config.ts'
-import { type DerivedView, findChartSetting, type JsonObject } from '../../../core/index.ts'
+import { type Edit, type DerivedView, findChartSetting, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import type { AnswerOption, FormState, QuestionEntry } from '../../form/step.ts'
 import { buildAddressChangeEdits, readAddressText, readApiAddress } from './address-settings.ts'
 import { type Address, isIp } from './address.ts'
-import { buildClearSchemeEdits } from './load-balancer.ts'
+import { listLoadBalancerSchemeRemovals } from './load-balancer.ts'
 import {
   type AccessMethod,
   accessMethods,
@@ -26,7 +25,7 @@ export const accessQuestion: QuestionEntry = {
   title: 'API access',
   help: 'How clients reach the API server.',
   answers: listAccessAnswers,
-  read: ({ view }) => findAccessMethod(view.effective)?.id ?? internalOnlyAccessAnswer,
+  read: ({ view }) => findAccessMethod(view.effectiveValues)?.id ?? internalOnlyAccessAnswer,
   applyAnswer: ({ view }, answer) => buildAccessMethodEdits(view, answer),
 }
 
@@ -35,35 +34,35 @@ export const accessQuestion: QuestionEntry = {
  * `internalOnlyAccessAnswer`, turns all of them off.
  */
 export function buildAccessMethodEdits(
-  { effective }: Pick<DerivedView, 'effective'>,
+  { effectiveValues }: Pick<DerivedView, 'effectiveValues'>,
   methodId: string,
 ): readonly Edit[] {
-  const oldMethod = findAccessMethod(effective)
+  const oldMethod = findAccessMethod(effectiveValues)
   const newMethod = accessMethods.find(({ id }) => id === methodId)
   // A values file can enable several methods at once, so all others are turned off.
   const methodsToDisable = accessMethods.filter(
-    (method) => method !== newMethod && isAccessMethodEnabled(method, effective),
+    (method) => method !== newMethod && isAccessMethodEnabled(method, effectiveValues),
   )
   if (newMethod === oldMethod && methodsToDisable.length === 0) return []
 
-  const edits = buildDisableEdits(methodsToDisable, effective)
+  const edits = buildDisableEdits(methodsToDisable, effectiveValues)
   if (newMethod) edits.push(buildSetOrUnsetEdit(newMethod.enabledBy.path, newMethod.enabledBy.value))
-  const oldAddress = readApiAddress(effective, oldMethod)
-  const newAddress = newMethod ? chooseAddress(newMethod, oldAddress, effective) : null
+  const oldAddress = readApiAddress(effectiveValues, oldMethod)
+  const newAddress = newMethod ? chooseAddress(newMethod, oldAddress, effectiveValues) : null
   return [
     ...edits,
-    ...buildAddressChangeEdits({ values: effective, method: newMethod, oldAddress, newAddress }),
+    ...buildAddressChangeEdits({ values: effectiveValues, method: newMethod, oldAddress, newAddress }),
   ]
 }
 
 /** Describes the access for the list of steps: its address if that is known, and otherwise its method. */
-export function describeAccess({ effective, valuesToFill }: DerivedView): string {
-  const method = findAccessMethod(effective)
+export function describeAccess({ effectiveValues, valuesToFill }: DerivedView): string {
+  const method = findAccessMethod(effectiveValues)
   if (!method) return t`Internal only`
   const methodPaths = listDetailPaths(method)
   const missingCount = valuesToFill.filter(({ path }) => methodPaths.includes(path.join('.'))).length
   if (missingCount > 0) return t`${method.title()}, ${missingCount} to fill in`
-  return readAddressText(effective) || method.title()
+  return readAddressText(effectiveValues) || method.title()
 }
 
 function listAccessAnswers({ catalog }: FormState): readonly AnswerOption[] {
@@ -77,8 +76,8 @@ function listAccessAnswers({ catalog }: FormState): readonly AnswerOption[] {
 
 /** Lists the dotted paths of a method's settings, apart from the one that enables it. */
 function listDetailPaths(method: AccessMethod): readonly string[] {
-  const relatedPaths = method.otherPaths ?? []
-  return method.hostPath === undefined ? relatedPaths : [method.hostPath, ...relatedPaths]
+  const relatedPaths = method.relatedPaths ?? []
+  return method.hostnamePath === undefined ? relatedPaths : [method.hostnamePath, ...relatedPaths]
 }
 
 /** Returns the edits that remove all settings of the methods. */
@@ -86,7 +85,7 @@ function buildDisableEdits(methods: readonly AccessMethod[], values: JsonObject)
   const paths = methods.flatMap((method) => [method.enabledBy.path, ...listDetailPaths(method)])
   const edits = paths.map((path) => buildSetOrUnsetEdit(path, undefined))
   const hasLoadBalancer = methods.some(({ id }) => id === 'load-balancer')
-  if (hasLoadBalancer) edits.push(...buildClearSchemeEdits(values))
+  if (hasLoadBalancer) edits.push(...listLoadBalancerSchemeRemovals(values))
   return edits
 }
 
@@ -105,6 +104,6 @@ function chooseAddress(
   const host = (addressOfNewMethod ?? oldAddress)?.host
   if (!host) return null
   // An Ingress or Gateway needs a DNS name, so it cannot keep an IP address.
-  const requiresDnsName = newMethod.hostPath !== undefined
+  const requiresDnsName = newMethod.hostnamePath !== undefined
   return requiresDnsName && isIp(host) ? null : { host, port: null }
 }

@@ -1,9 +1,8 @@
-import { findChartSetting } from '../../../core/index.ts'
+import { findChartSetting, type Config } from '../../../core/index.ts'
 import { acted, inputOf } from '../../actions/wander.fixture.ts'
-import { writeField } from '../../form/field-value.ts'
+import { buildFieldEdits } from '../../form/field-value.ts'
 import { listStepFields } from '../field-index.ts'
 import { accessStep } from './step.ts'
-import type { Config } from '../../../core/config.ts'
 
 /**
  * Types into the fields of Access that edit a part of a value, by their titles. Undefined empties a field.
@@ -16,5 +15,7 @@ export const filledIn = (config: Config, texts: Readonly<Record<string, string |
     )
     if (!field?.lens) throw new Error(`Not shown: ${title}`)
     const facts = findChartSetting(catalog, field.path.split('.'))
-    return facts ? acted(at, { type: 'field', edits: (input) => writeField(field, facts, input, text) }) : at
+    return facts
+      ? acted(at, { type: 'field', edits: (input) => buildFieldEdits(field, facts, input, text) })
+      : at
   }, config)

@@ -1,5 +1,5 @@
-import type { Edit } from '../../../core/config.ts'
 import {
+  type Edit,
   asList,
   type DerivedView,
   isEnabledWithExampleHostname,
@@ -53,13 +53,13 @@ export function listExtraSans(values: JsonObject): readonly Json[] {
  * the address.
  */
 export function buildAddressEdits(
-  { effective }: Pick<DerivedView, 'effective'>,
+  { effectiveValues }: Pick<DerivedView, 'effectiveValues'>,
   addressText: string,
 ): readonly Edit[] {
-  const method = findAccessMethod(effective)
-  const oldAddress = readApiAddress(effective, method)
+  const method = findAccessMethod(effectiveValues)
+  const oldAddress = readApiAddress(effectiveValues, method)
   return buildAddressChangeEdits({
-    values: effective,
+    values: effectiveValues,
     method,
     oldAddress,
     newAddress: extractAddress(addressText),
@@ -89,9 +89,9 @@ function readString(values: JsonObject, path: string): string {
  * example.
  */
 function readMethodHostname(values: JsonObject, method: AccessMethod | undefined): string {
-  if (!method?.hostPath) return ''
-  const sectionPath = method.hostPath.split('.').slice(0, -1)
-  return isEnabledWithExampleHostname(values, sectionPath) ? '' : readString(values, method.hostPath)
+  if (!method?.hostnamePath) return ''
+  const sectionPath = method.hostnamePath.split('.').slice(0, -1)
+  return isEnabledWithExampleHostname(values, sectionPath) ? '' : readString(values, method.hostnamePath)
 }
 
 /**
@@ -99,19 +99,19 @@ function readMethodHostname(values: JsonObject, method: AccessMethod | undefined
  * text.
  */
 function readFallbackSan(values: JsonObject, method: AccessMethod | undefined): string {
-  if (!method || method.hostPath) return ''
+  if (!method || method.hostnamePath) return ''
   const [firstSan] = listExtraSans(values)
   return typeof firstSan === 'string' ? firstSan : ''
 }
 
 function buildHostnameEdit({ values, method, newAddress }: AddressChange): Edit | null {
-  return method?.hostPath ? buildEditIfChanged(values, method.hostPath, newAddress?.host) : null
+  return method?.hostnamePath ? buildEditIfChanged(values, method.hostnamePath, newAddress?.host) : null
 }
 
 function buildExtraSansEdit({ values, method, oldAddress, newAddress }: AddressChange): Edit | null {
   const oldSans = listExtraSans(values)
   const newSans = oldSans.filter((san) => san !== oldAddress?.host)
-  const needsExtraSan = method !== undefined && !method.isHostInCertificate && newAddress !== null
+  const needsExtraSan = method !== undefined && !method.isHostnameInCertificate && newAddress !== null
   if (needsExtraSan && !newSans.includes(newAddress.host)) newSans.unshift(newAddress.host)
   if (isSameJson(newSans, oldSans)) return null
   return buildSetOrUnsetEdit(extraSansPath, newSans.length > 0 ? newSans : undefined)

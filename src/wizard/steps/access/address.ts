@@ -1,4 +1,4 @@
-import { formatValidators, type Parsed } from '../../../core/index.ts'
+import { parsersByFormat, type Parsed } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 
 // Parses and formats the address (host and port) at which clients reach the API server of the virtual
@@ -55,7 +55,7 @@ export const formatServerUrl = ({ host, port }: Address): string =>
  * Validates what the user typed, and returns it in the form that the field shows: `https://API.acme.eu:443/`
  * gives `api.acme.eu`.
  */
-export function parseAddress(
+export function validateAddressText(
   text: string,
   { requiresDnsName }: { readonly requiresDnsName: boolean },
 ): Parsed<string> {
@@ -68,7 +68,7 @@ export function parseAddress(
   if (isIp(host)) {
     if (requiresDnsName) return { ok: false, reason: t`This must be a DNS name, not an IP address.` }
   } else {
-    const parsedName = formatValidators['dns-subdomain'](host)
+    const parsedName = parsersByFormat['dns-subdomain'](host)
     if (!parsedName.ok) return parsedName
   }
   return { ok: true, value: formatAddress(address) }

@@ -15,7 +15,7 @@ import type { KeyedItem } from '../../set-ups/set-up.ts'
 // ClusterRoleBinding, among the manifests that vCluster applies inside the virtual cluster.
 
 /** The setting that holds those manifests as one text. */
-export const initManifestsPath = 'experimental.deploy.vcluster.manifests'
+export const virtualClusterManifestsPath = 'experimental.deploy.vcluster.manifests'
 
 const bindingName = 'oidc-administrators'
 const apiGroup = 'rbac.authorization.k8s.io'
@@ -42,7 +42,7 @@ interface AdminGroup {
 }
 
 /** Checks by its name whether a manifest is the binding that the wizard adds. */
-export const isAdministratorBinding = ({ key }: KeyedItem): boolean => key === administratorBindingKey
+export const isWizardAdministratorBinding = ({ key }: KeyedItem): boolean => key === administratorBindingKey
 
 /**
  * Lets a field read and write the group that the manifests bind to cluster-admin. The field shows it without
@@ -54,18 +54,18 @@ export function buildAdministratorsLens(groupsPrefix: string): Lens {
     partName: `${groupsPrefix}administrators`,
     type: 'string',
     read: (manifestsText) => {
-      const manifests = splitSettingIntoItems(initManifestsPath, manifestsText)
+      const manifests = splitSettingIntoItems(virtualClusterManifestsPath, manifestsText)
       return findAdminGroup(manifests, groupsPrefix)?.name.slice(groupsPrefix.length)
     },
     write: (manifestsText, typedName) => {
-      const manifests = splitSettingIntoItems(initManifestsPath, manifestsText)
+      const manifests = splitSettingIntoItems(virtualClusterManifestsPath, manifestsText)
       const oldGroup = findAdminGroup(manifests, groupsPrefix)
       const newSubject =
         typeof typedName === 'string' ? { apiGroup, kind: 'Group', name: groupsPrefix + typedName } : null
       const newManifests = oldGroup
         ? replaceGroup(manifests, oldGroup, newSubject)
         : addBinding(manifests, newSubject)
-      return joinItems(initManifestsPath, newManifests)
+      return joinItems(virtualClusterManifestsPath, newManifests)
     },
   }
 }
@@ -131,7 +131,7 @@ function replaceGroup(
  * removed; its group has another prefix.
  */
 function addBinding(manifests: readonly KeyedItem[], subject: JsonObject | null): readonly KeyedItem[] {
-  const otherManifests = manifests.filter((manifest) => !isAdministratorBinding(manifest))
+  const otherManifests = manifests.filter((manifest) => !isWizardAdministratorBinding(manifest))
   if (!subject) return otherManifests
   return [
     ...otherManifests,

@@ -1,12 +1,12 @@
 import {
-  createApiFileCheck,
-  apiFiles,
+  createConfigMapCheckLister,
+  apiServerMountedFiles,
   readApiServerFlag,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   type JsonObject,
   type DerivedView,
+  type Config,
 } from '../../../core/index.ts'
-import type { Config } from '../../../core/config.ts'
 import { t } from '../../../i18n/index.ts'
 import { isK8sDistroSelected, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, FormState, FieldGroup } from '../../form/step.ts'
@@ -14,13 +14,13 @@ import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withoutOwnedValues } from '../../set-ups/items.ts'
 import type { OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import { apiServerArgsPath, hasFlagWithPrefix, withApiServerFlag } from './flags.ts'
-import { buildApiFileOwnership, withApiFile } from './mounted-files.ts'
+import { buildMountedFileItemMatchers, withFileMountedForApiServer } from './mounted-files.ts'
 
 // The "Audit log" question of the Access step. Its answers write the audit flags of the API server and mount
 // a policy file: either our metadata-only policy, or the user's own.
 
-const policyFile = apiFiles.auditPolicy
-const policyFileName = policyFile.key
+const policyFile = apiServerMountedFiles.auditPolicy
+const policyFileName = policyFile.fileName
 const logPathFlag = '--audit-log-path'
 
 /** Our policy logs no request or response bodies, so the contents of Secrets stay out of the log. */
@@ -37,10 +37,15 @@ rules:
  * Our policy is stored in a pod annotation, so it needs no object on the host cluster, and changing it
  * restarts the API server.
  */
-const policyAnnotationPath = `controlPlane.statefulSet.pods.annotations.${policyFile.name}`
+const policyAnnotationPath = `controlPlane.statefulSet.pods.annotations.${policyFile.configMapName}`
 const annotationVolumeSource = {
   downwardAPI: {
-    items: [{ path: policyFileName, fieldRef: { fieldPath: `metadata.annotations['${policyFile.name}']` } }],
+    items: [
+      {
+        path: policyFileName,
+        fieldRef: { fieldPath: `metadata.annotations['${policyFile.configMapName}']` },
+      },
+    ],
   },
 }
 
@@ -57,18 +62,18 @@ const unreachableSizeMegabytes = '1000000000'
 /** The policy alone: its annotation, and the flag, volume and mount of its file. */
 const policyValues: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
-  ownsItemByListPath: buildApiFileOwnership(policyFile),
+  ownsItemByListPath: buildMountedFileItemMatchers(policyFile),
 }
 
 /** The policy, and all other `--audit-*` flags. */
 const allAuditValues: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
-  ownsItemByListPath: buildApiFileOwnership(policyFile, { flagPrefix: '--audit-' }),
+  ownsItemByListPath: buildMountedFileItemMatchers(policyFile, { flagPrefix: '--audit-' }),
 }
 
 const auditQuestion: QuestionEntry = {
   questionId: 'audit-log',
-  paths: [`${apiServerArgsPath}.${policyFile.flag}`, policyAnnotationPath],
+  paths: [`${apiServerArgsPath}.${policyFile.flagName}`, policyAnnotationPath],
   title: 'Audit log',
   help: 'Records who did what through the API.',
   answers: () => [
@@ -76,7 +81,7 @@ const auditQuestion: QuestionEntry = {
     { value: 'metadata', title: t`Metadata only` },
     { value: 'own', title: t`Custom policy` },
   ],
-  read: ({ view }) => readAuditAnswer(view.effective),
+  read: ({ view }) => readAuditAnswer(view.effectiveValues),
   applyAnswer: (state, answer) => diffOverridesToEdits(state, buildOverridesForAnswer(state, answer)),
 }
 
@@ -87,7 +92,7 @@ export const auditLogSetUp: SetUp = {
   question: auditQuestion,
   ...allAuditValues,
   updateAfterChange: updateLogPath,
-  listHostChecks: createApiFileCheck(policyFile),
+  listHostChecks: createConfigMapCheckLister(policyFile),
 }
 
 /** The part of the form that shows the question. */
@@ -99,7 +104,7 @@ export const auditGroup: FieldGroup = {
 }
 
 function readAuditAnswer(values: JsonObject): 'off' | 'metadata' | 'own' {
-  if (readApiServerFlag(values, policyFile.flag) === '') return 'off'
+  if (readApiServerFlag(values, policyFile.flagName) === '') return 'off'
   return getDottedValue(values, policyAnnotationPath) === metadataPolicy ? 'metadata' : 'own'
 }
 
@@ -111,9 +116,9 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
   const hasDestination =
     hasFlagWithPrefix(values, logPathFlag) || hasFlagWithPrefix(values, '--audit-webhook-config-file')
   if (!hasDestination) values = withLogPath(values, chooseLogPath(state))
-  if (answer === 'own') return withApiFile(values, policyFile)
+  if (answer === 'own') return withFileMountedForApiServer(values, policyFile)
 
-  values = withApiFile(values, policyFile, annotationVolumeSource)
+  values = withFileMountedForApiServer(values, policyFile, annotationVolumeSource)
   return withDottedValue(values, policyAnnotationPath, metadataPolicy)
 }
 
@@ -123,11 +128,11 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
  */
 function chooseLogPath({ config, view }: FormState): string {
   const userId = getDottedValue(
-    view.effective,
+    view.effectiveValues,
     'controlPlane.statefulSet.security.containerSecurityContext.runAsUser',
   )
   const runsAsRoot = userId === 0
-  const runsOnHostCluster = resolveDeploymentMode(config) === null
+  const runsOnHostCluster = resolveHostlessMode(config) === null
   return runsAsRoot && runsOnHostCluster ? containerStdoutPath : apiServerStdoutPath
 }
 
@@ -143,8 +148,8 @@ function withLogPath(values: JsonObject, logPath: string): JsonObject {
 
 /** Checks whether the API server reads its policy from the volume that the wizard mounts. */
 function usesWizardPolicyVolume(values: JsonObject): boolean {
-  const policyFilePath = readApiServerFlag(values, policyFile.flag)
-  return policyFilePath.includes(policyFile.name)
+  const policyFilePath = readApiServerFlag(values, policyFile.flagName)
+  return policyFilePath.includes(policyFile.configMapName)
 }
 
 /**
@@ -168,15 +173,15 @@ function updateLogPath(oldState: FormState, newState: FormState): JsonObject {
  * impersonating the user. It sends exec, attach, logs and port-forward to the host cluster instead. Source:
  * loft-sh/vcluster pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
  */
-function describeAuditLimits(_: Config, { effective }: DerivedView): string | null {
-  if (readAuditAnswer(effective) === 'off') return null
+function describeAuditLimits(_: Config, { effectiveValues }: DerivedView): string | null {
+  if (readAuditAnswer(effectiveValues) === 'off') return null
   const sentences: string[] = []
-  const hasPolicyAnnotation = getDottedValue(effective, policyAnnotationPath) !== undefined
-  const needsUserPolicyFile = !hasPolicyAnnotation && usesWizardPolicyVolume(effective)
+  const hasPolicyAnnotation = getDottedValue(effectiveValues, policyAnnotationPath) !== undefined
+  const needsUserPolicyFile = !hasPolicyAnnotation && usesWizardPolicyVolume(effectiveValues)
   if (needsUserPolicyFile) sentences.push(t`Save your policy as ${policyFileName} for Install.`)
-  sentences.push(describeLogDestination(readApiServerFlag(effective, logPathFlag)))
+  sentences.push(describeLogDestination(readApiServerFlag(effectiveValues, logPathFlag)))
   sentences.push(t`Rejected tokens and the real user behind --as are missing.`)
-  const hasPrivateNodes = getDottedValue(effective, 'privateNodes.enabled') === true
+  const hasPrivateNodes = getDottedValue(effectiveValues, 'privateNodes.enabled') === true
   if (!hasPrivateNodes) sentences.push(t`kubectl exec, logs and port-forward bypass it.`)
   return sentences.join(' ')
 }

@@ -1,4 +1,4 @@
-import { apiFiles, type JsonObject, asList, parseNamedArgs } from '../../../core/index.ts'
+import { apiServerMountedFiles, type JsonObject, asList, parseFlagList } from '../../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { Lens } from '../../form/step.ts'
 import { splitSettingIntoItems, withKeyedItem } from '../../set-ups/items.ts'
@@ -10,11 +10,14 @@ export const apiServerArgsPath = 'controlPlane.distro.k8s.apiServer.extraArgs'
 /**
  * The volumes of the files that the API server reads are written in this order, whichever was added first.
  */
-export const volumeOrder = [apiFiles.auditPolicy.name, apiFiles.issuerCa.name]
+export const apiServerVolumeOrder = [
+  apiServerMountedFiles.auditPolicy.configMapName,
+  apiServerMountedFiles.issuerCa.configMapName,
+]
 
 /** Flags are written in this order, whichever was set first. */
 const flagOrder = [
-  apiFiles.auditPolicy.flag,
+  apiServerMountedFiles.auditPolicy.flagName,
   '--audit-log-path',
   '--audit-log-maxsize',
   '--oidc-issuer-url',
@@ -22,7 +25,7 @@ const flagOrder = [
   '--oidc-username-claim',
   '--oidc-groups-claim',
   '--oidc-groups-prefix',
-  apiFiles.issuerCa.flag,
+  apiServerMountedFiles.issuerCa.flagName,
 ]
 
 /** Sets a flag of the API server, such as `--oidc-client-id`. An empty value removes it. */
@@ -36,7 +39,7 @@ export function buildTextFlagLens(flagName: string): Lens {
   return {
     partName: flagName,
     type: 'string',
-    read: (args) => parseNamedArgs(asList(args)).findLast(({ name }) => name === flagName)?.value,
+    read: (args) => parseFlagList(asList(args)).findLast(({ name }) => name === flagName)?.value,
     write: (args, typedText) => {
       const flagValue = typeof typedText === 'string' ? typedText.trim() : ''
       // `withApiServerFlag` works on whole values, so the list is put into empty ones and taken out again.

@@ -5,7 +5,7 @@ import { firstTlsHostLens, firstTlsSecretLens } from './ingress-tls.ts'
 import { extractAddress } from './address.ts'
 import { beforeVersion, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
 import type { ConfigCondition, FormRow } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { listExtraSans, readAddressText } from './address-settings.ts'
 
@@ -19,13 +19,13 @@ const kubeconfigAccountPath = 'exportKubeConfig.serviceAccount'
 const controlPlaneAccountPath = 'controlPlane.advanced.serviceAccount'
 
 /** Builds the condition that the Service of the API server has this type. */
-export const hasServiceType =
+export const whenServiceTypeIs =
   (type: string): ConfigCondition =>
-  (_, { effective }) =>
-    getDottedValue(effective, `${servicePath}.spec.type`) === type
+  (_, { effectiveValues }) =>
+    getDottedValue(effectiveValues, `${servicePath}.spec.type`) === type
 
-const isNodePortService = hasServiceType('NodePort')
-const isLoadBalancerService = hasServiceType('LoadBalancer')
+const isNodePortService = whenServiceTypeIs('NodePort')
+const isLoadBalancerService = whenServiceTypeIs('LoadBalancer')
 
 /**
  * A load balancer always has a field for the node port. A NodePort Service has it only while the address of
@@ -33,7 +33,7 @@ const isLoadBalancerService = hasServiceType('LoadBalancer')
  */
 const needsNodePortField: ConfigCondition = (config, view) => {
   if (!isNodePortService(config, view)) return isLoadBalancerService(config, view)
-  const apiAddress = extractAddress(readAddressText(view.effective))
+  const apiAddress = extractAddress(readAddressText(view.effectiveValues))
   return apiAddress === null || apiAddress.port === null
 }
 
@@ -71,8 +71,8 @@ const serviceSection: FormRow = {
 }
 
 /** Holds if there are more TLS entries or hosts than the fields "TLS Secret" and "TLS host" can show. */
-const hasSeveralTlsEntriesOrHosts: ConfigCondition = (_, { effective }) => {
-  const [firstEntry, secondEntry] = asList(getDottedValue(effective, tlsPath))
+const hasSeveralTlsEntriesOrHosts: ConfigCondition = (_, { effectiveValues }) => {
+  const [firstEntry, secondEntry] = asList(getDottedValue(effectiveValues, tlsPath))
   const hasSeveralHosts = isObject(firstEntry) && asList(firstEntry['hosts']).length > 1
   return secondEntry !== undefined || hasSeveralHosts
 }
@@ -127,9 +127,9 @@ function listOtherCertificateNames(effective: JsonObject): readonly Json[] {
 
 const certificateNamesSection: FormRow = {
   title: 'Other names in the certificate (SANs)',
-  summarise: (_, { effective }) =>
-    listOtherCertificateNames(effective)
-      .map((name) => toTextOrFallback(name, ''))
+  summarise: (_, { effectiveValues }) =>
+    listOtherCertificateNames(effectiveValues)
+      .map((name) => toNonEmptyTextOr(name, ''))
       .join(', ') || t`none`,
   entries: [
     {
@@ -153,7 +153,8 @@ const hasKubeconfigServiceAccount: ConfigCondition = (_, { minimalOverrides }) =
   getDottedValue(minimalOverrides, kubeconfigAccountPath) !== undefined
 
 /** Holds if the API cannot be reached from outside the host cluster. */
-const isInternalOnly: ConfigCondition = (_, { effective }) => findAccessMethod(effective) === undefined
+const isInternalOnly: ConfigCondition = (_, { effectiveValues }) =>
+  findAccessMethod(effectiveValues) === undefined
 
 const kubeconfigSection: FormRow = {
   title: 'Kubeconfig as a Secret',
@@ -270,7 +271,7 @@ const permissionsSection: FormRow = {
   ],
 }
 
-export const accessFolds: readonly FormRow[] = [
+export const rarelyNeededAccessSections: readonly FormRow[] = [
   ingressSection,
   serviceSection,
   certificateNamesSection,

@@ -1,18 +1,18 @@
 import {
   applyEditToValues,
-  type CloudBalancer,
-  cloudBalancers,
+  type LoadBalancerAnnotations,
+  cloudLoadBalancerAnnotations,
   isObject,
   type JsonObject,
+  type Edit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
-import type { Edit } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Makes the load balancer in front of the API public or internal, which is called its scheme. Each cloud has
-// its own Service annotations for that, and a `CloudBalancer` lists them.
+// its own Service annotations for that, and a `LoadBalancerAnnotations` lists them.
 
 export type Scheme = 'public' | 'internal'
 
@@ -34,7 +34,7 @@ export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/
 const legacyInternalValue = '0.0.0.0/0'
 
 /** Asks whether the load balancer is public or internal. Its React component has its own title and help. */
-export const schemeQuestionEntry: QuestionEntry = {
+export const loadBalancerSchemeEntry: QuestionEntry = {
   questionId: 'scheme',
   paths: [dottedAnnotationsPath],
   title: '',
@@ -43,13 +43,17 @@ export const schemeQuestionEntry: QuestionEntry = {
     { value: 'public', title: t`Public` },
     { value: 'internal', title: t`Internal` },
   ],
-  read: ({ config, view }) => readEffectiveScheme(view.effective, config.cluster.platform),
+  read: ({ config, view }) => readLoadBalancerScheme(view.effectiveValues, config.cluster.platform),
   applyAnswer: ({ config, view }, answer) =>
-    buildSchemeEdits(view.effective, config.cluster.platform, answer === 'internal' ? 'internal' : 'public'),
+    buildSchemeEdits(
+      view.effectiveValues,
+      config.cluster.platform,
+      answer === 'internal' ? 'internal' : 'public',
+    ),
 }
 
 /** Checks whether we know the annotations that make a load balancer public or internal on this platform. */
-export function hasSchemeAnnotations(platform: Platform | null): boolean {
+export function canChooseLoadBalancerScheme(platform: Platform | null): boolean {
   return findCloud(platform) !== undefined
 }
 
@@ -57,20 +61,22 @@ export function hasSchemeAnnotations(platform: Platform | null): boolean {
  * Returns the annotations that make a load balancer internal, or undefined if the platform is not a known
  * cloud.
  */
-export function getInternalAnnotations(platform: Platform | null): CloudBalancer['internal'] | undefined {
-  return findCloud(platform)?.internal
+export function getInternalAnnotations(
+  platform: Platform | null,
+): LoadBalancerAnnotations['internalAnnotations'] | undefined {
+  return findCloud(platform)?.internalAnnotations
 }
 
 /**
  * Returns the scheme from the annotations or the platform's default, or null if it depends on the load
  * balancer controller.
  */
-export function readEffectiveScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+export function readLoadBalancerScheme(values: JsonObject, platform: Platform | null): Scheme | null {
   const annotatedScheme = readAnnotatedScheme(values, platform)
   if (annotatedScheme) return annotatedScheme
   const cloud = findCloud(platform)
   if (!cloud) return null
-  const needsAnnotationsToBePublic = cloud.public !== undefined
+  const needsAnnotationsToBePublic = cloud.publicAnnotations !== undefined
   return needsAnnotationsToBePublic ? null : 'public'
 }
 
@@ -79,17 +85,20 @@ export function readEffectiveScheme(values: JsonObject, platform: Platform | nul
  * `platform`, returns that cloud. For example, it returns `gke` for GKE's annotation on EKS. Otherwise,
  * returns null.
  */
-export function findOtherInternalPlatform(values: JsonObject, platform: Platform | null): Platform | null {
-  if (readEffectiveScheme(values, platform) === 'internal') return null
-  const otherCloud = cloudBalancers.find(
-    (cloud) => readEffectiveScheme(values, cloud.platform) === 'internal',
+export function findMismatchedLoadBalancerCloud(
+  values: JsonObject,
+  platform: Platform | null,
+): Platform | null {
+  if (readLoadBalancerScheme(values, platform) === 'internal') return null
+  const otherCloud = cloudLoadBalancerAnnotations.find(
+    (cloud) => readLoadBalancerScheme(values, cloud.platform) === 'internal',
   )
   return otherCloud?.platform ?? null
 }
 
 /** Returns the edits that remove the scheme annotations of all clouds. */
-export function buildClearSchemeEdits(values: JsonObject): readonly Edit[] {
-  return cloudBalancers
+export function listLoadBalancerSchemeRemovals(values: JsonObject): readonly Edit[] {
+  return cloudLoadBalancerAnnotations
     .flatMap((cloud) => listAnnotationsInValues(cloud, values))
     .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotationsPath, key] }))
 }
@@ -105,19 +114,20 @@ export function moveLoadBalancerToPlatform(
 ): JsonObject {
   // The annotations of any cloud show that the user wants it internal, even if the old platform was another
   // one or unknown.
-  const isInternalOnOtherCloud = findOtherInternalPlatform(values, newPlatform) !== null
+  const isInternalOnOtherCloud = findMismatchedLoadBalancerCloud(values, newPlatform) !== null
   const scheme = isInternalOnOtherCloud ? 'internal' : readAnnotatedScheme(values, oldPlatform)
   if (scheme === null || newPlatform === null) return values
   const movedValues = buildSchemeEdits(values, newPlatform, scheme).reduce(applyEditToValues, values)
   const hasSourceRanges = getDottedValue(values, dottedSourceRangesPath) !== undefined
-  const wouldBecomePublic = scheme === 'internal' && !hasSchemeAnnotations(newPlatform) && !hasSourceRanges
+  const wouldBecomePublic =
+    scheme === 'internal' && !canChooseLoadBalancerScheme(newPlatform) && !hasSourceRanges
   return wouldBecomePublic
     ? withDottedValue(movedValues, dottedSourceRangesPath, privateSourceRanges)
     : movedValues
 }
 
-function findCloud(platform: Platform | null): CloudBalancer | undefined {
-  return cloudBalancers.find((cloud) => cloud.platform === platform)
+function findCloud(platform: Platform | null): LoadBalancerAnnotations | undefined {
+  return cloudLoadBalancerAnnotations.find((cloud) => cloud.platform === platform)
 }
 
 /** Returns the scheme that the platform's annotations in `values` request, or null if none is set. */
@@ -129,10 +139,13 @@ function readAnnotatedScheme(values: JsonObject, platform: Platform | null): Sch
 }
 
 /** Lists those of a cloud's scheme annotations that are set, each with the scheme that it asks for. */
-function listAnnotationsInValues(cloud: CloudBalancer, values: JsonObject): readonly SchemeAnnotation[] {
+function listAnnotationsInValues(
+  cloud: LoadBalancerAnnotations,
+  values: JsonObject,
+): readonly SchemeAnnotation[] {
   const serviceAnnotations = getDottedValue(values, dottedAnnotationsPath)
   if (!isObject(serviceAnnotations)) return []
-  const { internal: internalAnnotations, older: legacyAnnotations } = cloud
+  const { internalAnnotations, legacyInternalAnnotations: legacyAnnotations } = cloud
   const schemeAnnotations: SchemeAnnotation[] = []
   for (const [key, internalValue] of Object.entries({ ...internalAnnotations, ...legacyAnnotations })) {
     const value = serviceAnnotations[key]
@@ -149,11 +162,11 @@ function listAnnotationsInValues(cloud: CloudBalancer, values: JsonObject): read
 /** Returns the edits that make the load balancer public or internal. Other annotations stay. */
 function buildSchemeEdits(values: JsonObject, platform: Platform | null, scheme: Scheme): readonly Edit[] {
   const cloud = findCloud(platform)
-  const newAnnotations = scheme === 'internal' ? cloud?.internal : cloud?.public
+  const newAnnotations = scheme === 'internal' ? cloud?.internalAnnotations : cloud?.publicAnnotations
   const additions = Object.entries(newAnnotations ?? {}).map(([key, value]): Edit => ({
     op: 'set',
     path: [...serviceAnnotationsPath, key],
     value,
   }))
-  return [...buildClearSchemeEdits(values), ...additions]
+  return [...listLoadBalancerSchemeRemovals(values), ...additions]
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
-  apply,
-  coalesceValues,
+  applyPatch,
+  computeEffectiveValues,
   defaultConfig,
   type JsonObject,
   loadCatalog,
@@ -9,8 +9,8 @@ import {
 } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
 import { findAccessMethod } from './methods.ts'
-import { parseAddress } from './address.ts'
-import { gatewayInput, parseGateway, parseNetworks } from './set-up.ts'
+import { validateAddressText } from './address.ts'
+import { gatewayInput, parseGateway, parseSourceRanges } from './set-up.ts'
 import { buildAddressEdits, readAddressText } from './address-settings.ts'
 import { buildAccessMethodEdits } from './access-question.ts'
 
@@ -27,15 +27,16 @@ const valuesIn = (text: string): JsonObject => {
   return read.values
 }
 
-const effective = (overrides: JsonObject): JsonObject => coalesceValues(catalog?.defaults ?? {}, overrides)
+const effective = (overrides: JsonObject): JsonObject =>
+  computeEffectiveValues(catalog?.defaults ?? {}, overrides)
 
 /** The overrides after some answers. */
 function answered(text: string, ...steps: readonly Step[]): JsonObject {
   return steps.reduce((overrides, { method, address }) => {
-    const view = { effective: effective(overrides) }
+    const view = { effectiveValues: effective(overrides) }
     const edits =
       method === undefined ? buildAddressEdits(view, address ?? '') : buildAccessMethodEdits(view, method)
-    return apply({ ...defaultConfig, overrides }, { edits }).overrides
+    return applyPatch({ ...defaultConfig, overrides }, { edits }).overrides
   }, valuesIn(text))
 }
 
@@ -102,23 +103,23 @@ test.each([
   ['2001:db8::7', '2001:db8::7'],
   ['', ''],
 ])('reads the address %j', (text, value) =>
-  expect(parseAddress(text, { requiresDnsName: false })).toEqual({ ok: true, value }),
+  expect(validateAddressText(text, { requiresDnsName: false })).toEqual({ ok: true, value }),
 )
 
 test.each(['two words', 'a_b.corp', 'a..corp', 'a.corp:99999', 'ftp://a.corp', '-a.corp'])(
   'rejects the address %j',
-  (text) => expect(parseAddress(text, { requiresDnsName: false }).ok).toBe(false),
+  (text) => expect(validateAddressText(text, { requiresDnsName: false }).ok).toBe(false),
 )
 
 test('an Ingress needs a name', () =>
-  expect(parseAddress('10.0.0.7', { requiresDnsName: true }).ok).toBe(false))
+  expect(validateAddressText('10.0.0.7', { requiresDnsName: true }).ok).toBe(false))
 
 test('a Gateway keeps its other settings', () => {
   const text =
     'controlPlane: {tlsRoute: {enabled: true, parentRefs: [{name: a, sectionName: tls}, {name: b}]}}'
   const values = effective(valuesIn(text))
   expect([gatewayInput.read(given(values)), findAccessMethod(values)?.id]).toEqual(['a', 'gateway'])
-  const { overrides } = apply(defaultConfig, { edits: gatewayInput.write(given(values), 'infra/c') })
+  const { overrides } = applyPatch(defaultConfig, { edits: gatewayInput.write(given(values), 'infra/c') })
   expect(gatewayInput.read(given(overrides))).toBe('infra/c')
   expect(JSON.stringify(overrides)).toContain('"sectionName":"tls"},{"name":"b"}')
   expect(parseGateway(' gateway/a ')).toEqual({ ok: true, value: 'a' })
@@ -131,7 +132,7 @@ test.each([
   ['10.0.0.0/33', null],
   ['office', null],
 ])('reads the networks %j', (text, value) => {
-  const read = parseNetworks(text)
+  const read = parseSourceRanges(text)
   expect(read.ok ? read.value : null).toBe(value)
 })
 

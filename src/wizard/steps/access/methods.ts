@@ -20,16 +20,16 @@ export interface AccessMethod {
   /** The method is in use if the setting at this path has this value. */
   readonly enabledBy: { readonly path: string; readonly value: string | boolean }
   /** The path of the DNS name of the API, if the method has a setting for it. */
-  readonly hostPath?: string
+  readonly hostnamePath?: string
   /** Help text for the address field. */
   readonly addressHelp: () => string
   /** Set if the chart adds the DNS name to the certificate by itself. */
-  readonly isHostInCertificate?: true
+  readonly isHostnameInCertificate?: true
   /**
    * Further settings that are removed when the method is turned off. A setting that the user has to fill in
    * is listed by itself, even if its section is listed too, because the summary counts it.
    */
-  readonly otherPaths?: readonly string[]
+  readonly relatedPaths?: readonly string[]
 }
 
 export const accessMethods: readonly AccessMethod[] = [
@@ -39,26 +39,26 @@ export const accessMethods: readonly AccessMethod[] = [
     help: () => t`Gets its own address`,
     enabledBy: { path: apiServiceTypePath, value: 'LoadBalancer' },
     addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
-    otherPaths: [sourceRangesPath, allocateNodePortsPath, fixedIpPath, apiNodePortPath],
+    relatedPaths: [sourceRangesPath, allocateNodePortsPath, fixedIpPath, apiNodePortPath],
   },
   {
     id: 'ingress',
     title: () => t`Ingress`,
     help: () => t`Shares the address of your Ingress controller`,
     enabledBy: { path: 'controlPlane.ingress.enabled', value: true },
-    hostPath: 'controlPlane.ingress.host',
+    hostnamePath: 'controlPlane.ingress.host',
     addressHelp: () => t`The DNS name that points to your Ingress controller, without https://`,
-    isHostInCertificate: true,
-    otherPaths: ['controlPlane.ingress'],
+    isHostnameInCertificate: true,
+    relatedPaths: ['controlPlane.ingress'],
   },
   {
     id: 'gateway',
     title: () => t`Gateway`,
     help: () => t`Shares the address of a Gateway`,
     enabledBy: { path: 'controlPlane.tlsRoute.enabled', value: true },
-    hostPath: 'controlPlane.tlsRoute.host',
+    hostnamePath: 'controlPlane.tlsRoute.host',
     addressHelp: () => t`The DNS name that points to your Gateway, without https://`,
-    otherPaths: ['controlPlane.tlsRoute.parentRefs', 'controlPlane.tlsRoute'],
+    relatedPaths: ['controlPlane.tlsRoute.parentRefs', 'controlPlane.tlsRoute'],
   },
   {
     id: 'node-port',
@@ -66,7 +66,7 @@ export const accessMethods: readonly AccessMethod[] = [
     help: () => t`Opens a port on every node`,
     enabledBy: { path: apiServiceTypePath, value: 'NodePort' },
     addressHelp: () => t`A node’s name or IP address. Add a port to pin it, such as node-1:31443.`,
-    otherPaths: [apiNodePortPath, kubeletPortPath],
+    relatedPaths: [apiNodePortPath, kubeletPortPath],
   },
 ]
 

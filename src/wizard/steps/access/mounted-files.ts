@@ -1,8 +1,8 @@
-import { type ApiFile, getAtPath, type JsonObject, readApiServerFlag } from '../../../core/index.ts'
+import { type ApiServerFile, getAtPath, type JsonObject, readApiServerFlag } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues } from '../../set-ups/set-up.ts'
-import { apiServerArgsPath, volumeOrder, withApiServerFlag } from './flags.ts'
+import { apiServerArgsPath, apiServerVolumeOrder, withApiServerFlag } from './flags.ts'
 
 // Gives the Kubernetes API server a file to read, such as a CA certificate or an audit policy. That takes an
 // item in each of three lists: a flag, a volume and a mount. This file adds those items, and recognises them
@@ -25,16 +25,25 @@ interface FileFlags {
  * Adds the flag, volume and mount for a file. By default, the file comes from a ConfigMap that the user
  * creates.
  */
-export function withApiFile(values: JsonObject, file: ApiFile, volumeSource?: JsonObject): JsonObject {
-  const { flag: pathFlag, name: volumeName, key: fileName } = file
+export function withFileMountedForApiServer(
+  values: JsonObject,
+  file: ApiServerFile,
+  volumeSource?: JsonObject,
+): JsonObject {
+  const { flagName: pathFlag, configMapName: volumeName, fileName } = file
   const mountPath = `/etc/${volumeName}`
   const configMapSource = { configMap: { name: volumeName, items: [{ key: fileName, path: fileName }] } }
   const volume = { name: volumeName, ...(volumeSource ?? configMapSource) }
   const mount = { name: volumeName, mountPath, readOnly: true }
 
   let newValues = withApiServerFlag(values, pathFlag, `${mountPath}/${fileName}`)
-  newValues = withKeyedItem(newValues, volumesPath, { key: volumeName, elements: [volume] }, volumeOrder)
-  return withKeyedItem(newValues, mountsPath, { key: volumeName, elements: [mount] }, volumeOrder)
+  newValues = withKeyedItem(
+    newValues,
+    volumesPath,
+    { key: volumeName, elements: [volume] },
+    apiServerVolumeOrder,
+  )
+  return withKeyedItem(newValues, mountsPath, { key: volumeName, elements: [mount] }, apiServerVolumeOrder)
 }
 
 /**
@@ -42,8 +51,8 @@ export function withApiFile(values: JsonObject, file: ApiFile, volumeSource?: Js
  * a file. With `flagPrefix`, such as `--oidc-`, all flags of the feature count, and not only the one for the
  * file.
  */
-export function buildApiFileOwnership(
-  { flag: pathFlag }: ApiFile,
+export function buildMountedFileItemMatchers(
+  { flagName: pathFlag }: ApiServerFile,
   { flagPrefix = pathFlag }: { readonly flagPrefix?: string } = {},
 ): NonNullable<OwnedValues['ownsItemByListPath']> {
   const isRelatedFlag = ({ key: flagName }: KeyedItem): boolean => flagName.startsWith(flagPrefix)

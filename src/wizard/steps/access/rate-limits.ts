@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { isK8sDistroSelected, getDottedValue } from '../../form/conditions.ts'
 import { buildNumberFlagLens } from './number-flag.ts'
 import type { FormRow, Lens } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 
 // The collapsible section "API server rate limits" of the Access step. Each field edits one flag in the API
 // server's `extraArgs`, whose value is a whole number from 0.
@@ -15,12 +15,12 @@ const defaultMaxWrites = 200
 const maxReadsLens = buildNumberFlagLens('--max-requests-inflight', defaultMaxReads)
 const maxWritesLens = buildNumberFlagLens('--max-mutating-requests-inflight', defaultMaxWrites)
 
-export const rateLimitsFold: FormRow = {
+export const rateLimitsSection: FormRow = {
   title: 'API server rate limits',
   when: isK8sDistroSelected,
-  summarise: (_, { effective }) => {
-    const maxReads = formatLimit(maxReadsLens, effective)
-    const maxWrites = formatLimit(maxWritesLens, effective)
+  summarise: (_, { effectiveValues }) => {
+    const maxReads = formatLimit(maxReadsLens, effectiveValues)
+    const maxWrites = formatLimit(maxWritesLens, effectiveValues)
     return t`${maxReads} reads, ${maxWrites} writes`
   },
   entries: [
@@ -45,5 +45,5 @@ export const rateLimitsFold: FormRow = {
 function formatLimit(flagLens: Lens, values: JsonObject): string {
   const args = getDottedValue(values, extraArgsPath)
   const limit = flagLens.read(args) ?? flagLens.defaultValue
-  return toTextOrFallback(limit, '')
+  return toNonEmptyTextOr(limit, '')
 }

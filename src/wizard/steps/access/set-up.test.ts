@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { findHostlessInstaller, type TargetId, getTarget } from '../../../core/exchange/installers/index.ts'
+import {
+  findHostlessInstaller,
+  type DownloadFormatId,
+  getDownloadFormat,
+} from '../../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../../core/exchange/installers/shared/install.ts'
 import { targets } from '../../../core/exchange/installers/shared/target-input.fixture.ts'
 import { defaultConfig, type JsonObject } from '../../../core/index.ts'
@@ -7,11 +11,11 @@ import { joinScriptParts } from '../../../core/text/shell/script.ts'
 import { viewOf } from '../../actions/wander.fixture.ts'
 import { apiAccessSetUp } from './set-up.ts'
 
-function stepsOf(target: TargetId, controlPlane: JsonObject) {
+function stepsOf(target: DownloadFormatId, controlPlane: JsonObject) {
   const release = { ...defaultConfig.release, name: 'dev', namespace: 'team' }
   const config = { ...defaultConfig, release, overrides: { controlPlane } }
   const wanted = { ...viewOf(config), config, chart: '0.38.0', files: ['values.yaml'], hasSecrets: false }
-  return buildInstallSteps(getTarget(target), { ...wanted, setUps: [apiAccessSetUp] }).map(
+  return buildInstallSteps(getDownloadFormat(target), { ...wanted, setUps: [apiAccessSetUp] }).map(
     ({ script, ...step }) => ({
       ...step,
       commands: joinScriptParts(script),
@@ -34,7 +38,7 @@ test.each<[JsonObject, string]>([
     'gateways.gateway.networking.k8s.io/public --namespace=infra',
   ],
 ])('every tool has a step for the DNS record before Connect: %j', (controlPlane, object) => {
-  for (const { id } of targets.filter((target) => !findHostlessInstaller(getTarget(target.id)))) {
+  for (const { id } of targets.filter((target) => !findHostlessInstaller(getDownloadFormat(target.id)))) {
     const [dns, connect] = stepsOf(id, controlPlane)
       .filter((step) => step.id !== 'deploy')
       .slice(-2)

@@ -1,6 +1,6 @@
 import {
   buildDnsRecordSteps,
-  formatValidators,
+  parsersByFormat,
   isObject,
   type JsonArray,
   type JsonObject,
@@ -12,7 +12,7 @@ import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { ConfigCondition, MultiSettingTextInput } from '../../form/step.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { isIp, parseAddress } from './address.ts'
+import { isIp, validateAddressText } from './address.ts'
 import { moveLoadBalancerToPlatform } from './load-balancer.ts'
 import { accessQuestion } from './access-question.ts'
 import { buildAddressEdits, readAddressText } from './address-settings.ts'
@@ -37,20 +37,20 @@ const prefixLengthPattern = /^\d{1,3}$/
 
 const whenAccessMethodIs =
   (methodId: string): ConfigCondition =>
-  (_, { effective }) =>
-    findAccessMethod(effective)?.id === methodId
+  (_, { effectiveValues }) =>
+    findAccessMethod(effectiveValues)?.id === methodId
 
 const usesLoadBalancer = whenAccessMethodIs('load-balancer')
 
 /** The address of the API. It is written to the certificate, the kubeconfig and the route. */
 export const addressInput: MultiSettingTextInput = {
-  path: ({ view }) => findAccessMethod(view.effective)?.hostPath ?? 'exportKubeConfig.server',
+  path: ({ view }) => findAccessMethod(view.effectiveValues)?.hostnamePath ?? 'exportKubeConfig.server',
   example: 'api.example.com',
-  when: (_, { effective }) => findAccessMethod(effective) !== undefined,
-  read: ({ view }) => readAddressText(view.effective),
+  when: (_, { effectiveValues }) => findAccessMethod(effectiveValues) !== undefined,
+  read: ({ view }) => readAddressText(view.effectiveValues),
   parse: (text, { view }) => {
-    const requiresDnsName = findAccessMethod(view.effective)?.hostPath !== undefined
-    return parseAddress(text, { requiresDnsName })
+    const requiresDnsName = findAccessMethod(view.effectiveValues)?.hostnamePath !== undefined
+    return validateAddressText(text, { requiresDnsName })
   },
   write: ({ view }, address) => buildAddressEdits(view, address),
 }
@@ -61,10 +61,10 @@ export const sourceRangesInput: MultiSettingTextInput = {
   example: '10.0.0.0/8',
   when: usesLoadBalancer,
   read: ({ view }) =>
-    asList(getDottedValue(view.effective, sourceRangesPath))
+    asList(getDottedValue(view.effectiveValues, sourceRangesPath))
       .filter((range) => typeof range === 'string')
       .join(', '),
-  parse: parseNetworks,
+  parse: parseSourceRanges,
   write: (_, rangesText) => {
     const ranges = rangesText === '' ? undefined : rangesText.split(', ')
     return [buildSetOrUnsetEdit(sourceRangesPath, ranges)]
@@ -75,16 +75,16 @@ export const sourceRangesInput: MultiSettingTextInput = {
  * AWS rejects or ignores a fixed IP address. So on EKS, the field is shown only while it has a value, which
  * the user can then remove.
  */
-export const offersFixedIp: ConfigCondition = (config, view) => {
+export const shouldOfferFixedIp: ConfigCondition = (config, view) => {
   if (!usesLoadBalancer(config, view)) return false
-  return config.cluster.platform !== 'eks' || readFixedIp(view.effective) !== ''
+  return config.cluster.platform !== 'eks' || readFixedIp(view.effectiveValues) !== ''
 }
 
 export const fixedIpInput: MultiSettingTextInput = {
   path: () => fixedIpPath,
   example: '192.0.2.10',
-  when: offersFixedIp,
-  read: ({ view }) => readFixedIp(view.effective),
+  when: shouldOfferFixedIp,
+  read: ({ view }) => readFixedIp(view.effectiveValues),
   parse: parseFixedIp,
   write: (_, ip) => [buildSetOrUnsetEdit(fixedIpPath, ip || undefined)],
 }
@@ -97,14 +97,14 @@ export const gatewayInput: MultiSettingTextInput = {
   example: 'infra/public',
   when: whenAccessMethodIs('gateway'),
   read: ({ view }) => {
-    const { namespace, name } = readParentRefs(view.effective).firstRef
+    const { namespace, name } = readParentRefs(view.effectiveValues).firstRef
     return [namespace, name]
       .filter((part): part is string => typeof part === 'string' && part !== '')
       .join('/')
   },
   parse: parseGateway,
   write: ({ view }, gatewayText) => {
-    const { firstRef, otherRefs } = readParentRefs(view.effective)
+    const { firstRef, otherRefs } = readParentRefs(view.effectiveValues)
     const gateway = splitGatewayText(gatewayText)
     const newRefs = gateway.name === '' ? otherRefs : [withGateway(firstRef, gateway), ...otherRefs]
     return [buildSetOrUnsetEdit(parentRefsPath, newRefs.length > 0 ? newRefs : undefined)]
@@ -114,7 +114,7 @@ export const gatewayInput: MultiSettingTextInput = {
 export const apiAccessSetUp: SetUp = {
   question: accessQuestion,
   textInputs: [addressInput, sourceRangesInput, fixedIpInput, gatewayInput],
-  ownedPaths: accessMethods.flatMap(({ enabledBy, otherPaths = [] }) => [enabledBy.path, ...otherPaths]),
+  ownedPaths: accessMethods.flatMap(({ enabledBy, relatedPaths = [] }) => [enabledBy.path, ...relatedPaths]),
   adaptToPlatform: moveLoadBalancerToPlatform,
   listHostChecks: listLoadBalancerChecks,
   listPostInstallSteps: buildDnsRecordSteps,
@@ -124,7 +124,7 @@ export const apiAccessSetUp: SetUp = {
  * Parses address ranges and single addresses, separated by spaces, commas or semicolons:
  * `10.0.0.0/8; 192.0.2.1` gives `10.0.0.0/8, 192.0.2.1/32`.
  */
-export function parseNetworks(text: string): Parsed<string> {
+export function parseSourceRanges(text: string): Parsed<string> {
   const entries = text.split(/[\s,;]+/).filter((entry) => entry !== '')
   const invalidEntry = entries.find((entry) => !isRangeOrIp(entry))
   if (invalidEntry !== undefined) {
@@ -169,10 +169,10 @@ export function parseGateway(text: string): Parsed<string> {
   if (hasSeveralSlashes) return { ok: false, reason: t`Enter its namespace and name, such as infra/public.` }
 
   const { name, namespace } = splitGatewayText(gatewayText)
-  const parsedName = formatValidators['dns-subdomain'](name)
+  const parsedName = parsersByFormat['dns-subdomain'](name)
   if (!parsedName.ok) return parsedName
   if (namespace !== undefined) {
-    const parsedNamespace = formatValidators['dns-label'](namespace)
+    const parsedNamespace = parsersByFormat['dns-label'](namespace)
     if (!parsedNamespace.ok) return parsedNamespace
   }
   return { ok: true, value: gatewayText }

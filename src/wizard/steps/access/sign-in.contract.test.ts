@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { getTarget } from '../../../core/exchange/installers/index.ts'
+import { getDownloadFormat } from '../../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../../core/exchange/installers/shared/install.ts'
-import { defaultConfig, type JsonObject, chartMinorsNewestFirst } from '../../../core/index.ts'
+import { defaultConfig, type JsonObject, chartMinorsNewestFirst, type Config } from '../../../core/index.ts'
 import { joinScriptParts } from '../../../core/text/shell/script.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { clicked, controlsOf, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
@@ -10,7 +10,6 @@ import { buildAdministratorsLens } from './administrators.ts'
 import { apiServerArgsPath } from './flags.ts'
 import { filledIn } from './access.fixture.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import type { Config } from '../../../core/config.ts'
 
 const provider = {
   'Issuer URL': 'https://login.example.com',
@@ -107,7 +106,7 @@ test('the binding keeps other manifests and other subjects', () => {
 
 test('Install creates both ConfigMaps first, and ends with the kubeconfig for users', () => {
   const config = clicked(signedIn(firstVisit()), 'audit-log: own')
-  const steps = buildInstallSteps(getTarget('helm'), {
+  const steps = buildInstallSteps(getDownloadFormat('helm'), {
     ...viewOf(config),
     config,
     chart: '0.36.1',

@@ -1,19 +1,23 @@
 import {
-  createApiFileCheck,
-  apiFiles,
+  createConfigMapCheckLister,
+  apiServerMountedFiles,
   readApiServerFlag,
   type JsonObject,
   buildOidcKubeconfigSteps,
+  type Edit,
 } from '../../../core/index.ts'
-import type { Edit } from '../../../core/config.ts'
 import { allOf, isK8sDistroSelected } from '../../form/conditions.ts'
 import type { ConfigCondition, FieldEntry, FieldGroup, FormState, QuestionEntry } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { withoutOwnedValues } from '../../set-ups/items.ts'
 import type { OwnedValues, SetUp } from '../../set-ups/set-up.ts'
-import { buildAdministratorsLens, initManifestsPath, isAdministratorBinding } from './administrators.ts'
+import {
+  buildAdministratorsLens,
+  virtualClusterManifestsPath,
+  isWizardAdministratorBinding,
+} from './administrators.ts'
 import { apiServerArgsPath, buildTextFlagLens, hasFlagWithPrefix, withApiServerFlag } from './flags.ts'
-import { buildApiFileOwnership, withApiFile } from './mounted-files.ts'
+import { buildMountedFileItemMatchers, withFileMountedForApiServer } from './mounted-files.ts'
 
 // The part "Sign-in with OIDC" of the Access step: a switch, and fields for the `--oidc-*` flags of the API
 // server.
@@ -22,7 +26,7 @@ import { buildApiFileOwnership, withApiFile } from './mounted-files.ts'
 // Source: loft-sh/vcluster pkg/authentication/delegatingauthenticator/delegatingauthenticator.go@v0.36.1.
 
 /** The CA certificate of the identity provider, as a file that is mounted for the API server. */
-const issuerCaFile = apiFiles.issuerCa
+const issuerCaFile = apiServerMountedFiles.issuerCa
 
 /**
  * Without a prefix, a group of the identity provider could have the name of a Kubernetes group, such as
@@ -43,31 +47,31 @@ const defaultFlags = {
  */
 const oidcValues: OwnedValues = {
   ownsItemByListPath: {
-    ...buildApiFileOwnership(issuerCaFile, { flagPrefix: '--oidc-' }),
-    [initManifestsPath]: isAdministratorBinding,
+    ...buildMountedFileItemMatchers(issuerCaFile, { flagPrefix: '--oidc-' }),
+    [virtualClusterManifestsPath]: isWizardAdministratorBinding,
   },
 }
 
 /** The flag, volume and mount of the CA alone. */
-const issuerCaValues: OwnedValues = { ownsItemByListPath: buildApiFileOwnership(issuerCaFile) }
+const issuerCaValues: OwnedValues = { ownsItemByListPath: buildMountedFileItemMatchers(issuerCaFile) }
 
-const isOidcOn: ConfigCondition = (_, { effective }) => hasFlagWithPrefix(effective, '--oidc-')
+const isOidcOn: ConfigCondition = (_, { effectiveValues }) => hasFlagWithPrefix(effectiveValues, '--oidc-')
 
 /**
  * The API server rejects `--oidc-*` flags together with `--authentication-config`, so OIDC is then shown only
  * if it is already on.
  */
 const canOfferOidc: ConfigCondition = (config, view) =>
-  isOidcOn(config, view) || readApiServerFlag(view.effective, '--authentication-config') === ''
+  isOidcOn(config, view) || readApiServerFlag(view.effectiveValues, '--authentication-config') === ''
 
-const hasIssuerCa: ConfigCondition = (_, { effective }) =>
-  readApiServerFlag(effective, issuerCaFile.flag) !== ''
+const hasIssuerCa: ConfigCondition = (_, { effectiveValues }) =>
+  readApiServerFlag(effectiveValues, issuerCaFile.flagName) !== ''
 
-const hasGroupsWithDefaultPrefix: ConfigCondition = (_, { effective }) =>
-  hasGroupsClaim(effective) && hasDefaultGroupsPrefix(effective)
+const hasGroupsWithDefaultPrefix: ConfigCondition = (_, { effectiveValues }) =>
+  hasGroupsClaim(effectiveValues) && hasDefaultGroupsPrefix(effectiveValues)
 
-const hasGroupsWithoutDefaultPrefix: ConfigCondition = (_, { effective }) =>
-  hasGroupsClaim(effective) && !hasDefaultGroupsPrefix(effective)
+const hasGroupsWithoutDefaultPrefix: ConfigCondition = (_, { effectiveValues }) =>
+  hasGroupsClaim(effectiveValues) && !hasDefaultGroupsPrefix(effectiveValues)
 
 const oidcSwitch: QuestionEntry = defineSwitch(
   {
@@ -85,7 +89,7 @@ const oidcSwitch: QuestionEntry = defineSwitch(
 const privateCaSwitch = defineSwitch(
   {
     questionId: 'oidc-ca',
-    paths: [`${apiServerArgsPath}.${issuerCaFile.flag}`],
+    paths: [`${apiServerArgsPath}.${issuerCaFile.flagName}`],
     title: 'Issuer uses a private CA',
     help: 'Save its certificate as oidc-ca.crt for Install.',
     when: isOidcOn,
@@ -132,7 +136,7 @@ const flagFields: readonly FieldEntry[] = [
 /** At most one of these is shown. The first adds the default prefix to the name that the user enters. */
 const administratorFields: readonly FieldEntry[] = [
   {
-    path: initManifestsPath,
+    path: virtualClusterManifestsPath,
     lens: buildAdministratorsLens(defaultGroupsPrefix),
     title: 'Group of administrators',
     help: 'Gets cluster-admin. In RBAC, groups begin with “oidc:”.',
@@ -140,7 +144,7 @@ const administratorFields: readonly FieldEntry[] = [
     when: hasGroupsWithDefaultPrefix,
   },
   {
-    path: initManifestsPath,
+    path: virtualClusterManifestsPath,
     lens: buildAdministratorsLens(''),
     title: 'Group of administrators',
     help: 'Gets cluster-admin. Include your groups prefix, if any.',
@@ -156,7 +160,7 @@ const administratorFields: readonly FieldEntry[] = [
 export const oidcSetUp: SetUp = {
   question: oidcSwitch,
   ...oidcValues,
-  listHostChecks: createApiFileCheck(issuerCaFile),
+  listHostChecks: createConfigMapCheckLister(issuerCaFile),
   listPostInstallSteps: buildOidcKubeconfigSteps,
 }
 
@@ -199,7 +203,7 @@ function withDefaultFlags(values: JsonObject): JsonObject {
 function buildIssuerCaEdits(state: FormState, isOn: boolean): readonly Edit[] {
   const { overrides } = state.config
   const newOverrides = isOn
-    ? withApiFile(overrides, issuerCaFile)
+    ? withFileMountedForApiServer(overrides, issuerCaFile)
     : withoutOwnedValues(overrides, issuerCaValues)
   return diffOverridesToEdits(state, newOverrides)
 }

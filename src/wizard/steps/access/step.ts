@@ -3,9 +3,9 @@ import { findAccessMethod } from './methods.ts'
 import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigCondition, StepEntry, FieldEntry, Step } from '../../form/step.ts'
 import { auditGroup } from './audit.ts'
-import { accessFolds, hasServiceType } from './folds.ts'
-import { rateLimitsFold } from './rate-limits.ts'
-import { offersFixedIp } from './set-up.ts'
+import { rarelyNeededAccessSections, whenServiceTypeIs } from './folds.ts'
+import { rateLimitsSection } from './rate-limits.ts'
+import { shouldOfferFixedIp } from './set-up.ts'
 import { signInGroup } from './sign-in.ts'
 import { accessQuestion } from './access-question.ts'
 
@@ -15,9 +15,9 @@ import { accessQuestion } from './access-question.ts'
 /**
  * Holds if the access method has no setting of its own for the address, as with a load balancer or node port.
  */
-const lacksHostnameSetting: ConfigCondition = (_, { effective }) => {
-  const method = findAccessMethod(effective)
-  return method !== undefined && method.hostPath === undefined
+const lacksHostnameSetting: ConfigCondition = (_, { effectiveValues }) => {
+  const method = findAccessMethod(effectiveValues)
+  return method !== undefined && method.hostnamePath === undefined
 }
 
 const defineAddressField = (path: string, help: string, when: ConfigCondition): FieldEntry => ({
@@ -69,13 +69,13 @@ const accessFields: readonly StepEntry[] = [
     title: 'Source ranges',
     help: 'Allowed networks, such as 10.0.0.0/8. Empty allows all.',
     example: '- 10.0.0.0/8',
-    when: hasServiceType('LoadBalancer'),
+    when: whenServiceTypeIs('LoadBalancer'),
   },
   {
     path: 'controlPlane.service.spec.loadBalancerIP',
     title: 'Fixed IP address',
     help: 'Some load balancers need an annotation instead.',
-    when: offersFixedIp,
+    when: shouldOfferFixedIp,
   },
 ]
 
@@ -90,6 +90,10 @@ export const accessStep: Step = {
     },
     signInGroup,
     auditGroup,
-    { title: 'Rarely needed', isTitleHidden: true, collapsibleSections: [...accessFolds, rateLimitsFold] },
+    {
+      title: 'Rarely needed',
+      isTitleHidden: true,
+      collapsibleSections: [...rarelyNeededAccessSections, rateLimitsSection],
+    },
   ],
 }

@@ -1,22 +1,23 @@
 import {
-  apply,
+  applyPatch,
   getAtPath,
   isObject,
   type Json,
   type JsonObject,
   type Store,
   deriveTopology,
+  type Edit,
+  type Config,
 } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import type { Question } from '../../actions/question-input.ts'
-import { readFailuresAnswer } from '../high-availability/failures.ts'
+import { readToleratedFailuresAnswer } from '../high-availability/failures.ts'
 import { scaleToSurviveFailures } from '../high-availability/pods.ts'
-import { regenerateStartingPoint } from '../start/follow.ts'
-import { buildPresetInput } from '../start/write.ts'
+import { patchAndRegeneratePreset } from '../start/follow.ts'
+import { buildStartingPointInput } from '../start/write.ts'
 import { readStoreId, backingStores } from './stores.ts'
 import { withBackingStore } from './with-store.ts'
-import type { Edit, Config } from '../../../core/config.ts'
 
 // The question "Backing store": where the virtual cluster keeps its state. For a running virtual cluster,
 // switching from deployed to embedded etcd writes a migration.
@@ -29,28 +30,28 @@ const inheritedClaimKeys = ['size', 'storageClass']
 
 export const backingStoreQuestion: Question = {
   id: 'store',
-  read: ({ view }) => readStoreId(view.effective),
+  read: ({ view }) => readStoreId(view.effectiveValues),
   applyAnswer: (state, store, charts) => {
     const newConfig = switchStore(state.config, store as Store)
     // The new store is sized for one node failure, so scale it up if the user chose that two nodes may fail.
-    const mustSurviveTwoFailures = store !== 'sqlite' && readFailuresAnswer(state) === 'two'
+    const mustSurviveTwoFailures = store !== 'sqlite' && readToleratedFailuresAnswer(state) === 'two'
     return mustSurviveTwoFailures ? scaleToSurviveFailures(newConfig, 2, charts) : newConfig
   },
 }
 
 /** Returns the title of the store that the chart will use. */
 export function describeBackingStore({ config, view }: ConfigWithView): string {
-  const { store } = deriveTopology(view.effective, config.chart)
+  const { store } = deriveTopology(view.effectiveValues, config.chart)
   return translate(backingStores.find(({ id }) => id === store)?.title ?? store)
 }
 
 function switchStore(config: Config, store: Store): Config {
   const needsMigration = store === 'embedded-etcd' && runsDeployedEtcd(config)
-  if (needsMigration) return apply(config, { edits: buildMigrationEdits(config) })
-  const overrides = withBackingStore(config.overrides, store, buildPresetInput(config))
+  if (needsMigration) return applyPatch(config, { edits: buildMigrationEdits(config) })
+  const overrides = withBackingStore(config.overrides, store, buildStartingPointInput(config))
   // The values that the starting point has generated depend on the store, so they are adapted. The user's own
   // values stay.
-  return regenerateStartingPoint(apply(config, { overrides }))
+  return patchAndRegeneratePreset(applyPatch(config, { overrides }))
 }
 
 /**

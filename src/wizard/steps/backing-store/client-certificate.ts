@@ -1,10 +1,10 @@
 import {
-  etcdClientFilePaths,
+  etcdTlsSettingPaths,
   getAtPath,
   type JsonObject,
   asList,
   findMountFolder,
-  setEtcdClientMount,
+  planMountsWithEtcdCertificate,
 } from '../../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
@@ -17,13 +17,13 @@ const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 /**
  * Moves the existing mount to the folder of the files. It never adds a missing mount; only a fix does that.
  */
-export const etcdClientMount: SetUp = {
+export const etcdClientMountSetUp: SetUp = {
   updateAfterChange: (oldState, newState) => {
     const { overrides } = newState.config
     const newFolder = findCommonFolder(overrides)
     if (newFolder === null || newFolder === findCommonFolder(oldState.config.overrides)) return overrides
     const oldMounts = asList(getDottedValue(overrides, mountsPath))
-    const newMounts = setEtcdClientMount(overrides, newFolder)
+    const newMounts = planMountsWithEtcdCertificate(overrides, newFolder)
     // Null means that the mount cannot be moved, and a longer list that it was added instead.
     const isMountMoved = newMounts !== null && newMounts.length === oldMounts.length
     return isMountMoved ? withDottedValue(overrides, mountsPath, newMounts) : overrides
@@ -32,7 +32,7 @@ export const etcdClientMount: SetUp = {
 
 /** Returns the folder that has all three files, or null while they are in different folders. */
 function findCommonFolder(values: JsonObject): string | null {
-  const [firstFolder = null, ...otherFolders] = etcdClientFilePaths.map((settingPath) => {
+  const [firstFolder = null, ...otherFolders] = etcdTlsSettingPaths.map((settingPath) => {
     const filePath = getAtPath(values, settingPath)
     return typeof filePath === 'string' ? findMountFolder(filePath) : null
   })

@@ -1,11 +1,17 @@
-import { apply, resolveDeploymentMode, deriveTopology, type Store } from '../../../core/index.ts'
+import {
+  applyPatch,
+  resolveHostlessMode,
+  deriveTopology,
+  type Store,
+  type ConfigPatch,
+  type Config,
+} from '../../../core/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { getReplicasPath } from '../../form/components.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/choice.ts'
 import { backingStoreQuestion } from './choice.ts'
-import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // A fix for a finding sets only a few values. If it switches the backing store or adds replicas, it has in
 // effect answered a question of the wizard. Answering that question properly first also adapts related
@@ -28,15 +34,19 @@ const oneFailureAnswer = 'one'
  * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. It does so
  * only for a new virtual cluster that has at most one store turned on.
  */
-export function chooseStoreForFix(config: Config, patch: ConfigPatch, charts: LoadedCharts): PreparedFix {
+export function answerQuestionsImpliedByFix(
+  config: Config,
+  patch: ConfigPatch,
+  charts: LoadedCharts,
+): PreparedFix {
   const oldTopology = readTopology(config, charts)
   // A change of the chart is left out, so that both topologies are for the same version.
-  const newTopology = readTopology(apply(config, { ...patch, chart: config.chart }), charts)
+  const newTopology = readTopology(applyPatch(config, { ...patch, chart: config.chart }), charts)
   const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
   const hasSeveralStores = oldTopology.enabledStores.length > 1 || newTopology.enabledStores.length > 1
   if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
 
-  const hasHostCluster = resolveDeploymentMode(config) === null
+  const hasHostCluster = resolveHostlessMode(config) === null
   if (hasHostCluster && replacesSqliteForReplicas(oldTopology, newTopology)) {
     return { answeredConfig: replaceSqlite(config, newTopology.declaredStore, charts), remainingPatch: patch }
   }
@@ -51,7 +61,7 @@ export function chooseStoreForFix(config: Config, patch: ConfigPatch, charts: Lo
 
 function readTopology(config: Config, charts: LoadedCharts): Topology {
   const { view } = buildFormState(config, charts)
-  return deriveTopology(view.effective, config.chart)
+  return deriveTopology(view.effectiveValues, config.chart)
 }
 
 function replacesSqliteForReplicas(oldTopology: Topology, newTopology: Topology): boolean {

@@ -91,7 +91,7 @@ export const backingStoreStep: Step = {
     { title: 'Where state is stored', isTitleHidden: true, customComponent: 'stores' },
     {
       title: 'SQLite',
-      when: (_, { effective }) => readStoreId(effective) === 'sqlite',
+      when: (_, { effectiveValues }) => readStoreId(effectiveValues) === 'sqlite',
       collapsibleSections: [
         {
           title: 'Data source and flags',

@@ -7,15 +7,15 @@ export interface StoreInfo {
   readonly title: string
   readonly description: string
   /** Whether the API survives a node failure, with three replicas if the store supports them. */
-  readonly mayFail: 'yes' | 'no' | 'depends'
+  readonly survivesNodeFailure: 'yes' | 'no' | 'depends'
   /** What the user must provide. It is unset if the store needs a licence, which the table shows instead. */
   readonly needs?: string
   /** What to know before choosing it. */
   readonly help: string
   /** The setting that turns the store on. The chart uses SQLite if no store is turned on. */
-  readonly enabled: string
+  readonly enabledPath: string
   /** The section with all its settings, which is removed when another store is chosen. */
-  readonly path: string
+  readonly settingsPath: string
   /** Licence that the store needs (August 2026). */
   readonly licence: 'none' | 'free' | 'paid'
   /** First minor version of the chart that has it; unset if all do. */
@@ -28,43 +28,43 @@ export const backingStores: readonly StoreInfo[] = [
     id: 'sqlite',
     title: 'SQLite',
     description: 'A file on the control-plane volume',
-    mayFail: 'no',
+    survivesNodeFailure: 'no',
     needs: 'nothing',
     help: 'The API is down while its pod restarts.',
-    enabled: 'controlPlane.backingStore.database.embedded.enabled',
-    path: 'controlPlane.backingStore.database.embedded',
+    enabledPath: 'controlPlane.backingStore.database.embedded.enabled',
+    settingsPath: 'controlPlane.backingStore.database.embedded',
     licence: 'none',
   },
   {
     id: 'deployed-etcd',
     title: 'Deployed etcd',
     description: 'etcd in its own pods',
-    mayFail: 'yes',
+    survivesNodeFailure: 'yes',
     needs: 'nothing',
     help: 'More than half of the etcd members must be running.',
-    enabled: 'controlPlane.backingStore.etcd.deploy.enabled',
-    path: 'controlPlane.backingStore.etcd.deploy',
+    enabledPath: 'controlPlane.backingStore.etcd.deploy.enabled',
+    settingsPath: 'controlPlane.backingStore.etcd.deploy',
     licence: 'none',
   },
   {
     id: 'embedded-etcd',
     title: 'Embedded etcd',
     description: 'etcd inside the control plane',
-    mayFail: 'yes',
+    survivesNodeFailure: 'yes',
     help: 'Each control-plane replica is an etcd member.',
-    enabled: 'controlPlane.backingStore.etcd.embedded.enabled',
-    path: 'controlPlane.backingStore.etcd.embedded',
+    enabledPath: 'controlPlane.backingStore.etcd.embedded.enabled',
+    settingsPath: 'controlPlane.backingStore.etcd.embedded',
     licence: 'free',
   },
   {
     id: 'external-etcd',
     title: 'External etcd',
     description: 'Your own etcd cluster',
-    mayFail: 'depends',
+    survivesNodeFailure: 'depends',
     needs: 'a dedicated etcd',
     help: 'Virtual clusters that share an etcd overwrite each other’s data.',
-    enabled: 'controlPlane.backingStore.etcd.external.enabled',
-    path: 'controlPlane.backingStore.etcd.external',
+    enabledPath: 'controlPlane.backingStore.etcd.external.enabled',
+    settingsPath: 'controlPlane.backingStore.etcd.external',
     licence: 'none',
     minChartMinor: '0.25',
   },
@@ -72,10 +72,10 @@ export const backingStores: readonly StoreInfo[] = [
     id: 'external-database',
     title: 'External database',
     description: 'Your own MySQL or PostgreSQL',
-    mayFail: 'depends',
+    survivesNodeFailure: 'depends',
     help: 'API latency depends on the database.',
-    enabled: 'controlPlane.backingStore.database.external.enabled',
-    path: 'controlPlane.backingStore.database.external',
+    enabledPath: 'controlPlane.backingStore.database.external.enabled',
+    settingsPath: 'controlPlane.backingStore.database.external',
     licence: 'paid',
   },
 ]
@@ -84,6 +84,6 @@ export const backingStores: readonly StoreInfo[] = [
  * Returns the store that the values turn on. If they turn on several, the last one in the list above wins.
  */
 export function readStoreId(values: JsonObject): Store {
-  const enabledStore = backingStores.findLast((store) => getDottedValue(values, store.enabled) === true)
+  const enabledStore = backingStores.findLast((store) => getDottedValue(values, store.enabledPath) === true)
   return enabledStore?.id ?? 'sqlite'
 }

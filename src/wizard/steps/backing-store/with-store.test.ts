@@ -1,22 +1,28 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
-import { apply, defaultConfig, type JsonObject, emptyStartingPoint, type Store } from '../../../core/index.ts'
+import {
+  applyPatch,
+  defaultConfig,
+  type JsonObject,
+  emptyStartingPoint,
+  type Store,
+  type ConfigPatch,
+} from '../../../core/index.ts'
 import { acted, clicked, inputOf } from '../../actions/wander.fixture.ts'
-import { workloadPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { PresetInput } from '../start/preset-values.ts'
-import { buildPresetInput } from '../start/write.ts'
+import { buildStartingPointInput } from '../start/write.ts'
 import { describeBackingStore } from './choice.ts'
-import { isClaimSetting, withBackingStore } from './with-store.ts'
-import type { ConfigPatch } from '../../../core/config.ts'
+import { isDataClaimSetting, withBackingStore } from './with-store.ts'
 
-const [own, etcd] = [workloadPaths.controlPlane, workloadPaths.etcd]
+const [own, etcd] = [podComponentPaths.controlPlane, podComponentPaths.etcd]
 const [ownClaim, etcdClaim] = [`${own}.persistence.volumeClaim`, `${etcd}.persistence.volumeClaim`]
 const replicas = `${own}.highAvailability.replicas`
 const on = (store: string) => ({ [`controlPlane.backingStore.${store}.enabled`]: true })
 const [deployed, embedded, database] = [on('etcd.deploy'), on('etcd.embedded'), on('database.external')]
 const ground: PresetInput = {
-  ...buildPresetInput(defaultConfig),
+  ...buildStartingPointInput(defaultConfig),
   storageClass: 'ssd',
   hasUsableDefaultStorageClass: false,
 }
@@ -112,12 +118,12 @@ test('an external etcd gets one client certificate, before the volumes of the us
 test('only size, class and retention of a claim follow the data', () =>
   expect(
     ['a.volumeClaim.size', 'a.volumeClaim.accessModes', 'a.quota.size'].map((path) =>
-      isClaimSetting(path.split('.')),
+      isDataClaimSetting(path.split('.')),
     ),
   ).toEqual([true, false, false]))
 
 const file = (settings: JsonObject, patch: ConfigPatch = {}) =>
-  apply(defaultConfig, { start: emptyStartingPoint, overrides: nestedValues(settings), ...patch })
+  applyPatch(defaultConfig, { start: emptyStartingPoint, overrides: nestedValues(settings), ...patch })
 const upgrade = { release: { isUpgrade: true } }
 
 test('a migration copies the volume of etcd unless the user has chosen one, and drops other stores', () => {

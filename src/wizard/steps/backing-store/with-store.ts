@@ -4,15 +4,15 @@ import {
   type Json,
   type JsonObject,
   asList,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   type Path,
   type Store,
 } from '../../../core/index.ts'
 import {
-  hasBudgets,
+  hasDisruptionBudgets,
   withBudgetManifest,
   withoutBudgetManifest,
-  withoutBudgets,
+  withoutDisruptionBudgets,
 } from '../high-availability/budgets.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { readStoreId, backingStores } from './stores.ts'
@@ -78,11 +78,11 @@ export function withBackingStore(oldValues: JsonObject, store: Store, presetInpu
 }
 
 /** Checks whether a setting moves with the data to the volume of another store. */
-export const isClaimSetting = (path: Path): boolean =>
+export const isDataClaimSetting = (path: Path): boolean =>
   path.at(-2) === 'volumeClaim' && movedClaimKeys.includes(path.at(-1) ?? '')
 
 /** Removes `volumeClaim.enabled: false` from the control plane, unless it uses an existing volume instead. */
-export function withDataVolumeEnabled(values: JsonObject): JsonObject {
+export function withDataClaimAllowed(values: JsonObject): JsonObject {
   const enabledPath = `${controlPlaneClaimPath}.enabled`
   const usesExistingVolume = getDottedValue(values, `${statefulSetPath}.persistence.dataVolume`) !== undefined
   const isClaimDisabled = getDottedValue(values, enabledPath) === false
@@ -105,7 +105,7 @@ function withoutOtherStores(oldValues: JsonObject, oldStore: Store, newStore: St
   // If the migration stayed on, embedded etcd would get an empty etcd to copy from.
   values = withDottedValue(values, migrationPath, undefined)
   for (const store of backingStores) {
-    if (store.id !== newStore) values = withDottedValue(values, store.path, undefined)
+    if (store.id !== newStore) values = withDottedValue(values, store.settingsPath, undefined)
   }
   if (oldStore === 'deployed-etcd') values = withoutBudgetManifest(values, 'vcluster-etcd')
   return withoutCertificates(values, oldStore)
@@ -142,13 +142,13 @@ function withoutCertificates(oldValues: JsonObject, store: Store): JsonObject {
 
 function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
   const store = backingStores.find(({ id }) => id === storeId)
-  return store ? withDottedValue(values, store.enabled, true) : values
+  return store ? withDottedValue(values, store.enabledPath, true) : values
 }
 
 /** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
 function setUpSqlite(values: JsonObject, { oldValues, dataClaim }: StoreChange): JsonObject {
   if (!hasSeveralReplicas(oldValues)) return withControlPlaneClaim(values, dataClaim)
-  const valuesWithOneReplica = withDottedValue(withoutBudgets(values), replicasPath, undefined)
+  const valuesWithOneReplica = withDottedValue(withoutDisruptionBudgets(values), replicasPath, undefined)
   return withControlPlaneClaim(valuesWithOneReplica, dataClaim)
 }
 
@@ -169,7 +169,7 @@ function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject 
 function setUpExternalEtcd(oldValues: JsonObject, presetInput: PresetInput): JsonObject {
   const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
   let values = withoutCertificates(oldValues, 'external-etcd')
-  values = mergeValuesFiles([values, { controlPlane: { backingStore } }])
+  values = mergeValuesInOrder([values, { controlPlane: { backingStore } }])
   for (const [key, certificateItems] of Object.entries(persistence)) {
     const path = `${statefulSetPath}.persistence.${key}`
     const otherItems = asList(getDottedValue(values, path))
@@ -181,7 +181,7 @@ function setUpExternalEtcd(oldValues: JsonObject, presetInput: PresetInput): Jso
 }
 
 function withControlPlaneClaim(values: JsonObject, sourceClaim: Json | undefined): JsonObject {
-  return withClaimSettings(withDataVolumeEnabled(values), controlPlaneClaimPath, sourceClaim)
+  return withClaimSettings(withDataClaimAllowed(values), controlPlaneClaimPath, sourceClaim)
 }
 
 /** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
@@ -200,8 +200,10 @@ function withClaimSettings(
 /** Adds three etcd members as in the preset, with a disruption budget if the values have budgets. */
 function withEtcdMembers(values: JsonObject, presetInput: PresetInput): JsonObject {
   const etcdValues = { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
-  const valuesWithMembers = mergeValuesFiles([values, etcdValues])
-  return hasBudgets(values) ? withBudgetManifest(valuesWithMembers, 'vcluster-etcd') : valuesWithMembers
+  const valuesWithMembers = mergeValuesInOrder([values, etcdValues])
+  return hasDisruptionBudgets(values)
+    ? withBudgetManifest(valuesWithMembers, 'vcluster-etcd')
+    : valuesWithMembers
 }
 
 /** Lets the etcd members run on the nodes that were chosen for the control plane. */

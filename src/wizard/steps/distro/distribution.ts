@@ -1,8 +1,7 @@
-import { isAtLeast, type JsonObject, resolveDeploymentMode } from '../../../core/index.ts'
+import { isMinorAtLeast, type JsonObject, resolveHostlessMode, type Config } from '../../../core/index.ts'
 import { readDistroId, distros, buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
-import type { Config } from '../../../core/config.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 
 // The question for the Kubernetes distribution ("distro" in the chart) of the virtual cluster. Only older
 // charts have k3s and k0s, so this file also checks whether the user may go back to such a chart.
@@ -23,7 +22,7 @@ export const distributionQuestion: QuestionEntry = {
   title: 'Distribution',
   help: 'Cannot be changed later, except from k3s to Kubernetes.',
   answers: () => distros.map(({ id }) => ({ value: id, title: id })),
-  read: ({ view }) => readDistroId(view.effective),
+  read: ({ view }) => readDistroId(view.effectiveValues),
   // An answer turns on the chosen distro, and removes all settings of the other ones.
   applyAnswer: (_, chosenId) =>
     distros.map(({ id, settingsPath, enabledPath }) =>
@@ -32,19 +31,19 @@ export const distributionQuestion: QuestionEntry = {
 }
 
 /** Returns the reason why an older chart cannot be selected, or null if it can. */
-export function findOlderChartObstacle(chartMinor: string, config: Config): OlderChartObstacleId | null {
-  const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
+export function findOlderChartObstacleId(chartMinor: string, config: Config): OlderChartObstacleId | null {
+  const isStandaloneOrDocker = resolveHostlessMode(config) !== null
   if (isStandaloneOrDocker) return 'no-host'
   const runningRelease = config.cluster.previous
-  if (runningRelease) return isAtLeast(chartMinor, runningRelease.chart) ? null : 'downgrade'
+  if (runningRelease) return isMinorAtLeast(chartMinor, runningRelease.chart) ? null : 'downgrade'
   // In an upgrade from an unknown version, any older chart may be a downgrade.
   return config.release.isUpgrade ? 'downgrade' : null
 }
 
 /** Returns a text such as `k8s 1.36`. The version is left out if the host cluster decides it. */
-export function describeDistro({ view }: ConfigWithView): string {
-  const distro = readDistroId(view.effective)
-  const kubeMinor = kubeMinorPattern.exec(readKubernetesTag(view.effective, distro))?.[0]
+export function describeDistroAndVersion({ view }: ConfigWithView): string {
+  const distro = readDistroId(view.effectiveValues)
+  const kubeMinor = kubeMinorPattern.exec(readKubernetesTag(view.effectiveValues, distro))?.[0]
   return kubeMinor === undefined ? distro : `${distro} ${kubeMinor}`
 }
 
@@ -54,6 +53,6 @@ export function describeDistro({ view }: ConfigWithView): string {
  */
 export function readKubernetesTag(values: JsonObject, distro: string): string {
   const distroPath = `controlPlane.distro.${distro}`
-  const imageTag = toTextOrFallback(getDottedValue(values, `${distroPath}.image.tag`), '')
-  return toTextOrFallback(getDottedValue(values, `${distroPath}.version`), imageTag)
+  const imageTag = toNonEmptyTextOr(getDottedValue(values, `${distroPath}.image.tag`), '')
+  return toNonEmptyTextOr(getDottedValue(values, `${distroPath}.version`), imageTag)
 }

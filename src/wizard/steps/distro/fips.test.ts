@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { findHostlessInstaller } from '../../../core/exchange/installers/index.ts'
-import { standaloneTool } from '../../../core/exchange/installers/standalone/index.ts'
+import { standaloneInstaller } from '../../../core/exchange/installers/standalone/index.ts'
 import { buildHostlessInstallSteps } from '../../../core/exchange/installers/shared/hostless-install.ts'
 import type { HostlessInstaller } from '../../../core/exchange/installers/shared/hostless-step.ts'
-import { defaultConfig } from '../../../core/index.ts'
+import { defaultConfig, type Config } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   acted,
@@ -15,7 +15,6 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { fipsSetUp } from './fips.ts'
-import type { Config } from '../../../core/config.ts'
 
 const imagesOf = (config: Config): string[] =>
   viewOf(config).manifests.flatMap(({ object }) =>
@@ -93,16 +92,16 @@ test('says that it needs a licence, and replaces deployed etcd with a fix', () =
 test('Standalone is installed and upgraded with --fips', () => {
   const plain = { ...defaultConfig, overrides: { controlPlane: { standalone: { enabled: true } } } }
   const config = fipsSetUp.question
-    ? acted(plain, { type: 'answer', control: fipsSetUp.question, answer: 'on' })
+    ? acted(plain, { type: 'answer', question: fipsSetUp.question, answer: 'on' })
     : plain
   const scripts = ({ overrides, release }: Config) => [
     buildHostlessInstallSteps(
-      standaloneTool.install as HostlessInstaller,
+      standaloneInstaller.install as HostlessInstaller,
       { ...plain, overrides },
       'VERSION',
       null,
     ).find(({ id }) => id === 'install')?.commands.text,
-    findHostlessInstaller(standaloneTool)?.buildUpgradeCommand(
+    findHostlessInstaller(standaloneInstaller)?.buildUpgradeCommand(
       release.name,
       'VERSION',
       'values.yaml',

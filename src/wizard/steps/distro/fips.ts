@@ -1,27 +1,28 @@
 import {
   applyEditToValues,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   fipsRepository,
-  fipsImagePath,
-  fipsTagsSince,
+  controlPlaneImageRepositoryPath,
+  firstChartMinorWithFipsTags,
   type JsonObject,
   parseMinorNumber,
-  listMissingFipsSettings,
+  listEditsToUseFipsImages,
   toSetOrUnsetEdit,
   usesFips,
-  listNonFipsSettings,
+  listEditsToLeaveFipsImages,
+  type Config,
+  type Edit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { readDistroId, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { FormState, ConfigCondition, FormRow } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import type { Config, Edit } from '../../../core/config.ts'
 
 // The switch "FIPS images". It selects the FIPS-compliant builds of vCluster and its components, and keeps
 // them correct when the chart version or the starting point changes.
 
-const repositoryPath = fipsImagePath.join('.')
+const repositoryPath = controlPlaneImageRepositoryPath.join('.')
 const corednsPath = 'controlPlane.coredns'
 const dnsEmbeddedPath = `${corednsPath}.embedded`
 const dnsDeploymentPath = `${corednsPath}.deployment`
@@ -39,9 +40,9 @@ const fipsSwitch = defineSwitch(
   buildFipsSwitchEdits,
 )
 
-export const fipsFold: FormRow = {
+export const fipsImagesSection: FormRow = {
   title: 'FIPS images',
-  when: (config, view) => usesFipsImages(config, view) || canOfferFips(config, view.effective),
+  when: (config, view) => usesFipsImages(config, view) || canOfferFips(config, view.effectiveValues),
   summarise: (config, view) => (usesFipsImages(config, view) ? t`on` : t`off`),
   entries: [fipsSwitch],
 }
@@ -64,19 +65,19 @@ export const needsFipsTag = (config: Config): boolean =>
  * FIPS is offered for k8s, except in Docker. Without shared nodes, it also takes a chart with `-fips` tags.
  */
 function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
-  if (readDistroId(effectiveValues) !== 'k8s' || resolveDeploymentMode(config) === 'docker') return false
+  if (readDistroId(effectiveValues) !== 'k8s' || resolveHostlessMode(config) === 'docker') return false
   return usesSharedNodes(config) || doesChartUseFipsTags(config)
 }
 
 function usesSharedNodes(config: Config): boolean {
-  const hasHostCluster = resolveDeploymentMode(config) === null
+  const hasHostCluster = resolveHostlessMode(config) === null
   return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
 }
 
 /** A chart without a version number, such as the user's own, counts as new enough. */
 function doesChartUseFipsTags({ chart }: Config): boolean {
   const chartMinor = parseMinorNumber(chart)
-  return chartMinor === null || chartMinor >= fipsTagsSince
+  return chartMinor === null || chartMinor >= firstChartMinorWithFipsTags
 }
 
 /**
@@ -84,7 +85,7 @@ function doesChartUseFipsTags({ chart }: Config): boolean {
  * itself.
  */
 function areImagesSetInValues(config: Config): boolean {
-  return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
+  return resolveHostlessMode(config) === null && readDistroId(config.overrides) === 'k8s'
 }
 
 /**
@@ -137,16 +138,19 @@ function undoPresetDnsDeployment(values: JsonObject, oldConfig: Config, newConfi
 function withFipsImages(values: JsonObject, { config, catalog }: FormState): JsonObject {
   if (!areImagesSetInValues(config)) return values
   const chartMinor = parseMinorNumber(catalog.minor) ?? 0
-  const editsToFips = listMissingFipsSettings(values, catalog.defaults, chartMinor)
+  const editsToFips = listEditsToUseFipsImages(values, catalog.defaults, chartMinor)
   return applyImageEdits(values, editsToFips)
 }
 
 function withoutFipsImages(values: JsonObject, { catalog }: FormState): JsonObject {
-  const editsThatUndoFips = listNonFipsSettings(values, catalog.defaults)
+  const editsThatUndoFips = listEditsToLeaveFipsImages(values, catalog.defaults)
   return applyImageEdits(values, editsThatUndoFips)
 }
 
-function applyImageEdits(values: JsonObject, imageEdits: ReturnType<typeof listNonFipsSettings>): JsonObject {
+function applyImageEdits(
+  values: JsonObject,
+  imageEdits: ReturnType<typeof listEditsToLeaveFipsImages>,
+): JsonObject {
   const edits = imageEdits.map(({ path, value }) => toSetOrUnsetEdit({ path, after: value }))
   return edits.reduce(applyEditToValues, values)
 }

@@ -1,7 +1,7 @@
 import { allOf, beforeVersion, sinceVersion, isK8sDistroSelected } from '../../form/conditions.ts'
 import { buildImageFields } from '../../form/images.ts'
 import type { FieldEntry, FormRow } from '../../form/step.ts'
-import { suggestKubernetesTags } from '../../form/suggest.ts'
+import { createKubernetesTagSuggester } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 
 // The form fields for the Kubernetes components that run inside the control plane: API server, controller
@@ -33,7 +33,7 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
     path: `${apiServerPath}.command`,
     title: 'API server command',
     help: 'Replaces all flags. For debugging only.',
-    example: yamlExamples.command,
+    example: yamlExamples.apiServerCommand,
   },
   {
     path: `${controllerManagerPath}.enabled`,
@@ -105,14 +105,14 @@ const componentImages = [
 ] as const
 
 /** Up to chart 0.24, each component has an image of its own. */
-export const kubernetesComponentImageRows: readonly FormRow[] = componentImages.map(
+export const kubernetesComponentImageSections: readonly FormRow[] = componentImages.map(
   ({ path, title, programName, imageTableKey }) => ({
     title,
     when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
     entries: buildImageFields(path, programName, {
       tag: {
         help: `Keep ${programName} on the version of the others.`,
-        suggestions: suggestKubernetesTags(imageTableKey),
+        suggestions: createKubernetesTagSuggester(imageTableKey),
       },
     }),
   }),

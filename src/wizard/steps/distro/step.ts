@@ -1,4 +1,4 @@
-import { resolveDeploymentMode, toFipsTag, usesFips } from '../../../core/index.ts'
+import { resolveHostlessMode, toFipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -10,13 +10,13 @@ import {
   getDottedValue,
 } from '../../form/conditions.ts'
 import { distributionQuestion, readKubernetesTag } from './distribution.ts'
-import { fipsFold, needsFipsTag } from './fips.ts'
+import { fipsImagesSection, needsFipsTag } from './fips.ts'
 import { toRow } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
 import { kubernetesComponentFields } from './processes.ts'
 import type { QuestionEntry, FieldEntry, FormRow, Step } from '../../form/step.ts'
-import { suggestKubernetesTags } from '../../form/suggest.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { createKubernetesTagSuggester } from '../../form/suggest.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 
 // The form of the Distro step: the Kubernetes distribution, the versions of vCluster and Kubernetes, and the
@@ -36,7 +36,7 @@ const customTagAnswer = 'own'
 
 const extractKubeMinor = (tag: string): string => kubeMinorPattern.exec(tag)?.groups?.['kubeMinor'] ?? tag
 
-const suggestShippedTags = suggestKubernetesTags('k8s')
+const suggestShippedTags = createKubernetesTagSuggester('k8s')
 
 /** Offers the Kubernetes minor versions that the chart lists. Any other tag is shown as "Other". */
 const kubernetesMinorQuestion: QuestionEntry = {
@@ -49,7 +49,7 @@ const kubernetesMinorQuestion: QuestionEntry = {
     { value: customTagAnswer, title: t`Other`, isUserDefined: true },
   ],
   read: ({ config, view, catalog }) => {
-    const currentTag = toTextOrFallback(getDottedValue(view.effective, tagPath), '')
+    const currentTag = toNonEmptyTextOr(getDottedValue(view.effectiveValues, tagPath), '')
     // The answers are tags without the FIPS suffix.
     const plainTag = usesFips(config.overrides) ? currentTag.replace(fipsSuffixPattern, '') : currentTag
     const isShippedTag = suggestShippedTags(config, catalog).some(({ value }) => value === plainTag)
@@ -67,7 +67,7 @@ const kubernetesMinorQuestion: QuestionEntry = {
 const exactVersionSection: FormRow = {
   title: 'Exact Kubernetes version',
   when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
-  summarise: (_, { effective }) => readKubernetesTag(effective, 'k8s'),
+  summarise: (_, { effectiveValues }) => readKubernetesTag(effectiveValues, 'k8s'),
   entries: [
     {
       path: tagPath,
@@ -80,7 +80,7 @@ const exactVersionSection: FormRow = {
   ],
 }
 
-const suggestApiServerTags = suggestKubernetesTags('k8sApiServer')
+const suggestApiServerTags = createKubernetesTagSuggester('k8sApiServer')
 
 /**
  * One of these rows is shown at a time: for k8s since chart 0.25, for k8s before that, for k3s, or for k0s.
@@ -126,7 +126,7 @@ const versionRows: readonly FormRow[] = [
         title: 'Kubernetes version',
         help: 'Upgrade one minor version at a time.',
         format: 'image-tag',
-        suggestions: suggestKubernetesTags(distro),
+        suggestions: createKubernetesTagSuggester(distro),
       },
     ],
   })),
@@ -148,7 +148,7 @@ const buildEnvAndResourceFields = (path: string): readonly FieldEntry[] => [
     title: 'Init container resources',
     help: 'If too low, pods start slowly or not at all.',
     example: yamlExamples.distroResources,
-    when: (config) => resolveDeploymentMode(config) === null,
+    when: (config) => resolveHostlessMode(config) === null,
   },
 ]
 
@@ -200,7 +200,7 @@ export const distroStep: Step = {
     {
       title: 'Access',
       when: (config, view) =>
-        resolveDeploymentMode(config) === 'standalone' ||
+        resolveHostlessMode(config) === 'standalone' ||
         getDottedValue(view.minimalOverrides, endpointPath) !== undefined,
       rows: [
         toRow({
@@ -217,7 +217,7 @@ export const distroStep: Step = {
       customComponent: 'own-chart',
       collapsibleSections: [
         exactVersionSection,
-        fipsFold,
+        fipsImagesSection,
         {
           title: 'Kubernetes components',
           when: isK8sDistroSelected,

@@ -1,22 +1,23 @@
 import { convertOverrides } from '../../../core/cluster/changes/index.ts'
 import {
-  apply,
+  applyPatch,
   applyEditToValues,
   type Catalog,
   findChartSetting,
   diffValues,
-  isAtLeast,
+  isMinorAtLeast,
   type JsonObject,
   toSetOrUnsetEdit,
+  type Config,
+  type Edit,
 } from '../../../core/index.ts'
 import { findAccessMethod } from '../access/methods.ts'
 import { readDistroId, distros } from '../../form/conditions.ts'
 import { distributionQuestion } from './distribution.ts'
-import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
-import { regenerateStartingPoint } from '../start/follow.ts'
+import { hasDisruptionBudgets, withoutDisruptionBudgets } from '../high-availability/budgets.ts'
+import { patchAndRegeneratePreset } from '../start/follow.ts'
 import type { LoadedCharts, Question } from '../../actions/question-input.ts'
-import { listEarlierAnswers, rewriteSavedValues } from '../../actions/aside.ts'
-import type { Config, Edit } from '../../../core/config.ts'
+import { listSavedAnswers, rewriteSavedValues } from '../../actions/aside.ts'
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
 
@@ -44,7 +45,7 @@ const questionId = 'version'
 const clusterKindPathPattern =
   /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
 
-export const versionQuestion: Question = {
+export const chartAndDistroQuestion: Question = {
   id: questionId,
   read: ({ config }) => formatAnswer({ distro: readDistroId(config.overrides), chart: config.chart }),
   listRequiredCharts,
@@ -54,15 +55,15 @@ export const versionQuestion: Question = {
       ...buildDistroEdits(state, target.distro),
       ...dropUnsupportedAccess(state, target.chart, charts),
     ]
-    const editedConfig = apply(state.config, { edits })
-    const newConfig = regenerateStartingPoint(editedConfig, { chart: target.chart })
+    const editedConfig = applyPatch(state.config, { edits })
+    const newConfig = patchAndRegeneratePreset(editedConfig, { chart: target.chart })
     if (target.chart === state.config.chart) return newConfig
 
     const catalogs = { sourceCatalog: state.catalog, targetCatalog: charts.getCatalog(target.chart) }
-    const isBackToOlderChart = isNewCluster(state.config) && !isAtLeast(target.chart, state.config.chart)
+    const isBackToOlderChart = isNewCluster(state.config) && !isMinorAtLeast(target.chart, state.config.chart)
     let overrides = migrateOverrides(newConfig.overrides, state.config, catalogs)
     if (isBackToOlderChart) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
-    return migrateSavedAnswers(apply(newConfig, { overrides }), catalogs)
+    return migrateSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
   },
 }
 
@@ -77,7 +78,7 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
 export function toDistroVersionAnswer(config: Config, distro: string): string {
   const wantedChart = findChartToRestore(config, distro) ?? config.chart
   const lastChart = findLastSupportingChart(distro)
-  const isSupported = lastChart === undefined || isAtLeast(lastChart, wantedChart)
+  const isSupported = lastChart === undefined || isMinorAtLeast(lastChart, wantedChart)
   return formatAnswer({ distro, chart: isSupported ? wantedChart : lastChart })
 }
 
@@ -116,7 +117,7 @@ function parseAnswer(answer: string): DistroAndChart {
 
 /** Lists the answers that the user gave before the current one, the newest first. */
 function parseSavedAnswers(config: Config): readonly DistroAndChart[] {
-  return listEarlierAnswers(config, questionId).map(({ answer }) => parseAnswer(answer))
+  return listSavedAnswers(config, questionId).map(({ answer }) => parseAnswer(answer))
 }
 
 /**
@@ -147,7 +148,7 @@ function dropUnsupportedAccess(
   targetChart: string,
   charts: LoadedCharts,
 ): readonly Edit[] {
-  const accessMethod = findAccessMethod(view.effective)
+  const accessMethod = findAccessMethod(view.effectiveValues)
   if (!isNewCluster(config) || !accessMethod) return []
   const enablingPath = accessMethod.enabledBy.path.split('.')
   const isSupported = findChartSetting(charts.getCatalog(targetChart), enablingPath) !== null
@@ -157,8 +158,8 @@ function dropUnsupportedAccess(
 function migrateOverrides(overrides: JsonObject, oldConfig: Config, catalogs: CatalogChange): JsonObject {
   // Regenerating the starting point rewrites the disruption budgets. That must not restore budgets that the
   // user has removed.
-  const hasRestoredBudgets = hasBudgets(overrides) && !hasBudgets(oldConfig.overrides)
-  const wantedOverrides = hasRestoredBudgets ? withoutBudgets(overrides) : overrides
+  const hasRestoredBudgets = hasDisruptionBudgets(overrides) && !hasDisruptionBudgets(oldConfig.overrides)
+  const wantedOverrides = hasRestoredBudgets ? withoutDisruptionBudgets(overrides) : overrides
   const runningValues = oldConfig.cluster.previous?.values
   return convertOverrides(wantedOverrides, catalogs.sourceCatalog, catalogs.targetCatalog, runningValues)
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { splitOffFreeText } from '../../../core/cluster/secrets/by-place.ts'
+import { separatePossibleSecrets } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   findAlertSettings,
@@ -10,6 +10,7 @@ import {
   deriveTopology,
   splitManifestTexts,
   isUneditedManifest,
+  type Config,
 } from '../../../core/index.ts'
 import { buildRunbook } from '../../../core/operate/runbook/runbook.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
@@ -24,8 +25,7 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import { modelInstallation } from '../../../core/cluster/failures/installation.ts'
-import type { Config } from '../../../core/config.ts'
+import { buildInstallationModel } from '../../../core/cluster/failures/installation.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
@@ -42,7 +42,7 @@ const findingsOf = (config: Config) => viewOf(config).findings.map(({ rule }) =>
 function sectionsOf(config: Config) {
   const view = viewOf(config)
   const { catalog } = inputOf(config)
-  return buildRunbook({ config, view, catalog, topology: deriveTopology(view.effective, config.chart) })
+  return buildRunbook({ config, view, catalog, topology: deriveTopology(view.effectiveValues, config.chart) })
     .sections
 }
 
@@ -112,7 +112,7 @@ describe('alerts', () => {
     )
     const old = typed(firstVisit(), manifests, text)
     expect(getDottedValue(clicked(old, 'alerts: off', 'alerts: on').overrides, manifests)).toBe(text)
-    expect(splitOffFreeText(old).missing).toEqual([])
+    expect(separatePossibleSecrets(old).omittedSettings).toEqual([])
     expect(JSON.stringify(sectionsOf(old))).toContain('may miss a full etcd')
     const fixOf = (config: Config) =>
       viewOf(config).findings.find(({ rule }) => rule === 'alerts-outdated')?.fix
@@ -132,7 +132,7 @@ describe('alerts', () => {
     const config = fill(typed(on, manifests, text), 'Rule labels', 'release=new')
     expect(getDottedValue(config.overrides, manifests)).toBe(text.replaceAll('release: old', 'release: new'))
     expect(findingsOf(config)).toEqual(findingsOf(on))
-    const budgeted = modelInstallation(config, viewOf(config))?.workloads.filter(
+    const budgeted = buildInstallationModel(config, viewOf(config))?.workloads.filter(
       ({ disruptionBudget }) => disruptionBudget,
     )
     expect(budgeted?.map(({ disruptionBudget }) => disruptionBudget?.name)).toEqual([
@@ -147,11 +147,11 @@ describe('alerts', () => {
   test('survive in links and in the address bar', () => {
     for (const config of [on, full]) {
       expect(redact(config.overrides).redactedSecrets).toEqual([])
-      expect(splitOffFreeText(config).missing).toEqual([])
+      expect(separatePossibleSecrets(config).omittedSettings).toEqual([])
     }
     const edited = typed(on, manifests, `${getDottedValue(on.overrides, manifests) as string}# hunter2\n`)
     expect(redact(edited.overrides).redactedSecrets).toEqual([])
     for (const config of [edited, fill(on, 'Rule labels', 'password=hunter2')])
-      expect(splitOffFreeText(config).missing).toEqual([manifests])
+      expect(separatePossibleSecrets(config).omittedSettings).toEqual([manifests])
   })
 })

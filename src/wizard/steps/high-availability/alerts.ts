@@ -4,18 +4,19 @@ import {
   findAlertSettings,
   areValidAlertLabels,
   getBackupPeriodSeconds,
-  resolveDeploymentMode,
-  isAlertRules,
-  isSizeMonitor,
-  buildSizeMonitorManifest,
+  resolveHostlessMode,
+  isAlertRulesManifest,
+  isEtcdSizeServiceMonitor,
+  buildEtcdSizeServiceMonitor,
   defaultAlertLabels,
-  setAlertLabels,
-  setBackupPeriod,
+  replaceAlertLabels,
+  replaceBackupPeriod,
   updateManifests,
   splitManifestTexts,
   areAlertLabelsLocked,
   type Json,
   type JsonObject,
+  type Edit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -23,7 +24,6 @@ import type { FieldEntry, CollapsibleSection, ConfigCondition, FormState, Lens }
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
-import type { Edit } from '../../../core/config.ts'
 
 // The switch "Prometheus alerts". It adds two manifests to those that the chart deploys on the host cluster:
 // the alert rules, and the size monitor, a ServiceMonitor that collects the size of the API server's storage.
@@ -34,7 +34,7 @@ const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
 const alertManifests: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
 
-const hasAlerts: ConfigCondition = (_, { effective }) => findAlertSettings(effective) !== null
+const hasAlerts: ConfigCondition = (_, { effectiveValues }) => findAlertSettings(effectiveValues) !== null
 
 const alertSwitch = defineSwitch(
   {
@@ -62,7 +62,7 @@ const labelsLens: Lens = {
   write: (manifestsText, enteredLabels) => {
     const labels =
       typeof enteredLabels === 'string' && enteredLabels !== '' ? enteredLabels : defaultAlertLabels
-    return updateManifests(manifestsText, isAlertManifest, (manifest) => setAlertLabels(manifest, labels))
+    return updateManifests(manifestsText, isAlertManifest, (manifest) => replaceAlertLabels(manifest, labels))
   },
   isLocked: (manifestsText) =>
     typeof manifestsText !== 'string' ||
@@ -80,9 +80,9 @@ const labelsField: FieldEntry = {
   lens: labelsLens,
 }
 
-export const alertsFold: CollapsibleSection = {
+export const alertsSection: CollapsibleSection = {
   title: 'Alerts',
-  when: (config) => resolveDeploymentMode(config) === null, // Only on a host cluster.
+  when: (config) => resolveHostlessMode(config) === null, // Only on a host cluster.
   summarise: (config, view) => (hasAlerts(config, view) ? 'Prometheus' : t`none`),
   entries: [alertSwitch, labelsField],
 }
@@ -95,13 +95,13 @@ export const prometheusAlertsSetUp: SetUp = {
   // The restored rules get the current backup period.
   mergeManifestChange: (savedManifest, _, currentManifest) => {
     const currentSettings = parseAlertSettings(currentManifest)
-    return currentSettings ? setBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
+    return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
   },
   listHostChecks: listAlertChecks,
 }
 
 function isAlertManifest(manifest: string): boolean {
-  return isAlertRules(manifest) || isSizeMonitor(manifest)
+  return isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
 }
 
 /** An item of the host manifests has one element, which is the text of one manifest. */
@@ -121,7 +121,7 @@ function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[]
     const backupPeriod = getBackupPeriodSeconds(values)
     const rulesManifest = buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod })
     values = withManifests(values, manifestsPath, rulesManifest)
-    values = withManifests(values, manifestsPath, buildSizeMonitorManifest(defaultAlertLabels))
+    values = withManifests(values, manifestsPath, buildEtcdSizeServiceMonitor(defaultAlertLabels))
   }
   return diffOverridesToEdits(state, values)
 }
@@ -134,13 +134,13 @@ function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): Jso
   const oldSettings = findAlertSettings(oldValues)
   const ruleLabels = findAlertSettings(newValues)?.labels ?? ''
   const isUneditedMonitor = (manifest: string): boolean =>
-    oldSettings !== null && manifest === buildSizeMonitorManifest(oldSettings.labels)
+    oldSettings !== null && manifest === buildEtcdSizeServiceMonitor(oldSettings.labels)
 
   const manifestsText = getDottedValue(newValues, manifestsPath)
   const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
     if (areValidAlertLabels(ruleLabels) && isUneditedMonitor(manifest))
-      return buildSizeMonitorManifest(ruleLabels)
-    return setBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
+      return buildEtcdSizeServiceMonitor(ruleLabels)
+    return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
   })
   return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import {
-  apply,
-  budgetedApps,
+  applyPatch,
+  disruptionBudgetComponents,
   buildDisruptionBudgetManifest,
   defaultConfig,
   type JsonObject,
@@ -10,7 +10,7 @@ import {
 } from '../../../core/index.ts'
 import { clicked, inputOf, typed } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { budgetSwitch } from './budgets.ts'
+import { disruptionBudgetsSwitch } from './budgets.ts'
 
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const manifests = 'experimental.deploy.host.manifestsTemplate'
@@ -20,7 +20,7 @@ const usual = { enabled: true, maxUnavailable: 1 }
 const mine = 'kind: ConfigMap\nmetadata: {name: mine}\n'
 
 const file = (chart: string, settings: JsonObject) =>
-  apply(defaultConfig, { chart, start: emptyStartingPoint, overrides: nestedValues(settings) })
+  applyPatch(defaultConfig, { chart, start: emptyStartingPoint, overrides: nestedValues(settings) })
 
 test.each<[string, JsonObject, JsonObject | undefined, string[]]>([
   ['0.31', dns(1), usual, []],
@@ -33,11 +33,13 @@ test.each<[string, JsonObject, JsonObject | undefined, string[]]>([
   ['0.38', { [`${budget}.maxUnavailable`]: 2 }, { enabled: true, maxUnavailable: 2 }, []],
 ])('on %s with %j, the switch writes the budgets that can work', (chart, settings, own, apps) => {
   const on = clicked(file(chart, { ...settings, [manifests]: mine }), 'disruption-budgets: on')
-  const added = budgetedApps.filter((app) => apps.includes(app)).map(buildDisruptionBudgetManifest)
+  const added = disruptionBudgetComponents
+    .filter((app) => apps.includes(app))
+    .map(buildDisruptionBudgetManifest)
   expect(getDottedValue(on.overrides, budget)).toEqual(own)
   expect(getDottedValue(on.overrides, manifests)).toBe([mine, ...added].join('---\n'))
-  expect(budgetSwitch.read(inputOf(on))).toBe('on')
-  const off = clicked(apply(on, { aside: [] }), 'disruption-budgets: off')
+  expect(disruptionBudgetsSwitch.read(inputOf(on))).toBe('on')
+  const off = clicked(applyPatch(on, { aside: [] }), 'disruption-budgets: off')
   expect([budget, manifests].map((path) => getDottedValue(off.overrides, path))).toEqual([undefined, mine])
 })
 

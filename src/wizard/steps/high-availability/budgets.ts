@@ -1,18 +1,18 @@
 import {
-  type BudgetedApp,
-  budgetedApps,
+  type DisruptionBudgetComponent,
+  disruptionBudgetComponents,
   buildDisruptionBudgetManifest,
-  isAtLeast,
+  isMinorAtLeast,
   type JsonObject,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   isBudgetManifest,
+  type Edit,
 } from '../../../core/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import type { ConfigCondition, FormState } from '../../form/step.ts'
-import type { Edit } from '../../../core/config.ts'
 
 // The switch "Pod disruption budgets". Newer charts have a setting for the control plane's budget. All other
 // budgets are written as extra manifests that the chart deploys on the host cluster. Those are identified by
@@ -28,13 +28,15 @@ const defaultMaxUnavailable = 1
 
 /** Tells the manifests of the budgets apart from other host manifests. */
 const budgetManifests: OwnedValues = {
-  ownsItemByListPath: { [hostManifestsPath]: (item) => budgetedApps.some((app) => isBudgetItem(item, app)) },
+  ownsItemByListPath: {
+    [hostManifestsPath]: (item) => disruptionBudgetComponents.some((app) => isBudgetItem(item, app)),
+  },
 }
 
-const isBudgetSwitchOn: ConfigCondition = (_, { effective }) => hasBudgets(effective)
+const isBudgetSwitchOn: ConfigCondition = (_, { effectiveValues }) => hasDisruptionBudgets(effectiveValues)
 
 /** One switch for the budgets of the control plane, etcd and CoreDNS. */
-export const budgetSwitch = defineSwitch(
+export const disruptionBudgetsSwitch = defineSwitch(
   {
     questionId: 'disruption-budgets',
     paths: [enabledPath],
@@ -46,42 +48,43 @@ export const budgetSwitch = defineSwitch(
 )
 
 export const disruptionBudgetsSetUp: SetUp = {
-  question: budgetSwitch,
+  question: disruptionBudgetsSwitch,
   ...budgetManifests,
   updateAfterChange: (before, after) => updateMaxUnavailable(before.config.overrides, after.config.overrides),
 }
 
 /** Checks whether the values turn on the chart's budget, or have one that the wizard wrote as a manifest. */
-export function hasBudgets(values: JsonObject): boolean {
+export function hasDisruptionBudgets(values: JsonObject): boolean {
   const hasChartBudget = getDottedValue(values, enabledPath) === true
-  return hasChartBudget || budgetedApps.some((app) => hasBudgetManifest(values, app))
+  return hasChartBudget || disruptionBudgetComponents.some((app) => hasBudgetManifest(values, app))
 }
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
-export const hasBudgetSetting = (chartMinor: string): boolean => isAtLeast(chartMinor, '0.31')
+export const canChartCreateDisruptionBudget = (chartMinor: string): boolean =>
+  isMinorAtLeast(chartMinor, '0.31')
 
 /**
  * Returns the values that turn on the chart's budget, to spread into `controlPlane`. They are empty if the
  * chart has no such setting.
  */
-export function buildControlPlaneBudget(chartMinor: string): JsonObject {
-  if (!hasBudgetSetting(chartMinor)) return {}
+export function buildChartDisruptionBudgetValues(chartMinor: string): JsonObject {
+  if (!canChartCreateDisruptionBudget(chartMinor)) return {}
   return { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: defaultMaxUnavailable } } }
 }
 
-export const withoutBudgets = (values: JsonObject): JsonObject =>
+export const withoutDisruptionBudgets = (values: JsonObject): JsonObject =>
   withoutOwnedValues(values, { ...budgetManifests, ownedPaths: [budgetPath] })
 
 /** Adds the budget of an app to the host manifests, unless it is already there. */
-export function withBudgetManifest(values: JsonObject, app: BudgetedApp): JsonObject {
+export function withBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): JsonObject {
   const [budgetItem] = buildBudgetItems(app)
   if (!budgetItem || hasBudgetManifest(values, app)) return values
-  const keyOrder = budgetedApps.flatMap(buildBudgetItems).map(({ key }) => key)
+  const keyOrder = disruptionBudgetComponents.flatMap(buildBudgetItems).map(({ key }) => key)
   return withKeyedItem(values, hostManifestsPath, budgetItem, keyOrder)
 }
 
 /** Removes the budget of an app from the host manifests. Other manifests stay. */
-export function withoutBudgetManifest(values: JsonObject, app: BudgetedApp): JsonObject {
+export function withoutBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): JsonObject {
   const [budgetItem] = buildBudgetItems(app)
   if (!budgetItem || !hasBudgetManifest(values, app)) return values
   const emptyReplacement = { key: budgetItem.key, elements: [] }
@@ -92,21 +95,21 @@ export function withoutBudgetManifest(values: JsonObject, app: BudgetedApp): Jso
  * Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels, so the
  * budget would not select them.
  */
-export function withDnsBudget(values: JsonObject, chartMinor: string): JsonObject {
+export function withDnsDisruptionBudget(values: JsonObject, chartMinor: string): JsonObject {
   const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
   const isOnHost = getDottedValue(values, 'privateNodes.enabled') !== true
-  const shouldAddBudget = hasSeveralPods && isOnHost && isAtLeast(chartMinor, '0.22')
+  const shouldAddBudget = hasSeveralPods && isOnHost && isMinorAtLeast(chartMinor, '0.22')
   return shouldAddBudget ? withBudgetManifest(values, 'coredns') : values
 }
 
 function buildBudgetSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
   const { config, view } = state
-  if (!isOn) return diffOverridesToEdits(state, withoutBudgets(config.overrides))
+  if (!isOn) return diffOverridesToEdits(state, withoutDisruptionBudgets(config.overrides))
   let values = withControlPlaneBudget(config.overrides, config.chart)
   values = hasEtcdPods(config, view)
     ? withBudgetManifest(values, 'vcluster-etcd')
     : withoutBudgetManifest(values, 'vcluster-etcd')
-  values = withDnsBudget(values, config.chart)
+  values = withDnsDisruptionBudget(values, config.chart)
   return diffOverridesToEdits(state, values)
 }
 
@@ -116,8 +119,8 @@ function withControlPlaneBudget(values: JsonObject, chartMinor: string): JsonObj
     (path) => getDottedValue(values, path) !== undefined,
   )
   if (hasUserThreshold) return withDottedValue(values, enabledPath, true)
-  if (!hasBudgetSetting(chartMinor)) return withBudgetManifest(values, 'vcluster')
-  return mergeValuesFiles([values, { controlPlane: buildControlPlaneBudget(chartMinor) }])
+  if (!canChartCreateDisruptionBudget(chartMinor)) return withBudgetManifest(values, 'vcluster')
+  return mergeValuesInOrder([values, { controlPlane: buildChartDisruptionBudgetValues(chartMinor) }])
 }
 
 /**
@@ -138,13 +141,13 @@ function updateMaxUnavailable(oldValues: JsonObject, newValues: JsonObject): Jso
   return isStillDefault ? withDottedValue(newValues, maxUnavailablePath, undefined) : newValues
 }
 
-function hasBudgetManifest(values: JsonObject, app: BudgetedApp): boolean {
+function hasBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): boolean {
   const manifestItems = splitSettingIntoItems(hostManifestsPath, getDottedValue(values, hostManifestsPath))
   return manifestItems.some((item) => isBudgetItem(item, app))
 }
 
 /** An item of the host manifests has one element, which is the text of one manifest. */
-function isBudgetItem({ elements: [manifest] }: KeyedItem, app: BudgetedApp): boolean {
+function isBudgetItem({ elements: [manifest] }: KeyedItem, app: DisruptionBudgetComponent): boolean {
   return typeof manifest === 'string' && isBudgetManifest(manifest, app)
 }
 
@@ -152,6 +155,6 @@ function isBudgetItem({ elements: [manifest] }: KeyedItem, app: BudgetedApp): bo
  * Returns the budget of an app as a list with one item. Its key consists of the kind and name of the
  * manifest.
  */
-function buildBudgetItems(app: BudgetedApp): readonly KeyedItem[] {
+function buildBudgetItems(app: DisruptionBudgetComponent): readonly KeyedItem[] {
   return splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
 }

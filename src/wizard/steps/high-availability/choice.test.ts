@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import {
-  apply,
+  applyPatch,
   buildDisruptionBudgetManifest,
   defaultConfig,
   emptyStartingPoint,
   deriveTopology,
+  type Config,
 } from '../../../core/index.ts'
 import {
   acted,
@@ -17,23 +18,22 @@ import {
   typed,
   viewOf,
 } from '../../actions/wander.fixture.ts'
-import { workloadPaths, countComponentReplicas } from '../../form/components.ts'
+import { podComponentPaths, countComponentReplicas } from '../../form/components.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { describeAvailability, describeReplicas } from './choice.ts'
-import { readFailuresAnswer } from './failures.ts'
+import { readToleratedFailuresAnswer } from './failures.ts'
 import { pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
-import type { Config } from '../../../core/config.ts'
 
 const small = clicked(firstVisit(), 'preset: try-out')
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 
 function shapeOf(config: Config) {
-  const { effective } = viewOf(config)
-  const { store, hasEtcdStatefulSet } = deriveTopology(effective, config.chart)
+  const { effectiveValues } = viewOf(config)
+  const { store, hasEtcdStatefulSet } = deriveTopology(effectiveValues, config.chart)
   const parts = hasEtcdStatefulSet
     ? (['controlPlane', 'etcd', 'coredns'] as const)
     : (['controlPlane', 'coredns'] as const)
-  return [store, ...parts.map((part) => countComponentReplicas(effective, part))].join(' ')
+  return [store, ...parts.map((part) => countComponentReplicas(effectiveValues, part))].join(' ')
 }
 
 test.each([
@@ -64,7 +64,7 @@ test.each(
   const from = clicked(firstVisit(), `platform: ${platform}`, `preset: ${preset}`, `chart: ${chart}`)
   for (const answer of ['one', 'two']) {
     const next = clicked(from, `failures: ${answer}`)
-    expect(readFailuresAnswer(inputOf(next))).toBe(answer)
+    expect(readToleratedFailuresAnswer(inputOf(next))).toBe(answer)
     expect(faultsOf(next).filter((rule) => !faultsOf(from).includes(rule))).toEqual([])
   }
 })
@@ -84,7 +84,7 @@ test('the answer is the one that the replicas ask for', () => {
     typed(firstVisit(), replicas, 0),
     typed(small, replicas, 3),
     typed(clicked(firstVisit(), 'failures: two'), replicas, 2),
-  ].map((config) => readFailuresAnswer(inputOf(config)))
+  ].map((config) => readToleratedFailuresAnswer(inputOf(config)))
   expect(answers).toEqual(['one', null, null, 'one'])
 })
 
@@ -132,8 +132,8 @@ test('another chart keeps a budget that was typed without a last line break', ()
   expect(faultsOf(clicked(old, 'chart: 0.38'))).toEqual([])
 })
 
-const plain = apply(defaultConfig, { start: emptyStartingPoint })
-const members = `${workloadPaths.etcd}.highAvailability.replicas`
+const plain = applyPatch(defaultConfig, { start: emptyStartingPoint })
+const members = `${podComponentPaths.etcd}.highAvailability.replicas`
 
 test.each([
   [{ 'controlPlane.coredns.enabled': false }, 'external-database 2 1'],
@@ -141,7 +141,7 @@ test.each([
   [{}, 'external-database 3 2'],
 ])('with %j and a database, One gives %s', (settings, shape) => {
   const overrides = nestedValues({ ...settings, 'controlPlane.backingStore.database.external.enabled': true })
-  expect(shapeOf(clicked(apply(plain, { overrides }), 'failures: one'))).toBe(shape)
+  expect(shapeOf(clicked(applyPatch(plain, { overrides }), 'failures: one'))).toBe(shape)
 })
 
 test.each(['deployed-etcd', 'embedded-etcd'])(
@@ -155,7 +155,7 @@ test.each(['deployed-etcd', 'embedded-etcd'])(
 )
 
 test('None removes our scheduling rules and budgets, but not rules of the user', () => {
-  const spread = `${workloadPaths.controlPlane}.scheduling.topologySpreadConstraints`
+  const spread = `${podComponentPaths.controlPlane}.scheduling.topologySpreadConstraints`
   const own = [{ maxSkew: 2, topologyKey: 'rack', whenUnsatisfiable: 'ScheduleAnyway' }]
   const { overrides } = clicked(typed(firstVisit(), spread, own), 'failures: none')
   expect(getDottedValue(overrides, spread)).toEqual(own)
@@ -163,7 +163,7 @@ test('None removes our scheduling rules and budgets, but not rules of the user',
 })
 
 test('a larger answer brings back no setting that the user has removed', () => {
-  const resources = `${workloadPaths.controlPlane}.resources`
+  const resources = `${podComponentPaths.controlPlane}.resources`
   const two = clicked(typed(firstVisit(), resources, undefined), 'failures: two')
   expect(getDottedValue(two.overrides, resources)).toBeUndefined()
 })
@@ -177,9 +177,9 @@ test.each<[Config, string, string]>([
   [plain, 'One replica', 'Stops if a node fails'],
   [firstVisit(), '3 replicas, etcd × 3', 'One node may fail'],
   [clicked(firstVisit(), 'failures: two'), '3 replicas, etcd × 5', 'Two nodes may fail'],
-  [apply(firstVisit(), { cluster: { nodes: 2 } }), '3 replicas, etcd × 3', '2 of 3 nodes'],
+  [applyPatch(firstVisit(), { cluster: { nodes: 2 } }), '3 replicas, etcd × 3', '2 of 3 nodes'],
   [typed(firstVisit(), members, 0), '3 replicas, etcd × 0', 'The API is down'],
-  [typed(plain, `${workloadPaths.coredns}.replicas`, 0), 'One replica', 'DNS is down'],
+  [typed(plain, `${podComponentPaths.coredns}.replicas`, 0), 'One replica', 'DNS is down'],
   [typed(plain, 'typo', 1), 'One replica', 'One replica'],
 ])('the step list says what the pods can survive (%#)', (config, counts, availability) => {
   const view = viewOf(config)

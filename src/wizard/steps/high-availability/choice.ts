@@ -1,12 +1,18 @@
-import { apply, type JsonObject, deriveTopology, type DerivedView } from '../../../core/index.ts'
 import {
-  modelInstallation,
+  applyPatch,
+  type JsonObject,
+  deriveTopology,
+  type DerivedView,
+  type Config,
+} from '../../../core/index.ts'
+import {
+  buildInstallationModel,
   judgeWorstCaseSurvival,
-  type PlannedInstallation,
+  type InstallationModel,
 } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
-import { listEarlierAnswers } from '../../actions/aside.ts'
+import { listSavedAnswers } from '../../actions/aside.ts'
 import {
   type LoadedCharts,
   type Question,
@@ -14,21 +20,20 @@ import {
   applyEditsToConfig,
 } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
-import { workloadPaths, countComponentReplicas } from '../../form/components.ts'
+import { podComponentPaths, countComponentReplicas } from '../../form/components.ts'
 import { withDottedValue } from '../../form/conditions.ts'
 import { backingStoreQuestion } from '../backing-store/choice.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import { withDataVolumeEnabled } from '../backing-store/with-store.ts'
-import { budgetSwitch, withoutBudgets } from './budgets.ts'
+import { withDataClaimAllowed } from '../backing-store/with-store.ts'
+import { disruptionBudgetsSwitch, withoutDisruptionBudgets } from './budgets.ts'
 import {
-  describeUnmetFailures,
-  readFailuresAnswer,
-  failureAnswers,
-  findUnmetFailures,
-  isAnswerUnmet,
+  describeMissedFailureTolerance,
+  readToleratedFailuresAnswer,
+  toleratedFailuresAnswers,
+  findMissedFailureTolerance,
+  isFailureToleranceMissed,
 } from './failures.ts'
 import { scaleToSurviveFailures } from './pods.ts'
-import type { Config } from '../../../core/config.ts'
 
 // The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
 // backing store, the replicas, their anti-affinity and the disruption budgets.
@@ -42,13 +47,13 @@ const noneWithSqliteAnswer = 'sqlite'
 export const nodeFailuresQuestion: Question = {
   id: 'failures',
   read: (state) => {
-    const answer = readFailuresAnswer(state)
-    const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effective) === 'sqlite'
+    const answer = readToleratedFailuresAnswer(state)
+    const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effectiveValues) === 'sqlite'
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
-  isAnswerOutdated: isAnswerUnmet,
+  isAnswerOutdated: isFailureToleranceMissed,
   applyAnswer: ({ config, view }, answer, charts) => {
-    const currentStore = deriveTopology(view.effective, config.chart).declaredStore
+    const currentStore = deriveTopology(view.effectiveValues, config.chart).declaredStore
     const configWithStore = changeAnswer(
       config,
       backingStoreQuestion,
@@ -58,9 +63,9 @@ export const nodeFailuresQuestion: Question = {
     const toleratedFailures = toFailureCount(answer)
     const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, charts)
     if (toleratedFailures === 0)
-      return apply(scaledConfig, { overrides: withoutBudgets(scaledConfig.overrides) })
+      return applyPatch(scaledConfig, { overrides: withoutDisruptionBudgets(scaledConfig.overrides) })
 
-    const configWithClaims = apply(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) })
+    const configWithClaims = applyPatch(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) })
     return turnOnBudgets(configWithClaims, charts)
   },
 }
@@ -69,11 +74,11 @@ export const nodeFailuresQuestion: Question = {
  * Converts the clicked card to an answer. The card `none` means SQLite if that is in use, or if this question
  * has replaced it with deployed etcd.
  */
-export function toFailuresAnswer(config: Config, card: string): string {
+export function convertCardToFailuresAnswer(config: Config, card: string): string {
   if (card !== 'none') return card
   const store = readStoreId(config.overrides)
   if (store === 'sqlite') return noneWithSqliteAnswer
-  const answersNewestFirst = listEarlierAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
+  const answersNewestFirst = listSavedAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
   const lastNoneAnswer = answersNewestFirst.find(
     (answer) => answer === 'none' || answer === noneWithSqliteAnswer,
   )
@@ -82,30 +87,31 @@ export function toFailuresAnswer(config: Config, card: string): string {
 }
 
 /** Returns a text such as `3 replicas, etcd × 3`. */
-export function describeReplicas({ effective }: DerivedView, { chart }: Config): string {
-  const replicaCount = countComponentReplicas(effective, 'controlPlane')
+export function describeReplicas({ effectiveValues }: DerivedView, { chart }: Config): string {
+  const replicaCount = countComponentReplicas(effectiveValues, 'controlPlane')
   const replicasText = replicaCount === 1 ? t`One replica` : t`${replicaCount} replicas`
-  if (!deriveTopology(effective, chart).hasEtcdStatefulSet) return replicasText
-  return `${replicasText}, etcd × ${countComponentReplicas(effective, 'etcd')}`
+  if (!deriveTopology(effectiveValues, chart).hasEtcdStatefulSet) return replicasText
+  return `${replicasText}, etcd × ${countComponentReplicas(effectiveValues, 'etcd')}`
 }
 
 /** Describes how many nodes may fail if the pods are placed in the worst way. */
 export function describeAvailability({ config, view }: ConfigWithView): string {
   const { nodeShortage } = view
-  if (nodeShortage?.needed) return t`${nodeShortage.nodes} of ${nodeShortage.needed} nodes`
-  const installation = modelInstallation(config, view)
+  if (nodeShortage?.neededNodeCount)
+    return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
+  const installation = buildInstallationModel(config, view)
   // The pods cannot be modelled while the chart is not rendered.
   if (!installation) return describeReplicas(view, config)
   const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
   if (tone === 'error') return describeOutage(installation)
-  const missedTolerance = findUnmetFailures(installation)
-  if (missedTolerance !== null) return describeUnmetFailures(missedTolerance)
+  const missedTolerance = findMissedFailureTolerance(installation)
+  if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
   const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
   return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
 }
 
 /** If the installation works when CoreDNS is left out, only DNS is affected. */
-function describeOutage(installation: PlannedInstallation): string {
+function describeOutage(installation: InstallationModel): string {
   const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
   const isApiDown = judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
   return isApiDown ? t`The API is down` : t`DNS is down`
@@ -113,14 +119,14 @@ function describeOutage(installation: PlannedInstallation): string {
 
 /** Returns 1 for `one`, 2 for `two`, and 0 for any other answer. */
 function toFailureCount(answer: string): number {
-  const failureCount = failureAnswers.findIndex((candidate) => candidate === answer)
+  const failureCount = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
   return failureCount === -1 ? 0 : failureCount
 }
 
 /** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
 function chooseStore(currentStore: string, answer: string): string {
   if (answer === noneWithSqliteAnswer) return 'sqlite'
-  const isAnswerWithoutSqlite = failureAnswers.some((candidate) => candidate === answer)
+  const isAnswerWithoutSqlite = toleratedFailuresAnswers.some((candidate) => candidate === answer)
   return currentStore === 'sqlite' && isAnswerWithoutSqlite ? 'deployed-etcd' : currentStore
 }
 
@@ -129,13 +135,13 @@ function chooseStore(currentStore: string, answer: string): string {
  * embedded etcd cannot do without one.
  */
 function withClaimPerPod(values: JsonObject): JsonObject {
-  const existingVolumePath = `${workloadPaths.controlPlane}.persistence.dataVolume`
+  const existingVolumePath = `${podComponentPaths.controlPlane}.persistence.dataVolume`
   const valuesWithoutExistingVolume = withDottedValue(values, existingVolumePath, undefined)
-  return withDataVolumeEnabled(valuesWithoutExistingVolume)
+  return withDataClaimAllowed(valuesWithoutExistingVolume)
 }
 
 function turnOnBudgets(config: Config, charts: LoadedCharts): Config {
   const state = buildFormState(config, charts)
-  const budgetEdits = budgetSwitch.applyAnswer(state, 'on')
+  const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
   return applyEditsToConfig(state, budgetEdits)
 }

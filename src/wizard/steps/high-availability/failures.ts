@@ -1,8 +1,8 @@
 import {
-  modelInstallation,
-  type PlannedInstallation,
-  countPodsNeededForApi,
-  listVitalWorkloads,
+  buildInstallationModel,
+  type InstallationModel,
+  countPodsNeededToServe,
+  listApiAndDnsWorkloads,
   judgeWorstCaseSurvival,
 } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -13,10 +13,10 @@ import type { ConfigWithView } from '../../form/step.ts'
 // a node.
 
 /** Models the pods on a host cluster that has enough nodes. Returns null if the chart is not rendered. */
-function modelWithEnoughNodes({ config, view }: ConfigWithView): PlannedInstallation | null {
+function modelWithEnoughNodes({ config, view }: ConfigWithView): InstallationModel | null {
   // With unknown counts, the model assumes as many nodes as the pods need.
   const cluster = { ...config.cluster, nodes: null, zones: null }
-  return modelInstallation({ chart: config.chart, cluster }, view)
+  return buildInstallationModel({ chart: config.chart, cluster }, view)
 }
 
 /** Returns how many failed nodes the API and DNS survive, if there are enough nodes. */
@@ -26,20 +26,20 @@ export function countToleratedFailures(state: ConfigWithView): number | null {
 }
 
 /** The answers to "How many nodes may fail?". The index is the number of nodes. */
-export const failureAnswers = ['none', 'one', 'two'] as const
+export const toleratedFailuresAnswers = ['none', 'one', 'two'] as const
 
 /**
  * Returns how many failed nodes the replicas are meant to survive, wherever the pods run. With several
  * control-plane replicas, that is at least one, even if etcd or CoreDNS has a single pod. Returns null if the
  * control plane has no replicas.
  */
-function countIntendedFailures(installation: PlannedInstallation): number | null {
-  const workloads = listVitalWorkloads(installation)
+function countIntendedFailures(installation: InstallationModel): number | null {
+  const workloads = listApiAndDnsWorkloads(installation)
   const controlPlaneReplicas =
     workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
   if (controlPlaneReplicas === 0) return null
   if (controlPlaneReplicas === 1) return 0
-  const sparePodCounts = workloads.map((workload) => workload.replicaCount - countPodsNeededForApi(workload))
+  const sparePodCounts = workloads.map((workload) => workload.replicaCount - countPodsNeededToServe(workload))
   return Math.max(1, Math.min(...sparePodCounts))
 }
 
@@ -47,20 +47,20 @@ function countIntendedFailures(installation: PlannedInstallation): number | null
  * Returns the answer that matches the replica counts. Returns null if they are higher than for any answer, or
  * if the control plane cannot run, because it has no replicas or several with SQLite.
  */
-export function readFailuresAnswer(state: ConfigWithView): string | null {
+export function readToleratedFailuresAnswer(state: ConfigWithView): string | null {
   const installation = modelWithEnoughNodes(state)
   if (!installation) return null
   const intendedFailures = countIntendedFailures(installation)
   if (intendedFailures === null) return null
   const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && intendedFailures > 0
   if (hasSqliteWithSeveralReplicas) return null
-  return failureAnswers[intendedFailures] ?? null
+  return toleratedFailuresAnswers[intendedFailures] ?? null
 }
 
 /**
  * Returns the intended number of failed nodes if the worst placement survives fewer. Otherwise, returns null.
  */
-export function findUnmetFailures(installation: PlannedInstallation): number | null {
+export function findMissedFailureTolerance(installation: InstallationModel): number | null {
   const intendedFailures = countIntendedFailures(installation)
   if (intendedFailures === null) return null
   const { toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
@@ -68,15 +68,15 @@ export function findUnmetFailures(installation: PlannedInstallation): number | n
 }
 
 /** Checks whether the config survives fewer failures than intended, even if there are enough nodes. */
-export function isAnswerUnmet(state: ConfigWithView): boolean {
+export function isFailureToleranceMissed(state: ConfigWithView): boolean {
   const installation = modelWithEnoughNodes(state)
-  return installation !== null && findUnmetFailures(installation) !== null
+  return installation !== null && findMissedFailureTolerance(installation) !== null
 }
 
 /**
  * Returns a text such as "One, not guaranteed". The list of steps, the summary and the diagram all use it.
  */
-export function describeUnmetFailures(intendedFailures: number): string {
+export function describeMissedFailureTolerance(intendedFailures: number): string {
   if (intendedFailures === 1) return t`One, not guaranteed`
   return intendedFailures === 2 ? t`Two, not guaranteed` : t`${intendedFailures}, not guaranteed`
 }

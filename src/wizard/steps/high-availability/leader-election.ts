@@ -1,4 +1,4 @@
-import { estimateLeaderFailoverSeconds } from '../../../core/index.ts'
+import { estimateFailoverSecondsRange } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
@@ -27,7 +27,7 @@ const timingKeys = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
 type LeaseTiming = Readonly<Record<(typeof timingKeys)[number], number>>
 
 /** Reads the timing from the values. Missing or invalid numbers count as 0, as in the control plane. */
-function readLeaseTiming(values: FormState['view']['effective']): LeaseTiming {
+function readLeaseTiming(values: FormState['view']['effectiveValues']): LeaseTiming {
   const readSeconds = (key: string): number => {
     const value = getDottedValue(values, `${settingsPath}.${key}`)
     return typeof value === 'number' ? value : 0
@@ -48,7 +48,7 @@ const fastTiming: LeaseTiming = { leaseDuration: 15, renewDeadline: 10, retryPer
 const isSameTiming = (a: LeaseTiming, b: LeaseTiming): boolean => timingKeys.every((key) => a[key] === b[key])
 
 function formatMaxFailoverTime({ leaseDuration, retryPeriod }: LeaseTiming): string {
-  const [, maxSeconds] = estimateLeaderFailoverSeconds({ duration: leaseDuration, retry: retryPeriod })
+  const [, maxSeconds] = estimateFailoverSecondsRange({ duration: leaseDuration, retry: retryPeriod })
   return formatRoundedDuration(maxSeconds)
 }
 
@@ -68,7 +68,7 @@ const failoverQuestion: QuestionEntry = {
     buildAnswer(fastAnswer, fastTiming),
   ],
   read: ({ view, catalog }) => {
-    const timing = readLeaseTiming(view.effective)
+    const timing = readLeaseTiming(view.effectiveValues)
     if (isSameTiming(timing, readLeaseTiming(catalog.defaults))) return chartDefaultAnswer
     return isSameTiming(timing, fastTiming) ? fastAnswer : null
   },
@@ -88,11 +88,11 @@ const defineSecondsField = (key: string, title: string, help: string): FieldEntr
   format: 'positive',
 })
 
-export const leaderElectionFold: CollapsibleSection = {
+export const leaderElectionSection: CollapsibleSection = {
   title: 'Leader election',
-  summarise: (_, { effective }) =>
-    countComponentReplicas(effective, 'controlPlane') > 1
-      ? t`failover within ${formatMaxFailoverTime(readLeaseTiming(effective))}`
+  summarise: (_, { effectiveValues }) =>
+    countComponentReplicas(effectiveValues, 'controlPlane') > 1
+      ? t`failover within ${formatMaxFailoverTime(readLeaseTiming(effectiveValues))}`
       : t`not used with one replica`,
   entries: [
     failoverQuestion,

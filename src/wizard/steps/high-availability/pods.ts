@@ -1,17 +1,18 @@
 import {
-  apply,
+  applyPatch,
   isSameJson,
   isObject,
   type Json,
   type JsonObject,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   applyEditToValues,
   diffValues,
   toSetOrUnsetEdit,
+  type Config,
 } from '../../../core/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import {
-  workloadPaths,
+  podComponentPaths,
   nodeSpreadQuestions,
   type PodComponentId,
   countComponentReplicas,
@@ -27,10 +28,9 @@ import {
   buildProductionResources,
   buildSpreadScheduling,
 } from '../start/preset-values.ts'
-import { buildPresetInput } from '../start/write.ts'
-import { runsDnsPods } from './step.ts'
-import { computeAddedLimits } from '../isolation/policies.ts'
-import type { Config } from '../../../core/config.ts'
+import { buildStartingPointInput } from '../start/write.ts'
+import { hasDnsPods } from './step.ts'
+import { computeAddedContainerLimits } from '../isolation/policies.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
 // several replicas also gets the settings of the starting point "Highly available" (the preset).
@@ -72,7 +72,7 @@ function listComponentSizes(state: FormState, toleratedFailures: number): readon
   ]
   if (hasEtcdPods(config, view))
     sizes.push({ component: 'etcd', replicaCount: countEtcdMembers(toleratedFailures) })
-  if (runsDnsPods(config, view)) sizes.push({ component: 'coredns', replicaCount: toleratedFailures + 1 })
+  if (hasDnsPods(config, view)) sizes.push({ component: 'coredns', replicaCount: toleratedFailures + 1 })
   return sizes
 }
 
@@ -87,21 +87,21 @@ function countEtcdMembers(toleratedFailures: number): number {
  * replicas as in the preset. Otherwise, it gets just one pod more than may fail.
  */
 function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
-  if (readStoreId(view.effective) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
-  const usesPrivateNodes = getDottedValue(view.effective, 'privateNodes.enabled') === true
-  const hasDnsPodsOnHost = runsDnsPods(config, view) && !usesPrivateNodes
+  if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+  const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
+  const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
   const hasOtherPodsOnHost = hasEtcdPods(config, view) || hasDnsPodsOnHost
   return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
 }
 
 function scaleToOnePod(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
   const overrides = withoutPresetSpreadRules(config, size.component)
-  return setReplicaCount(apply(config, { overrides }), size, charts)
+  return setReplicaCount(applyPatch(config, { overrides }), size, charts)
 }
 
 function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
   const overrides = addPresetValues(config, size.component, charts)
-  const scaledConfig = setReplicaCount(apply(config, { overrides }), size, charts)
+  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, charts)
   return requireDifferentNodes(scaledConfig, size.component, charts)
 }
 
@@ -127,7 +127,7 @@ function requireDifferentNodes(config: Config, component: PodComponentId, charts
  */
 function addPresetValues(config: Config, component: PodComponentId, charts: LoadedCharts): JsonObject {
   const state = buildFormState(config, charts)
-  const hasSeveralPods = countComponentReplicas(state.view.effective, component) > 1
+  const hasSeveralPods = countComponentReplicas(state.view.effectiveValues, component) > 1
   const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
   if (spreadAnswer === requiredSpreadAnswer) return config.overrides
 
@@ -135,10 +135,10 @@ function addPresetValues(config: Config, component: PodComponentId, charts: Load
   const { overrides } =
     spreadAnswer === preferredSpreadAnswer ? requireDifferentNodes(config, component, charts) : config
   // The preset may replace container limits that the wizard has added, but not those of the user.
-  const userValues = withoutSettings(overrides, computeAddedLimits(state))
+  const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
   // The first layer keeps the order of the existing keys. The last one lets the user's values win over the
   // preset.
-  return mergeValuesFiles([overrides, buildPresetValues(component, config), userValues])
+  return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
 }
 
 /** Removes from `values` every setting that `settingsToRemove` has. */
@@ -150,7 +150,7 @@ function withoutSettings(values: JsonObject, settingsToRemove: JsonObject): Json
 
 /** Returns the settings that the preset has for a component, such as resources and scheduling. */
 function buildPresetValues(component: PodComponentId, config: Config): JsonObject {
-  const presetInput = buildPresetInput(config)
+  const presetInput = buildStartingPointInput(config)
   if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
   if (component === 'coredns')
     return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
@@ -170,7 +170,7 @@ function buildPresetValues(component: PodComponentId, config: Config): JsonObjec
 function withoutPresetSpreadRules(config: Config, component: PodComponentId): JsonObject {
   const presetValues = buildPresetValues(component, config)
   const schedulingPath =
-    component === 'coredns' ? workloadPaths.coredns : `${workloadPaths[component]}.scheduling`
+    component === 'coredns' ? podComponentPaths.coredns : `${podComponentPaths[component]}.scheduling`
   let values = config.overrides
   for (const key of ['affinity.podAntiAffinity', 'topologySpreadConstraints']) {
     const path = `${schedulingPath}.${key}`

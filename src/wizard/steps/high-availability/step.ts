@@ -10,11 +10,11 @@ import type {
   CollapsibleSection,
   Step,
 } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
-import { alertsFold } from './alerts.ts'
-import { budgetSwitch, hasBudgets } from './budgets.ts'
-import { leaderElectionFold } from './leader-election.ts'
+import { alertsSection } from './alerts.ts'
+import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
+import { leaderElectionSection } from './leader-election.ts'
 import { zoneSwitch } from './zones.ts'
 
 // The form of the High availability step: how many nodes or zones may fail, the replica counts, and
@@ -26,7 +26,7 @@ const corednsPath = 'controlPlane.coredns'
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 
 /** Holds if CoreDNS runs in its own pods. */
-export const runsDnsPods: ConfigCondition = allOf(
+export const hasDnsPods: ConfigCondition = allOf(
   whenSettingIsTrue(`${corednsPath}.enabled`),
   not(whenSettingIsTrue(`${corednsPath}.embedded`)),
 )
@@ -50,8 +50,8 @@ const replicaRows: readonly FormRow[] = [
       title: 'Control-plane replicas',
       help: 'All replicas serve the API.',
     },
-    ({ chart, cluster }, { effective }) => {
-      const { store, controlPlaneReplicas: count } = deriveTopology(effective, chart)
+    ({ chart, cluster }, { effectiveValues }) => {
+      const { store, controlPlaneReplicas: count } = deriveTopology(effectiveValues, chart)
       // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
       if (count === 1 && (cluster.platform === 'eks' || cluster.platform === 'aks'))
         return t`Karpenter may evict a single pod to consolidate nodes, which interrupts the API.`
@@ -67,13 +67,13 @@ const replicaRows: readonly FormRow[] = [
       format: 'positive',
       when: hasEtcdPods,
     },
-    (_, { effective }) => describeQuorum(countComponentReplicas(effective, 'etcd')),
+    (_, { effectiveValues }) => describeQuorum(countComponentReplicas(effectiveValues, 'etcd')),
   ),
   defineCounterRow({
     path: `${corednsPath}.deployment.replicas`,
     title: 'CoreDNS replicas',
     help: 'One is enough to resolve names.',
-    when: runsDnsPods,
+    when: hasDnsPods,
   }),
 ]
 
@@ -118,8 +118,8 @@ const bytesPerGi = 2 ** 30
 
 const resourcesSection: CollapsibleSection = {
   title: 'CPU and memory',
-  summarise: (_, { manifests, effective }) => {
-    const { cpu, memory } = computeFootprint(manifests, effective)
+  summarise: (_, { manifests, effectiveValues }) => {
+    const { cpu, memory } = computeFootprint(manifests, effectiveValues)
     return manifests.length === 0
       ? ''
       : t`${roundToHundredths(cpu)} CPU and ${roundToHundredths(memory / bytesPerGi)} Gi requested`
@@ -133,7 +133,7 @@ const resourcesSection: CollapsibleSection = {
     rows: [
       defineResourceRow('controlPlane', 'Control plane', `${statefulSetPath}.resources`, always),
       defineResourceRow('etcd', 'etcd', `${etcdStatefulSetPath}.resources`, hasEtcdPods),
-      defineResourceRow('coredns', 'CoreDNS', `${corednsPath}.deployment.resources`, runsDnsPods),
+      defineResourceRow('coredns', 'CoreDNS', `${corednsPath}.deployment.resources`, hasDnsPods),
     ],
   },
   entries: [
@@ -155,11 +155,11 @@ const usesChartBudget = whenSettingIsTrue(`${budgetPath}.enabled`)
 const budgetsSection: CollapsibleSection = {
   title: 'Pod disruption budgets',
   summarise: (config, view) => {
-    if (!hasBudgets(view.effective)) return t`none`
+    if (!hasDisruptionBudgets(view.effectiveValues)) return t`none`
     // The budgets that the wizard writes as manifests always allow one unavailable pod.
     if (!usesChartBudget(config, view)) return t`one pod at a time`
     const readThreshold = (key: string) =>
-      toTextOrFallback(getDottedValue(view.effective, `${budgetPath}.${key}`), '')
+      toNonEmptyTextOr(getDottedValue(view.effectiveValues, `${budgetPath}.${key}`), '')
     const minAvailable = readThreshold('minAvailable')
     if (minAvailable !== '') return t`at least ${minAvailable} available`
     const maxUnavailable = readThreshold('maxUnavailable')
@@ -167,7 +167,7 @@ const budgetsSection: CollapsibleSection = {
     return allowsOnePod ? t`one pod at a time` : t`at most ${maxUnavailable} unavailable`
   },
   entries: [
-    budgetSwitch,
+    disruptionBudgetsSwitch,
     {
       path: `${budgetPath}.maxUnavailable`,
       title: 'Maximum unavailable',
@@ -216,7 +216,7 @@ const hostManifestsSection: CollapsibleSection = {
 const dnsSection: CollapsibleSection = {
   title: 'Where CoreDNS runs',
   summarise: (config, view) => {
-    if (runsDnsPods(config, view)) return t`in its own pods`
+    if (hasDnsPods(config, view)) return t`in its own pods`
     return whenSettingIsTrue(`${corednsPath}.enabled`)(config, view)
       ? t`in the control plane`
       : t`not deployed`
@@ -250,10 +250,10 @@ export const highAvailabilityStep: Step = {
       isTitleHidden: true,
       collapsibleSections: [
         resourcesSection,
-        leaderElectionFold,
+        leaderElectionSection,
         budgetsSection,
         dnsSection,
-        alertsFold,
+        alertsSection,
         hostManifestsSection,
       ],
     },

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
-import { modelInstallation, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
-import { apply, type JsonObject } from '../../../core/index.ts'
+import { buildInstallationModel, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
+import { applyPatch, type JsonObject, type Config } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
-import { workloadPaths, type PodComponentId, getReplicasPath } from '../../form/components.ts'
+import { podComponentPaths, type PodComponentId, getReplicasPath } from '../../form/components.ts'
 import { zoneSwitch } from './zones.ts'
-import type { Config } from '../../../core/config.ts'
 
 const on = clicked(firstVisit(), 'zone-failure: on')
 const answerOf = (config: Config) => zoneSwitch.read(inputOf(config))
@@ -18,7 +17,7 @@ test.each([
 ])('after %s, one click survives the failure of one of three zones', (click) => {
   const before = clicked(firstVisit(), click)
   const after = clicked(before, 'zone-failure: on')
-  const installation = modelInstallation(after, viewOf(after))
+  const installation = buildInstallationModel(after, viewOf(after))
   expect([before, after].map(answerOf)).toEqual(['off', 'on'])
   expect(installation?.zones).toHaveLength(3)
   expect(installation && judgeWorstCaseSurvival(installation).title).toMatch(/or a zone$/)
@@ -30,7 +29,7 @@ test.each<JsonObject>([
   { minDomains: 3, maxSkew: 2 },
   { minDomains: 3, matchLabelKeys: ['apps.kubernetes.io/pod-index'] },
 ])('a required spread of etcd with %j is not enough, and a click mends it', (fields) => {
-  const weak = typed(on, `${workloadPaths.etcd}.scheduling.topologySpreadConstraints`, [
+  const weak = typed(on, `${podComponentPaths.etcd}.scheduling.topologySpreadConstraints`, [
     {
       maxSkew: 1,
       topologyKey: 'topology.kubernetes.io/zone',
@@ -43,8 +42,8 @@ test.each<JsonObject>([
 })
 
 test('it is off with two zones, or if CoreDNS may share one', () => {
-  expect(answerOf(apply(on, { cluster: { zones: 2 } }))).toBe('off')
-  expect(answerOf(typed(on, `${workloadPaths.coredns}.topologySpreadConstraints`, []))).toBe('off')
+  expect(answerOf(applyPatch(on, { cluster: { zones: 2 } }))).toBe('off')
+  expect(answerOf(typed(on, `${podComponentPaths.coredns}.topologySpreadConstraints`, []))).toBe('off')
 })
 
 test('None leaves no rule about zones behind', () => {
@@ -68,8 +67,8 @@ const pods = (part: PodComponentId, count: number) => typed(on, getReplicasPath(
 
 test.each<[Config, string | null]>([
   [on, null],
-  [apply(on, { cluster: { zones: 3 } }), null],
-  [apply(on, { cluster: { zones: 2 } }), 'Needs a host cluster with 3 zones.'],
+  [applyPatch(on, { cluster: { zones: 3 } }), null],
+  [applyPatch(on, { cluster: { zones: 2 } }), 'Needs a host cluster with 3 zones.'],
   [typed(on, 'typo', 1), 'Needs values that Helm accepts.'],
   [clicked(on, 'store: sqlite'), 'Needs several replicas, which SQLite cannot have.'],
   [pods('etcd', 4), 'Needs 3 or 5 etcd members, so that two zones have a majority.'],
@@ -84,4 +83,6 @@ test.each<[Config, string | null]>([
 })
 
 test('turned off in a file, the spread is preferred again', () =>
-  expect(resultOf(clicked(apply(on, { aside: [] }), 'zone-failure: off'))).toEqual(resultOf(firstVisit())))
+  expect(resultOf(clicked(applyPatch(on, { aside: [] }), 'zone-failure: off'))).toEqual(
+    resultOf(firstVisit()),
+  ))

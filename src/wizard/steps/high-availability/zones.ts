@@ -1,16 +1,15 @@
 import {
-  modelInstallation,
-  countPodsNeededForApi,
-  survivesZone,
-  listVitalWorkloads,
+  buildInstallationModel,
+  countPodsNeededToServe,
+  isZoneSurvivalGuaranteed,
+  listApiAndDnsWorkloads,
 } from '../../../core/cluster/failures/index.ts'
-import { requiredZoneCount, type DerivedView } from '../../../core/index.ts'
+import { requiredZoneCount, type DerivedView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { workloadPaths, type PodComponentId } from '../../form/components.ts'
+import { podComponentPaths, type PodComponentId } from '../../form/components.ts'
 import type { QuestionEntry, ConfigCondition, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
-import type { Config, Edit } from '../../../core/config.ts'
 
 // The switch "Also survive the failure of a zone". It requires the pods of the control plane, etcd and
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.
@@ -30,9 +29,9 @@ const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
 
 /** The switch uses these questions to build its edits. They are never shown, so they have no help text. */
 const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
-  controlPlane: defineZoneSpread('vcluster', `${workloadPaths.controlPlane}.scheduling`),
-  etcd: defineZoneSpread('vcluster-etcd', `${workloadPaths.etcd}.scheduling`),
-  coredns: defineZoneSpread(null, workloadPaths.coredns),
+  controlPlane: defineZoneSpread('vcluster', `${podComponentPaths.controlPlane}.scheduling`),
+  etcd: defineZoneSpread('vcluster-etcd', `${podComponentPaths.etcd}.scheduling`),
+  coredns: defineZoneSpread(null, podComponentPaths.coredns),
 }
 
 /**
@@ -40,8 +39,8 @@ const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
  * as a host cluster with too few zones.
  */
 const isZoneSwitchOn: ConfigCondition = (config, view) => {
-  const installation = modelInstallation(config, view)
-  const arePodsSpread = installation !== null && survivesZone(installation)
+  const installation = buildInstallationModel(config, view)
+  const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
   return arePodsSpread && explainZoneObstacle(config, view) === null
 }
 
@@ -64,20 +63,20 @@ export const zoneSwitch = defineSwitch(
 /** `appLabel` selects the pods. It is null for CoreDNS, which has other labels. */
 function defineZoneSpread(appLabel: string | null, schedulingPath: string): QuestionEntry {
   return defineSpreadQuestion({
-    choice: questionId,
-    app: appLabel,
-    path: `${schedulingPath}.topologySpreadConstraints`,
-    over: 'zones',
+    questionId,
+    appLabel,
+    constraintsPath: `${schedulingPath}.topologySpreadConstraints`,
+    spreadAcross: 'zones',
     help: '',
-    required: requiredConstraint,
+    fieldsWhenRequired: requiredConstraint,
   })
 }
 
 function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  const installation = modelInstallation(state.config, state.view)
+  const installation = buildInstallationModel(state.config, state.view)
   if (!installation) return []
   const spreadAnswer = isOn ? 'always' : 'if-possible'
-  return listVitalWorkloads(installation).flatMap(({ component }) =>
+  return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>
     zoneSpreadQuestions[component].applyAnswer(state, spreadAnswer),
   )
 }
@@ -87,15 +86,15 @@ function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] 
  * etcd members. Returns null if it can.
  */
 function explainZoneObstacle(config: Config, view: DerivedView): string | null {
-  const installation = modelInstallation(config, view)
+  const installation = buildInstallationModel(config, view)
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
   // An unknown number of zones counts as enough.
   const hostZoneCount = config.cluster.zones ?? requiredZoneCount
   if (hostZoneCount < requiredZoneCount) return t`Needs a host cluster with 3 zones.`
-  const vulnerableWorkload = listVitalWorkloads(installation).find((workload) => {
+  const vulnerableWorkload = listApiAndDnsWorkloads(installation).find((workload) => {
     const podsInFullestZone = Math.ceil(workload.replicaCount / requiredZoneCount)
-    return workload.replicaCount - podsInFullestZone < countPodsNeededForApi(workload)
+    return workload.replicaCount - podsInFullestZone < countPodsNeededToServe(workload)
   })
   if (!vulnerableWorkload) return null
   const runsEtcd = vulnerableWorkload.storesClusterData

@@ -8,18 +8,18 @@ import {
 import { changeAnswer } from '../../actions/choose.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { defineFeatureSwitch } from '../../form/switch.ts'
-import { kubeVirtSwitch, volumeSwitch } from '../workloads/features.ts'
+import { kubeVirtSwitch, tenantPersistentVolumesSwitch } from '../workloads/features.ts'
 import {
-  internetSwitch,
+  internetAccessSwitch,
   isHardened,
-  kubeletSwitch,
+  kubeletMetricsSwitch,
   buildHideNodeImagesEdits,
-  listEnabledBypasses,
-  tokenSwitch,
+  listEnabledBypassFeatures,
+  tokensInSecretsSwitch,
 } from './hardening.ts'
-import { limitsSwitch, networkSwitch, quotaSwitch } from './policies.ts'
-import { securityQuestion } from './step.ts'
-import type { Config } from '../../../core/config.ts'
+import { limitRangeSwitch, networkIsolationSwitch, quotaSwitch } from './policies.ts'
+import { podSecurityQuestion } from './step.ts'
+import type { Config } from '../../../core/index.ts'
 
 // The switch "Harden shared nodes". It answers all isolation questions strictly at once, and turns off the
 // features that would let tenants bypass them.
@@ -30,13 +30,13 @@ import type { Config } from '../../../core/config.ts'
  */
 const isolationQuestions = [
   // The empty answer means no Pod Security level.
-  { question: securityQuestion, hardenedAnswer: 'restricted', defaultAnswer: '' },
-  { question: networkSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
-  { question: internetSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
-  { question: kubeletSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
-  { question: tokenSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: podSecurityQuestion, hardenedAnswer: 'restricted', defaultAnswer: '' },
+  { question: networkIsolationSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: internetAccessSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
+  { question: kubeletMetricsSwitch, hardenedAnswer: 'off', defaultAnswer: 'on' },
+  { question: tokensInSecretsSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
   { question: quotaSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
-  { question: limitsSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
+  { question: limitRangeSwitch, hardenedAnswer: 'on', defaultAnswer: 'off' },
 ] as const
 
 export const hardeningQuestion: Question = {
@@ -44,7 +44,7 @@ export const hardeningQuestion: Question = {
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),
   applyAnswer: ({ config, view }, answer, charts) => {
     if (answer === 'off') return restoreDefaultAnswers(config, charts)
-    const configWithoutBypasses = turnOffFeatures(config, listEnabledBypasses(view), charts)
+    const configWithoutBypasses = turnOffFeatures(config, listEnabledBypassFeatures(view), charts)
     const hardenedConfig = giveHardenedAnswers(configWithoutBypasses, charts)
     const hardenedState = buildFormState(hardenedConfig, charts)
     return applyEditsToConfig(hardenedState, buildHideNodeImagesEdits(hardenedState.view))
@@ -82,7 +82,9 @@ function turnOffFeatures(oldConfig: Config, featurePaths: readonly string[], cha
 /** Returns the switch for a feature such as `sync.toHost.priorityClasses`. */
 function getFeatureSwitch(featurePath: string): QuestionEntry {
   const enabledPath = `${featurePath}.enabled`
-  const dedicatedSwitch = [volumeSwitch, kubeVirtSwitch].find(({ paths }) => paths.includes(enabledPath))
+  const dedicatedSwitch = [tenantPersistentVolumesSwitch, kubeVirtSwitch].find(({ paths }) =>
+    paths.includes(enabledPath),
+  )
   if (dedicatedSwitch) return dedicatedSwitch
   // The form shows the other features in its table of synced kinds. This stand-in is never shown, so it needs
   // no texts. It has the same ID as the switch in that table, which can therefore restore the saved settings.

@@ -1,7 +1,7 @@
 import { beforeVersion, sinceVersion } from '../../form/conditions.ts'
 import { networkPolicyPath } from './network.ts'
 import { quotaAmountsPath } from './quota.ts'
-import { hasLimits, hasNetworkIsolation, hasQuota, limitRangePath } from './policies.ts'
+import { hasLimitRangePolicy, hasNetworkIsolation, hasQuota, limitRangePath } from './policies.ts'
 import type { FieldEntry, FormRow } from '../../form/step.ts'
 
 // The collapsible sections of the Isolation step, which show the quota, the LimitRange and the network rules
@@ -11,7 +11,7 @@ const defineEphemeralStorageField = (key: string, title: string): FieldEntry => 
   path: `${limitRangePath}.${key}.ephemeral-storage`,
   title,
   help: '',
-  when: hasLimits,
+  when: hasLimitRangePolicy,
   format: 'quantity',
 })
 
@@ -42,10 +42,10 @@ const defineBlockedRangesField = (key: string, title: string): FieldEntry => ({
 const ingressHelp = 'Includes the namespaces of "Allow from".'
 const egressHelp = 'Includes the namespaces of "Allow to".'
 
-export const isolationFolds: readonly FormRow[] = [
+export const isolationPolicySections: readonly FormRow[] = [
   {
     title: 'All quotas and limits',
-    when: (config, view) => hasQuota(config, view) || hasLimits(config, view),
+    when: (config, view) => hasQuota(config, view) || hasLimitRangePolicy(config, view),
     entries: [
       {
         path: quotaAmountsPath,
@@ -61,14 +61,14 @@ export const isolationFolds: readonly FormRow[] = [
         title: 'Minimum per container',
         help: 'Also applies to the control plane.',
         example: 'cpu: 10m',
-        when: hasLimits,
+        when: hasLimitRangePolicy,
       },
       {
         path: `${limitRangePath}.max`,
         title: 'Maximum per container',
         help: 'Also applies to the control plane.',
         example: 'cpu: 8',
-        when: hasLimits,
+        when: hasLimitRangePolicy,
       },
     ],
   },

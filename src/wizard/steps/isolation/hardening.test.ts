@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   getAtPath,
-  isAtLeast,
+  isMinorAtLeast,
   type Json,
   type JsonObject,
   asList,
   chartMinorsNewestFirst,
+  type Config,
 } from '../../../core/index.ts'
 import { acted, clicked, viewOf, typed, firstVisit } from '../../actions/wander.fixture.ts'
 import { isHardened } from './hardening.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const at = (value: Json | undefined, path: string) =>
@@ -54,10 +54,10 @@ const reaches = (config: Config, address: string, port: number): boolean =>
  * security/shared-nodes-hardening.mdx.
  */
 function gaps(config: Config): readonly string[] {
-  const { effective } = viewOf(config)
-  const isOn = (path: string): boolean => at(effective, path) === true
+  const { effectiveValues } = viewOf(config)
+  const isOn = (path: string): boolean => at(effectiveValues, path) === true
   const points = {
-    restricted: at(effective, 'policies.podSecurityStandard') === 'restricted',
+    restricted: at(effectiveValues, 'policies.podSecurityStandard') === 'restricted',
     quota: objects(config, 'ResourceQuota').length === 1,
     limits: objects(config, 'LimitRange').length === 1,
     policy: workloadEgress(config).length > 0,
@@ -76,11 +76,11 @@ function gaps(config: Config): readonly string[] {
 }
 
 const plain = (chart: string, platform: Platform | null = 'eks', overrides: JsonObject = {}): Config =>
-  apply(defaultConfig, { chart, cluster: { platform }, overrides })
+  applyPatch(defaultConfig, { chart, cluster: { platform }, overrides })
 const allOn = (config: Config): Config =>
-  acted(config, { type: 'answer', control: 'hardening', answer: 'on' })
+  acted(config, { type: 'answer', question: 'hardening', answer: 'on' })
 const ticked = (config: Config): Config =>
-  acted(config, { type: 'answer', control: 'option.untrusted', answer: 'on' })
+  acted(config, { type: 'answer', question: 'option.untrusted', answer: 'on' })
 
 const latest = defaultConfig.chart
 const on = { enabled: true }
@@ -95,11 +95,11 @@ describe.each(endsOf(chartMinorsNewestFirst))('with %s', (chart) => {
     expect(isHardened(config, viewOf(config))).toBe(true)
     expect(viewOf(config).findings.filter(({ severity }) => severity === 'error')).toEqual([])
     // The chart itself opens this port before 0.31.
-    expect(reaches(config, '8.8.8.8', 53)).toBe(!isAtLeast(chart, '0.31'))
+    expect(reaches(config, '8.8.8.8', 53)).toBe(!isMinorAtLeast(chart, '0.31'))
   })
 
   // From 0.26, the control plane has this manifest, and the chart does not render it.
-  test.runIf(!isAtLeast(chart, '0.26'))('CoreDNS has what Restricted requires', () => {
+  test.runIf(!isMinorAtLeast(chart, '0.26'))('CoreDNS has what Restricted requires', () => {
     const text = JSON.stringify(objects(allOn(plain(chart)), 'ConfigMap')).replaceAll(/(?:\\n| )+/g, ' ')
     for (const part of ['runAsNonRoot: true', 'Escalation: false', 'drop: - ALL', 'type: RuntimeDefault'])
       expect(text).toContain(part)
@@ -131,7 +131,7 @@ test.each([
   ['0.30', '0.31'],
   ['0.31', '0.30'],
 ])('the internet stays closed from %s to %s', (from, to) => {
-  const moved = acted(allOn(plain(from)), { type: 'answer', control: 'chart', answer: to })
+  const moved = acted(allOn(plain(from)), { type: 'answer', question: 'chart', answer: to })
   expect([moved.chart, ...gaps(moved)]).toEqual([to])
   expect(at(moved.overrides, 'policies.networkPolicy')).toEqual(
     at(allOn(plain(to)).overrides, 'policies.networkPolicy'),

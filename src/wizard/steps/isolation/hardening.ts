@@ -1,12 +1,17 @@
-import { isAtLeast, type JsonObject, unreachableCidr, type DerivedView } from '../../../core/index.ts'
+import {
+  isMinorAtLeast,
+  type JsonObject,
+  allowNothingCidr,
+  type DerivedView,
+  type Edit,
+} from '../../../core/index.ts'
 import { allOf, buildSetOrUnsetEdit, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineFeatureSwitch, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { networkPolicyPath } from './network.ts'
-import { hasLimits, hasNetworkIsolation, hasQuota, readPodSecurityLevel } from './policies.ts'
-import type { Edit } from '../../../core/config.ts'
+import { hasLimitRangePolicy, hasNetworkIsolation, hasQuota, readPodSecurityLevel } from './policies.ts'
 
 // Three switches that harden a virtual cluster on shared nodes: internet access, kubelet metrics and tokens
 // in Secrets. This file also checks whether a cluster is fully hardened, which includes the quota, Pod
@@ -23,16 +28,16 @@ const publicEgressPath = `${networkPolicyPath}.workload.publicEgress`
 const legacyEgressPath = `${networkPolicyPath}.outgoingConnections.ipBlock`
 
 function getInternetEgress(chartMinor: string): InternetEgress {
-  if (isAtLeast(chartMinor, '0.31')) return { path: publicEgressPath, blockingValue: { enabled: false } }
+  if (isMinorAtLeast(chartMinor, '0.31')) return { path: publicEgressPath, blockingValue: { enabled: false } }
   // Older charts cannot leave the rule out, so it gets a range without addresses. Its exceptions are emptied,
   // because Kubernetes rejects those outside the range.
-  return { path: legacyEgressPath, blockingValue: { cidr: unreachableCidr, except: [] } }
+  return { path: legacyEgressPath, blockingValue: { cidr: allowNothingCidr, except: [] } }
 }
 
-const hasInternetAccess: ConfigCondition = ({ chart }, { effective }) => {
+const hasInternetAccess: ConfigCondition = ({ chart }, { effectiveValues }) => {
   const { path } = getInternetEgress(chart)
-  const isRuleDisabled = getDottedValue(effective, `${path}.enabled`) === false
-  const isRangeEmpty = getDottedValue(effective, `${path}.cidr`) === unreachableCidr
+  const isRuleDisabled = getDottedValue(effectiveValues, `${path}.enabled`) === false
+  const isRangeEmpty = getDottedValue(effectiveValues, `${path}.cidr`) === allowNothingCidr
   return !isRuleDisabled && !isRangeEmpty
 }
 
@@ -42,7 +47,7 @@ function buildInternetSwitchEdits({ config }: FormState, isOn: boolean): readonl
   return [buildSetOrUnsetEdit(path, isOn ? undefined : blockingValue)]
 }
 
-export const internetSwitch = defineSwitch(
+export const internetAccessSwitch = defineSwitch(
   {
     questionId: 'internet-access',
     paths: [`${publicEgressPath}.enabled`, `${legacyEgressPath}.cidr`],
@@ -59,7 +64,7 @@ export const internetSwitch = defineSwitch(
  * owns no paths, because that of network isolation owns the whole network policy.
  */
 export const internetAccessSetUp: SetUp = {
-  question: internetSwitch,
+  question: internetAccessSwitch,
   updateAfterChange: (before, after) => {
     const { path, blockingValue } = getInternetEgress(after.config.chart)
     const hasSettingMoved = path !== getInternetEgress(before.config.chart).path
@@ -74,14 +79,14 @@ const kubeletProxyPaths = ['byHostname', 'byIP'].map((key) => `networking.advanc
 const syncedNodesPath = 'sync.fromHost.nodes'
 const clearImageStatusPath = `${syncedNodesPath}.clearImageStatus`
 
-const hasKubeletProxy: ConfigCondition = (_, { effective }) =>
-  kubeletProxyPaths.some((path) => getDottedValue(effective, path) !== false)
+const hasKubeletProxy: ConfigCondition = (_, { effectiveValues }) =>
+  kubeletProxyPaths.some((path) => getDottedValue(effectiveValues, path) !== false)
 
 /** Turning the switch on unsets both proxies, because they are on by default. */
 const buildKubeletSwitchEdits = (_: FormState, isOn: boolean): readonly Edit[] =>
   kubeletProxyPaths.map((path) => buildSetOrUnsetEdit(path, isOn ? undefined : false))
 
-export const kubeletSwitch = defineSwitch(
+export const kubeletMetricsSwitch = defineSwitch(
   {
     questionId: 'kubelet-metrics',
     paths: kubeletProxyPaths,
@@ -92,12 +97,12 @@ export const kubeletSwitch = defineSwitch(
   buildKubeletSwitchEdits,
 )
 
-const syncsRealNodes = ({ effective }: DerivedView): boolean =>
-  getDottedValue(effective, `${syncedNodesPath}.enabled`) === true
+const syncsRealNodes = ({ effectiveValues }: DerivedView): boolean =>
+  getDottedValue(effectiveValues, `${syncedNodesPath}.enabled`) === true
 
 /** The status of a real node lists the images of all tenants, unless it is cleared. */
 const areNodeImagesVisible = (view: DerivedView): boolean =>
-  syncsRealNodes(view) && getDottedValue(view.effective, clearImageStatusPath) !== true
+  syncsRealNodes(view) && getDottedValue(view.effectiveValues, clearImageStatusPath) !== true
 
 const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
   !hasKubeletProxy(config, view) && syncsRealNodes(view)
@@ -107,7 +112,7 @@ const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
  * user has set for `clearImageStatus` stays.
  */
 export const kubeletMetricsSetUp: SetUp = {
-  question: kubeletSwitch,
+  question: kubeletMetricsSwitch,
   ownedPaths: kubeletProxyPaths,
   updateAfterChange: (before, after) => {
     const { overrides } = after.config
@@ -120,14 +125,14 @@ export const kubeletMetricsSetUp: SetUp = {
 
 const tokenSecretsPath = 'sync.toHost.pods.useSecretsForSATokens'
 
-export const tokenSwitch = defineFeatureSwitch({
+export const tokensInSecretsSwitch = defineFeatureSwitch({
   questionId: 'token-secrets',
   title: 'Tokens in Secrets',
   help: 'Otherwise, anyone who can read host pods sees them.',
   valuesWhenOn: { [tokenSecretsPath]: true },
 })
 
-export const tokenSecretsSetUp: SetUp = { question: tokenSwitch, ownedPaths: [tokenSecretsPath] }
+export const tokenSecretsSetUp: SetUp = { question: tokensInSecretsSwitch, ownedPaths: [tokenSecretsPath] }
 
 /** Returns the strict values of the three switches above. */
 export function buildHardenedValues(chartMinor: string): JsonObject {
@@ -149,8 +154,8 @@ const bypassFeaturePaths = [
 ]
 
 /** Lists the paths of the bypass features that are on. */
-export const listEnabledBypasses = ({ effective }: DerivedView): readonly string[] =>
-  bypassFeaturePaths.filter((path) => getDottedValue(effective, `${path}.enabled`) === true)
+export const listEnabledBypassFeatures = ({ effectiveValues }: DerivedView): readonly string[] =>
+  bypassFeaturePaths.filter((path) => getDottedValue(effectiveValues, `${path}.enabled`) === true)
 
 /** Returns the edits that hide the images in the status of real nodes, if they are still visible. */
 export const buildHideNodeImagesEdits = (view: DerivedView): readonly Edit[] =>
@@ -159,8 +164,8 @@ export const buildHideNodeImagesEdits = (view: DerivedView): readonly Edit[] =>
 /** Holds if every isolation setting has its strict value. */
 export const isHardened: ConfigCondition = (config, view) => {
   if (readPodSecurityLevel(view) !== 'restricted') return false
-  const protections = [hasQuota, hasLimits, hasNetworkIsolation, tokenSwitch.isActive]
+  const protections = [hasQuota, hasLimitRangePolicy, hasNetworkIsolation, tokensInSecretsSwitch.isActive]
   if (!protections.every((isEnabled) => isEnabled(config, view))) return false
   if (hasInternetAccess(config, view) || hasKubeletProxy(config, view)) return false
-  return listEnabledBypasses(view).length === 0 && !areNodeImagesVisible(view)
+  return listEnabledBypassFeatures(view).length === 0 && !areNodeImagesVisible(view)
 }

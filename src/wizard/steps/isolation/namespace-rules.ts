@@ -1,4 +1,4 @@
-import { isSameJson, formatValidators, getAtPath, type Json, asList } from '../../../core/index.ts'
+import { isSameJson, parsersByFormat, getAtPath, type Json, asList } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 
@@ -25,7 +25,7 @@ export const buildNamespacesLens = (peersKey: PeersKey): Lens => ({
     return newRules.length > 0 ? newRules : undefined
   },
   findValidationError: (text) => {
-    const invalidName = splitNames(text).find((name) => !formatValidators['dns-label'](name).ok)
+    const invalidName = splitNames(text).find((name) => !parsersByFormat['dns-label'](name).ok)
     return invalidName === undefined ? null : t`"${invalidName}" is not the name of a namespace.`
   },
 })

@@ -1,10 +1,10 @@
 import {
   listEgressDestinations,
-  dnsEgress,
+  dnsEgressByPlatform,
   isSameJson,
-  formatValidators,
+  parsersByFormat,
   getAtPath,
-  isAtLeast,
+  isMinorAtLeast,
   type Json,
   type JsonObject,
   asList,
@@ -12,7 +12,7 @@ import {
 } from '../../../core/index.ts'
 import { listAdmittedNamespaces, withAdmittedNamespaces } from './namespace-rules.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import { withZoneServers } from '../workloads/dns-zones.ts'
+import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Works out what the network policy must contain under network isolation, and writes it next to the user's
@@ -22,7 +22,13 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 export const networkPolicyPath = 'policies.networkPolicy'
 
 /** The default of `except` in all charts. Helm replaces lists, so a longer one must repeat it. */
-export const privateRanges = ['100.64.0.0/10', '127.0.0.0/8', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+export const defaultBlockedRanges = [
+  '100.64.0.0/10',
+  '127.0.0.0/8',
+  '10.0.0.0/8',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+]
 
 const allAddressesRange = '0.0.0.0/0'
 const linkLocalRange = '169.254.0.0/16'
@@ -70,7 +76,7 @@ export const networkRuleListPaths = [
 export interface NetworkContext {
   readonly chartMinor: string
   readonly platform: Platform | null
-  readonly namespace: string
+  readonly releaseNamespace: string
 }
 
 /** A list of the network policy, with the items that it must contain. */
@@ -108,7 +114,7 @@ export function listRequiredNetworkLists(
     { id: 'blockedRanges', path: `${paths.publicEgress}.except`, items: listMetadataRanges(context, values) },
   ]
   // The servers of the user's own DNS zones must be reachable too.
-  return withZoneServers(paths, values, lists)
+  return withDnsServerEgressRule(paths, values, lists)
 }
 
 /**
@@ -131,8 +137,8 @@ export function updateRequiredNetworkList(
 }
 
 export function getNetworkPolicyPaths(chartMinor: string): NetworkPolicyPaths {
-  if (isAtLeast(chartMinor, '0.31')) return pathsSince031
-  return isAtLeast(chartMinor, '0.25') ? pathsSince025 : pathsBefore025
+  if (isMinorAtLeast(chartMinor, '0.31')) return pathsSince031
+  return isMinorAtLeast(chartMinor, '0.25') ? pathsSince025 : pathsBefore025
 }
 
 export const readDottedList = (values: JsonObject, path: string): readonly Json[] =>
@@ -145,7 +151,7 @@ function writeRequiredItems(
   outdatedItems: readonly Json[] = [],
 ): JsonObject {
   if (list.path === null) return values
-  const defaultItems = list.id === 'blockedRanges' ? privateRanges : []
+  const defaultItems = list.id === 'blockedRanges' ? defaultBlockedRanges : []
   const currentItems = asList(getDottedValue(values, list.path) ?? defaultItems)
   // Required items that are already there are taken out too, so that they always end up in the same order.
   const wizardItems = [...outdatedItems, ...list.items]
@@ -165,7 +171,7 @@ function writeRequiredItems(
  * 0.31.0 to 0.33.2). Only the minor version is known here, so every 0.33 gets the rule.
  */
 function listApiIngressRules({ chartMinor }: NetworkContext): readonly Json[] {
-  const mayBlockApi = isAtLeast(chartMinor, '0.31') && !isAtLeast(chartMinor, '0.34')
+  const mayBlockApi = isMinorAtLeast(chartMinor, '0.31') && !isMinorAtLeast(chartMinor, '0.34')
   return mayBlockApi ? [{ ports: [{ port: apiContainerPort, protocol: 'TCP' }] }] : []
 }
 
@@ -176,23 +182,27 @@ function listControlPlaneEgressRules(context: NetworkContext, values: JsonObject
 
 function listWorkloadEgressRules(context: NetworkContext, values: JsonObject): readonly Json[] {
   // Before 0.31, the chart itself opens port 53 for workloads. OpenShift's DNS pods listen on another port.
-  const needsDnsRule = context.platform === 'openshift' || isAtLeast(context.chartMinor, '0.31')
+  const needsDnsRule = context.platform === 'openshift' || isMinorAtLeast(context.chartMinor, '0.31')
   const dnsRules = needsDnsRule ? listDnsRules(context) : []
-  return withAdmittedNamespaces(dnsRules, 'to', listReplicatedServiceNamespaces(values, context.namespace))
+  return withAdmittedNamespaces(
+    dnsRules,
+    'to',
+    listReplicatedServiceNamespaces(values, context.releaseNamespace),
+  )
 }
 
 function listDnsRules({ platform }: NetworkContext): readonly Json[] {
-  const platformDnsRule = dnsEgress[platform ?? 'other']
+  const platformDnsRule = dnsEgressByPlatform[platform ?? 'other']
   return platformDnsRule ? [platformDnsRule] : []
 }
 
 /** Lists the rules for the destinations outside the virtual cluster, without duplicates. */
 function listExternalServiceRules(context: NetworkContext, values: JsonObject): readonly Json[] {
   // The release name can be empty, because only names in NO_PROXY depend on it.
-  const release = { name: '', namespace: context.namespace }
+  const release = { name: '', namespace: context.releaseNamespace }
   const destinations = listEgressDestinations(values, { platform: context.platform, release })
   const uniqueRules: Json[] = []
-  for (const rule of destinations.flatMap(({ egress }) => egress ?? [])) {
+  for (const rule of destinations.flatMap(({ requiredEgressRule }) => requiredEgressRule ?? [])) {
     if (!uniqueRules.some((knownRule) => isSameJson(rule, knownRule))) uniqueRules.push(rule)
   }
   return uniqueRules
@@ -209,7 +219,7 @@ function listReplicatedServiceNamespaces(values: JsonObject, releaseNamespace: s
     const hostService = getAtPath(service, ['from'])
     if (typeof hostService !== 'string') continue
     const namespace = serviceNamespacePattern.exec(hostService)?.groups?.['namespace'] ?? releaseNamespace
-    if (namespace !== releaseNamespace && formatValidators['dns-label'](namespace).ok)
+    if (namespace !== releaseNamespace && parsersByFormat['dns-label'](namespace).ok)
       namespaces.push(namespace)
   }
   return namespaces

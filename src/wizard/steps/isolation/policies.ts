@@ -1,4 +1,4 @@
-import { asMap, type JsonObject, type DerivedView, type Path } from '../../../core/index.ts'
+import { asMap, type JsonObject, type DerivedView, type Path, type Edit } from '../../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import {
   listRequiredNetworkLists,
@@ -10,16 +10,15 @@ import {
 import { buildControlPlaneLimits } from './control-plane-limits.ts'
 import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
-import { keepValuesUpdated } from '../../set-ups/keep-updated.ts'
+import { createRequiredValuesUpdater } from '../../set-ups/keep-updated.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { differsFromStart } from '../start/origin.ts'
+import { differsFromStartingPoint } from '../start/origin.ts'
 import {
-  computeNodeServiceShare,
-  computeControlPlaneShare,
-  computeNodePortShare,
+  computeNodeServiceQuotaUsage,
+  computeControlPlaneQuotaUsage,
+  computeNodePortQuotaUsage,
   buildRaisedQuota,
 } from './quota.ts'
-import type { Edit } from '../../../core/config.ts'
 
 // The switches for three policies: the ResourceQuota, the LimitRange (default requests and limits of
 // containers) and network isolation. Each has a set-up, which keeps the policy up to date when other settings
@@ -29,15 +28,16 @@ const quotaPath = 'policies.resourceQuota'
 export const limitRangePath = 'policies.limitRange'
 export const podSecurityPath = 'policies.podSecurityStandard'
 
-export const hasQuota: ConfigCondition = (_, { effective }) => doesChartCreatePolicy(effective, quotaPath)
-export const hasLimits: ConfigCondition = (_, { effective }) =>
-  doesChartCreatePolicy(effective, limitRangePath)
-export const hasNetworkIsolation: ConfigCondition = (_, { effective }) =>
-  getDottedValue(effective, `${networkPolicyPath}.enabled`) === true
+export const hasQuota: ConfigCondition = (_, { effectiveValues }) =>
+  doesChartCreatePolicy(effectiveValues, quotaPath)
+export const hasLimitRangePolicy: ConfigCondition = (_, { effectiveValues }) =>
+  doesChartCreatePolicy(effectiveValues, limitRangePath)
+export const hasNetworkIsolation: ConfigCondition = (_, { effectiveValues }) =>
+  getDottedValue(effectiveValues, `${networkPolicyPath}.enabled`) === true
 
 /** Returns the Pod Security level if it restricts anything. */
-export function readPodSecurityLevel({ effective }: DerivedView): 'baseline' | 'restricted' | null {
-  const level = getDottedValue(effective, podSecurityPath)
+export function readPodSecurityLevel({ effectiveValues }: DerivedView): 'baseline' | 'restricted' | null {
+  const level = getDottedValue(effectiveValues, podSecurityPath)
   return level === 'baseline' || level === 'restricted' ? level : null
 }
 
@@ -52,8 +52,8 @@ export const quotaSwitch = defineSwitch(
   buildQuotaSwitchEdits,
 )
 
-const updateQuotaForPods = keepValuesUpdated(buildQuotaForPods)
-const updateQuotaForServices = keepValuesUpdated(buildQuotaForServices)
+const updateQuotaForPods = createRequiredValuesUpdater(buildQuotaForPods)
+const updateQuotaForServices = createRequiredValuesUpdater(buildQuotaForServices)
 
 export const quotaSetUp: SetUp = {
   question: quotaSwitch,
@@ -64,24 +64,24 @@ export const quotaSetUp: SetUp = {
   },
 }
 
-export const limitsSwitch = defineSwitch(
+export const limitRangeSwitch = defineSwitch(
   {
     questionId: 'default-limits',
     paths: [`${limitRangePath}.enabled`],
     title: 'Default requests and limits',
     help: 'For containers that set none. A quota needs them.',
   },
-  hasLimits,
+  hasLimitRangePolicy,
   buildLimitRangeSwitchEdits,
 )
 
 export const containerLimitsSetUp: SetUp = {
-  question: limitsSwitch,
+  question: limitRangeSwitch,
   ownedPaths: [limitRangePath],
-  updateAfterChange: keepValuesUpdated(computeAddedLimits),
+  updateAfterChange: createRequiredValuesUpdater(computeAddedContainerLimits),
 }
 
-export const networkSwitch = defineSwitch(
+export const networkIsolationSwitch = defineSwitch(
   {
     questionId: 'network-isolation',
     paths: [`${networkPolicyPath}.enabled`],
@@ -93,7 +93,7 @@ export const networkSwitch = defineSwitch(
 )
 
 export const networkIsolationSetUp: SetUp = {
-  question: networkSwitch,
+  question: networkIsolationSwitch,
   ownedPaths: [networkPolicyPath],
   // Every item of these lists belongs to this set-up.
   ownsItemByListPath: Object.fromEntries(networkRuleListPaths.map((path) => [path, () => true])),
@@ -104,13 +104,14 @@ export const networkIsolationSetUp: SetUp = {
  * Returns the container limits that the wizard adds to the control plane and etcd, so that they do not get
  * the defaults of the LimitRange.
  */
-export function computeAddedLimits({ config, view }: FormState): JsonObject {
-  if (!hasLimits(config, view)) return {}
+export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
+  if (!hasLimitRangePolicy(config, view)) return {}
   // In a file that the user has opened, every limit counts as their own. With a generated starting point, a
   // limit that differs from it was added afterwards, possibly by the wizard.
   const isGeneratedStart = config.start.presetId !== null
-  const mayBeAddedByWizard = (path: Path): boolean => isGeneratedStart && differsFromStart(config, path)
-  return buildControlPlaneLimits(view.effective, mayBeAddedByWizard)
+  const mayBeAddedByWizard = (path: Path): boolean =>
+    isGeneratedStart && differsFromStartingPoint(config, path)
+  return buildControlPlaneLimits(view.effectiveValues, mayBeAddedByWizard)
 }
 
 /**
@@ -152,7 +153,7 @@ function buildDisableEdit(policyPath: string): Edit {
 function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
   if (isOn) return [buildEnableEdit(quotaPath), buildEnableEdit(limitRangePath)]
   const shouldKeepLimitRange =
-    hasLimits(config, view) && hasSettingsBesidesEnabled(config.overrides, limitRangePath)
+    hasLimitRangePolicy(config, view) && hasSettingsBesidesEnabled(config.overrides, limitRangePath)
   if (shouldKeepLimitRange) return [buildDisableEdit(quotaPath), buildEnableEdit(limitRangePath)]
   return [buildRemoveEdit(quotaPath), buildRemoveEdit(limitRangePath)]
 }
@@ -186,15 +187,15 @@ function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {
 function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
   if (!hasQuota(config, view)) return {}
   if (view.manifests.length === 0) return null
-  return buildRaisedQuota(computeControlPlaneShare({ config, view }))
+  return buildRaisedQuota(computeControlPlaneQuotaUsage({ config, view }))
 }
 
 /** Returns the values that make room in the quota for the Services of nodes, and for node ports. */
 function buildQuotaForServices({ config, view }: FormState): JsonObject {
   if (!hasQuota(config, view)) return {}
   const nodeCount = config.host?.nodes?.length ?? config.cluster.nodes
-  const serviceUsage = computeNodeServiceShare(view.effective, nodeCount)
-  const nodePortUsage = computeNodePortShare(view.effective)
+  const serviceUsage = computeNodeServiceQuotaUsage(view.effectiveValues, nodeCount)
+  const nodePortUsage = computeNodePortQuotaUsage(view.effectiveValues)
   return buildRaisedQuota(new Map([...serviceUsage, ...nodePortUsage]))
 }
 
@@ -217,7 +218,7 @@ function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
 function listRequiredLists({ config, view }: FormState): readonly RequiredNetworkList[] {
   const { chart, cluster, release } = config
   return listRequiredNetworkLists(
-    { chartMinor: chart, platform: cluster.platform, namespace: release.namespace },
-    view.effective,
+    { chartMinor: chart, platform: cluster.platform, releaseNamespace: release.namespace },
+    view.effectiveValues,
   )
 }

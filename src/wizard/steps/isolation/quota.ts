@@ -4,7 +4,7 @@ import {
   type Json,
   type JsonObject,
   asMap,
-  countNeededNodePorts,
+  suggestNodePortQuota,
   quantityToNumber,
   setAtPath,
 } from '../../../core/index.ts'
@@ -75,16 +75,16 @@ export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
 })
 
 /** Returns the amounts of the quota that the virtual cluster's own pods and volumes use. */
-export function computeControlPlaneShare({ config, view }: ConfigWithView): ReadonlyMap<string, number> {
+export function computeControlPlaneQuotaUsage({ config, view }: ConfigWithView): ReadonlyMap<string, number> {
   const renderedObjects = view.manifests.map(({ object }) => object).filter((object) => !!object)
-  return computeQuotaUsage(renderedObjects, view.effective, config.release.namespace)
+  return computeQuotaUsage(renderedObjects, view.effectiveValues, config.release.namespace)
 }
 
 /**
  * Returns how many Services and Endpoints the nodes use. If all nodes are visible, each gets a Service on the
  * host, through which the API server reaches its kubelet.
  */
-export function computeNodeServiceShare(
+export function computeNodeServiceQuotaUsage(
   values: JsonObject,
   nodeCount: number | null,
 ): ReadonlyMap<QuotaKey, number> {
@@ -104,11 +104,11 @@ export function computeNodeServiceShare(
  * load balancers of EKS and AKS send their traffic or their health probes to node ports, so they cannot do
  * without them.
  */
-export function computeNodePortShare(values: JsonObject): ReadonlyMap<QuotaKey, number> {
+export function computeNodePortQuotaUsage(values: JsonObject): ReadonlyMap<QuotaKey, number> {
   const quota = asMap(getDottedValue(values, quotaAmountsPath))
   const loadBalancerCount =
     quantityToNumber(quota['services.loadbalancers']) ?? getDefaultAmount('services.loadbalancers')
-  return new Map([['services.nodeports', countNeededNodePorts(values, loadBalancerCount)]])
+  return new Map([['services.nodeports', suggestNodePortQuota(values, loadBalancerCount)]])
 }
 
 /**

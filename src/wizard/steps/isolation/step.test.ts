@@ -1,38 +1,42 @@
 import { describe, expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   getAtPath,
-  isAtLeast,
+  isMinorAtLeast,
   type Json,
   type JsonObject,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   chartMinorsNewestFirst,
+  type Edit,
+  type Config,
 } from '../../../core/index.ts'
 import { enforcementCheckId } from '../../../core/cluster/needs/enforcement.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { readDottedList, getNetworkPolicyPaths, privateRanges } from './network.ts'
+import { readDottedList, getNetworkPolicyPaths, defaultBlockedRanges } from './network.ts'
 import { buildQuotaAmountLens, quotaAmountsPath, defaultQuota } from './quota.ts'
 import { acted, clicked, viewOf } from '../../actions/wander.fixture.ts'
 import { hasQuota } from './policies.ts'
 import { allPresets } from '../start/presets.ts'
-import { writeStartingPoint } from '../start/write.ts'
+import { generateStartingPointFile } from '../start/write.ts'
 import { summariseIsolation } from './step.ts'
 import { endsOf, pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
-import type { Edit, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 import { listAdmittedNamespaces, buildNamespacesLens } from './namespace-rules.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
-  const config = apply(defaultConfig, { chart, cluster, confirmedChecks: [enforcementCheckId] })
-  return apply(config, {
-    overrides: mergeValuesFiles([writeStartingPoint({ presetId, presetOptions: [] }, config).values, more]),
+  const config = applyPatch(defaultConfig, { chart, cluster, confirmedChecks: [enforcementCheckId] })
+  return applyPatch(config, {
+    overrides: mergeValuesInOrder([
+      generateStartingPointFile({ presetId, presetOptions: [] }, config).values,
+      more,
+    ]),
   })
 }
 
 const distrusting = (config: Config): Config =>
-  acted(config, { type: 'answer', control: 'hardening', answer: 'on' })
+  acted(config, { type: 'answer', question: 'hardening', answer: 'on' })
 const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const need = (config: Config, ...edits: readonly Edit[]): Config =>
   acted(config, { type: 'field', edits: () => edits })
@@ -77,26 +81,26 @@ describe('hardened shared nodes', () => {
     ({ deploymentMode, id }) => deploymentMode === undefined && id !== 'own-nodes',
   )
   const cases = pairwise(points, platforms, ['0.25', '0.30', '0.31', defaultConfig.chart])
-    .filter(([{ minChartMinor = '0.20' }, , chart]) => isAtLeast(chart, minChartMinor))
+    .filter(([{ minChartMinor = '0.20' }, , chart]) => isMinorAtLeast(chart, minChartMinor))
     .map(([{ id }, platform, chart]) => ({ id, platform, chart }))
 
   test.each(sampleOf(cases, 11))(
     'leaves only the Ingress controller to name, for $id on $platform with $chart',
     ({ id, platform, chart }) => {
       const plain = start(id, chart, platform)
-      const before = apply(plain, { edits: needs })
+      const before = applyPatch(plain, { edits: needs })
       const after = distrusting(before)
-      const expected = isAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
+      const expected = isMinorAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
       expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
       expect(need(distrusting(plain), ...needs).overrides).toEqual(after.overrides)
-      expect(newFaults(before, apply(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
+      expect(newFaults(before, applyPatch(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
     },
   )
 
   test('before 0.25, warns only about needs that the chart has no exceptions for', () => {
     const plain = start('ha', '0.24', 'eks')
     expect(newFaults(plain, distrusting(plain))).toEqual([])
-    const before = apply(plain, { edits: needs })
+    const before = applyPatch(plain, { edits: needs })
     expect(newFaults(before, distrusting(before)).toSorted()).toEqual([
       'isolation-blocks-host-service',
       'isolation-blocks-metrics',
@@ -122,15 +126,15 @@ describe('hardened shared nodes', () => {
 })
 
 test.each(endsOf(chartMinorsNewestFirst))('knows the defaults of %s', (chart) => {
-  const { effective } = viewOf(apply(defaultConfig, { chart }))
-  expect(getDottedValue(effective, quotaAmountsPath)).toMatchObject(defaultQuota)
-  expect(getDottedValue(effective, `${getNetworkPolicyPaths(chart).publicEgress}.except`)).toEqual(
-    privateRanges,
+  const { effectiveValues } = viewOf(applyPatch(defaultConfig, { chart }))
+  expect(getDottedValue(effectiveValues, quotaAmountsPath)).toMatchObject(defaultQuota)
+  expect(getDottedValue(effectiveValues, `${getNetworkPolicyPaths(chart).publicEgress}.except`)).toEqual(
+    defaultBlockedRanges,
   )
 })
 
 describe('switches', () => {
-  const before = apply(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
+  const before = applyPatch(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
 
   test.each(['quota', 'default-limits', 'network-isolation'])('take back what they wrote: %s', (which) => {
     const plain = which === 'network-isolation' ? before : start('ha', defaultConfig.chart, 'eks')
@@ -155,7 +159,7 @@ describe('switches', () => {
   })
 
   test('set the numbers and namespaces of the user aside while they are off, without a warning', () => {
-    const on = apply(distrusting(before), { edits: [allowFrom] })
+    const on = applyPatch(distrusting(before), { edits: [allowFrom] })
     const off = clicked(on, 'network-isolation: off', 'quota: off')
     expect(newFaults(before, off)).toEqual([])
     expect(distrusting(off).overrides).toEqual(on.overrides)
@@ -179,9 +183,9 @@ describe('under network isolation', () => {
     ['gke', []],
   ] as const)('cloud identity gets the addresses that it needs on %s', (platform, closed) => {
     const on = need(clicked(isolated(platform), 'internet-access: on'), identity(true))
-    expect(readDottedList(viewOf(on).effective, except)).toEqual([...privateRanges, ...closed])
+    expect(readDottedList(viewOf(on).effectiveValues, except)).toEqual([...defaultBlockedRanges, ...closed])
     expect(readDottedList(need(on, identity(false)).overrides, except)).toEqual([
-      ...privateRanges,
+      ...defaultBlockedRanges,
       '169.254.0.0/16',
     ])
   })
@@ -238,7 +242,7 @@ describe('a number of the quota', () => {
       withBalancers(three, '0'),
     ]
     const ports = configs.map((config) =>
-      getAtPath(viewOf(config).effective, [...quotaAmountsPath.split('.'), 'services.nodeports']),
+      getAtPath(viewOf(config).effectiveValues, [...quotaAmountsPath.split('.'), 'services.nodeports']),
     )
     expect(ports).toEqual([2, 6, 5, 0])
   })

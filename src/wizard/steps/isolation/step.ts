@@ -1,4 +1,10 @@
-import { asMap, isAtLeast, resolveDeploymentMode, type DerivedView } from '../../../core/index.ts'
+import {
+  asMap,
+  isMinorAtLeast,
+  resolveHostlessMode,
+  type DerivedView,
+  type Config,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -11,24 +17,28 @@ import {
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import { buildNamespacesLens } from './namespace-rules.ts'
 import { networkPolicyPath } from './network.ts'
-import { computeControlPlaneShare, buildQuotaAmountLens, quotaAmountsPath, type QuotaKey } from './quota.ts'
 import {
-  hasLimits,
+  computeControlPlaneQuotaUsage,
+  buildQuotaAmountLens,
+  quotaAmountsPath,
+  type QuotaKey,
+} from './quota.ts'
+import {
+  hasLimitRangePolicy,
   hasNetworkIsolation,
   hasQuota,
   limitRangePath,
-  limitsSwitch,
-  networkSwitch,
+  limitRangeSwitch,
+  networkIsolationSwitch,
   podSecurityPath,
   quotaSwitch,
   readPodSecurityLevel,
 } from './policies.ts'
 import type { ConfigCondition, FieldEntry, FormRow, QuestionEntry, Step } from '../../form/step.ts'
 import { whenInValuesFile, type SwitchEntry } from '../../form/switch.ts'
-import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
-import { isolationFolds } from './folds.ts'
-import { nodeSwitch } from '../workloads/features.ts'
-import type { Config } from '../../../core/config.ts'
+import { internetAccessSwitch, kubeletMetricsSwitch, tokensInSecretsSwitch } from './hardening.ts'
+import { isolationPolicySections } from './folds.ts'
+import { syncRealNodesSwitch } from '../workloads/features.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.
@@ -40,7 +50,7 @@ const buildPolicyRow = (policySwitch: SwitchEntry, fields: readonly FieldEntry[]
     if (syncsWorkloadsToHost(config, view)) return true
     // A host cluster without synced workloads means private nodes. A policy then affects only the control
     // plane, so it is shown only while it is on.
-    const usesPrivateNodes = resolveDeploymentMode(config) === null
+    const usesPrivateNodes = resolveHostlessMode(config) === null
     return usesPrivateNodes && policySwitch.isActive(config, view)
   },
   entries: [policySwitch],
@@ -58,7 +68,8 @@ const defineQuotaField = (key: QuotaKey, title: string, format: 'quantity' | 'na
   format,
   lens: buildQuotaAmountLens(key),
   // Hide an amount that was removed with null: an empty field would suggest that the chart default applies.
-  when: (_, { effective }) => (asMap(getDottedValue(effective, quotaAmountsPath))[key] ?? null) !== null,
+  when: (_, { effectiveValues }) =>
+    (asMap(getDottedValue(effectiveValues, quotaAmountsPath))[key] ?? null) !== null,
 })
 
 const bytesPerGi = 2 ** 30
@@ -74,7 +85,7 @@ const quotaRow: FormRow = {
   ]),
   note: (config, view) => {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
-    const ownUsage = computeControlPlaneShare({ config, view })
+    const ownUsage = computeControlPlaneQuotaUsage({ config, view })
     const cpu = roundToTenths(ownUsage.get('requests.cpu') ?? 0)
     const memory = roundToTenths((ownUsage.get('requests.memory') ?? 0) / bytesPerGi)
     return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${ownUsage.get('count/pods') ?? 0} pods of this quota.`
@@ -89,14 +100,14 @@ const defineDefaultLimitField = (key: string, title: string): FieldEntry => ({
 })
 
 const limitRangeRow: FormRow = {
-  ...buildPolicyRow(limitsSwitch, [
+  ...buildPolicyRow(limitRangeSwitch, [
     defineDefaultLimitField('defaultRequest.cpu', 'Default CPU request'),
     defineDefaultLimitField('default.cpu', 'Default CPU limit'),
     defineDefaultLimitField('defaultRequest.memory', 'Default memory request'),
     defineDefaultLimitField('default.memory', 'Default memory limit'),
   ]),
   note: (config, view) =>
-    hasLimits(config, view)
+    hasLimitRangePolicy(config, view)
       ? t`A container that requests more than a default limit must set its own limit.`
       : null,
 }
@@ -110,7 +121,7 @@ const notesByPodSecurityLevel = {
     t`Pods must run as non-root, drop all capabilities and set seccomp. Many charts need changes for that.`,
 }
 
-export const securityQuestion: QuestionEntry = {
+export const podSecurityQuestion: QuestionEntry = {
   questionId: 'pod-security',
   paths: [podSecurityPath],
   title: 'Pod Security level',
@@ -123,7 +134,7 @@ export const securityQuestion: QuestionEntry = {
     { value: 'restricted', title: 'Restricted' },
   ],
   read: ({ view }) => {
-    const level = getDottedValue(view.effective, podSecurityPath) ?? noLevelAnswer
+    const level = getDottedValue(view.effectiveValues, podSecurityPath) ?? noLevelAnswer
     const restrictsNothing = level === noLevelAnswer || level === 'privileged'
     if (restrictsNothing) return level
     // This is `baseline` or `restricted`, or null for an invalid level.
@@ -137,7 +148,7 @@ export const securityQuestion: QuestionEntry = {
 const podSecurityRow: FormRow = {
   title: 'Pod Security level',
   note: (_, view) => notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'none'](),
-  entries: [securityQuestion],
+  entries: [podSecurityQuestion],
 }
 
 const defineAllowToField = (key: string, when: ConfigCondition): FieldEntry => ({
@@ -150,7 +161,7 @@ const defineAllowToField = (key: string, when: ConfigCondition): FieldEntry => (
 })
 
 const networkRow: FormRow = {
-  ...buildPolicyRow(networkSwitch, [
+  ...buildPolicyRow(networkIsolationSwitch, [
     {
       path: `${networkPolicyPath}.workload.ingress`,
       title: 'Allow from',
@@ -163,15 +174,15 @@ const networkRow: FormRow = {
     defineAllowToField('extraWorkloadRules', allOf(syncsWorkloadsToHost, beforeVersion('0.31'))),
   ]),
   note: ({ chart }) =>
-    isAtLeast(chart, '0.31')
+    isMinorAtLeast(chart, '0.31')
       ? t`The host’s CNI must enforce it.`
       : t`Before vCluster 0.31, only for outgoing traffic.`,
 }
 
 /** Explains what fails and what stays reachable while internet access is off. */
 function getInternetNote(config: Config, view: DerivedView): string | null {
-  if (internetSwitch.isActive(config, view)) return null
-  if (!isAtLeast(config.chart, '0.31'))
+  if (internetAccessSwitch.isActive(config, view)) return null
+  if (!isMinorAtLeast(config.chart, '0.31'))
     return t`Without it, downloads and cloud APIs fail. Before vCluster 0.31, port 53 stays open to every address.`
   const { platform } = config.cluster
   if (platform === 'aks')
@@ -189,14 +200,14 @@ const buildSwitchRow = (rowSwitch: SwitchEntry, note: NonNullable<FormRow['note'
 })
 
 const sharedNodeSwitchRows: readonly FormRow[] = [
-  buildSwitchRow(internetSwitch, getInternetNote),
-  buildSwitchRow(kubeletSwitch, (config, view) =>
-    kubeletSwitch.isActive(config, view)
+  buildSwitchRow(internetAccessSwitch, getInternetNote),
+  buildSwitchRow(kubeletMetricsSwitch, (config, view) =>
+    kubeletMetricsSwitch.isActive(config, view)
       ? null
       : t`Without it, a tenant’s own Prometheus or metrics server cannot scrape nodes. For kubectl top, turn on Metrics in Workloads.`,
   ),
-  buildSwitchRow(tokenSwitch, (config, view) =>
-    tokenSwitch.isActive(config, view) && hasQuota(config, view)
+  buildSwitchRow(tokensInSecretsSwitch, (config, view) =>
+    tokensInSecretsSwitch.isActive(config, view) && hasQuota(config, view)
       ? t`Each pod uses one Secret of the quota.`
       : null,
   ),
@@ -209,7 +220,7 @@ const nodePoolRow: FormRow = {
   title: 'Node pool',
   when: syncsWorkloadsToHost,
   note: (config, view) => {
-    const syncsRealNodes = nodeSwitch.isActive(config, view)
+    const syncsRealNodes = syncRealNodesSwitch.isActive(config, view)
     return syncsRealNodes ? null : t`Without real nodes, a pod can name any other node.`
   },
   entries: [
@@ -244,7 +255,7 @@ export const isolationStep: Step = {
       title: 'Limits',
       isTitleHidden: true,
       rows: [quotaRow, limitRangeRow, podSecurityRow, networkRow, ...sharedNodeSwitchRows, nodePoolRow],
-      collapsibleSections: isolationFolds,
+      collapsibleSections: isolationPolicySections,
     },
   ],
 }
@@ -254,12 +265,12 @@ export function summariseIsolation(view: DerivedView, config: Config): string {
   const syncsToHost = syncsWorkloadsToHost(config, view)
   const policyNames: string[] = []
   if (syncsToHost && hasQuota(config, view)) policyNames.push(t`quota`)
-  else if (syncsToHost && hasLimits(config, view)) policyNames.push(t`default limits`)
+  else if (syncsToHost && hasLimitRangePolicy(config, view)) policyNames.push(t`default limits`)
   const podSecurityLevel = readPodSecurityLevel(view)
   if (podSecurityLevel) policyNames.push(podSecurityLevel)
   if (syncsToHost && hasNetworkIsolation(config, view)) {
     policyNames.push(t`network`)
-    if (!internetSwitch.isActive(config, view)) policyNames.push(t`no internet`)
+    if (!internetAccessSwitch.isActive(config, view)) policyNames.push(t`no internet`)
   }
   if (syncsToHost && whenInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
   const text = policyNames.join(', ')

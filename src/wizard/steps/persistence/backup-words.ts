@@ -1,4 +1,4 @@
-import { findBackupJob } from '../../../core/index.ts'
+import { readBackupJobSettings } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { FormState } from '../../form/step.ts'
 
@@ -20,7 +20,7 @@ function describeSchedule(cron: string): string {
 
 /** Returns a text such as `Daily at 03:00 to s3://acme, 14 kept`, or null if there is no backup job. */
 export function describeBackupJob({ view }: FormState): string | null {
-  const job = findBackupJob(view.effective)
+  const job = readBackupJobSettings(view.effectiveValues)
   if (!job) return null
   const scheduleText = describeSchedule(job.schedule)
   const keptBackupCount = job.keep

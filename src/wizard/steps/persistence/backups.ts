@@ -1,21 +1,23 @@
 import {
   type BackupMethod,
-  isAtLeast,
+  isMinorAtLeast,
   type JsonObject,
   chooseBackupMethod,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   findChartSetting,
   type Json,
   parseMinorNumber,
   listSnapshotChecks,
   tierNames,
   deriveTopology,
-  findBackupJob,
+  readBackupJobSettings,
   resolvePurpose,
   type DerivedView,
+  type Config,
+  type Edit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { listEarlierAnswers } from '../../actions/aside.ts'
+import { listSavedAnswers } from '../../actions/aside.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type {
   AnswerOption,
@@ -34,7 +36,6 @@ import {
   type SnapshotSection,
   snapshotSections,
 } from './snapshot-fields.ts'
-import type { Config, Edit } from '../../../core/config.ts'
 
 // The group "Backups" of the Persistence step. This file declares the question for the snapshots that
 // vCluster Platform takes on a schedule. Deployed etcd has its own backup job instead, which is in
@@ -80,7 +81,7 @@ export const scheduledSnapshotSetUps: readonly SetUp[] = snapshotSections.map((s
 export const lacksBackups: ConfigCondition = (config, view) => {
   if (resolvePurpose(config) !== 'production') return false
   if (getBackupMethod(config, view) === externalToolsMethod) return false
-  if (findBackupJob(view.effective)) return false
+  if (readBackupJobSettings(view.effectiveValues)) return false
   return !snapshotSections.some((section) => areSnapshotsScheduled(section, view))
 }
 
@@ -96,16 +97,16 @@ export function findBackupQuestion(config: Config, view: DerivedView): QuestionE
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
   // Deployed etcd on a host cluster has its own backup job, so the lack of snapshots needs no explanation.
-  const canUseBackupJob = method === 'etcdctl' && !resolveDeploymentMode(config)
+  const canUseBackupJob = method === 'etcdctl' && !resolveHostlessMode(config)
   if (canUseBackupJob) return t`Take one with etcdctl, for example before an upgrade.`
   const obstacle = explainSchedulingObstacle(config, view)
   const advice = adviceByMethod[method]()
   return obstacle ? `${obstacle} ${advice}` : advice
 }
 
-function getBackupMethod({ chart }: Config, { effective }: DerivedView): BackupMethod {
-  const { store } = deriveTopology(effective, chart)
-  return chooseBackupMethod(store, effective, parseMinorNumber(chart) ?? 0)
+function getBackupMethod({ chart }: Config, { effectiveValues }: DerivedView): BackupMethod {
+  const { store } = deriveTopology(effectiveValues, chart)
+  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? 0)
 }
 
 /**
@@ -116,8 +117,8 @@ function explainSchedulingObstacle(config: Config, view: DerivedView): string | 
   const method = getBackupMethod(config, view)
   if (method === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (method === externalToolsMethod) return t`Snapshots are not meant for an external store.`
-  if (resolveDeploymentMode(config)) return t`Scheduled snapshots need a host cluster.`
-  if (!isAtLeast(config.chart, '0.26')) return t`Scheduled snapshots need vCluster 0.26 or later.`
+  if (resolveHostlessMode(config)) return t`Scheduled snapshots need a host cluster.`
+  if (!isMinorAtLeast(config.chart, '0.26')) return t`Scheduled snapshots need vCluster 0.26 or later.`
   const { licence } = config.cluster
   const lacksPaidLicence = licence === 'none' || licence === 'free'
   return lacksPaidLicence ? t`The scheduler of vCluster Platform needs a paid licence.` : null
@@ -148,17 +149,17 @@ function buildSnapshotQuestion(section: SnapshotSection): QuestionEntry {
     when: (config, view) =>
       explainSchedulingObstacle(config, view) === null ||
       areSnapshotsScheduled(section, view) ||
-      listEarlierAnswers(config, questionId).length > 0,
+      listSavedAnswers(config, questionId).length > 0,
     answers: listSnapshotAnswers,
     read: ({ view }) => {
       if (!areSnapshotsScheduled(section, view)) return 'off'
-      const currentType = getDottedValue(view.effective, typePath)
+      const currentType = getDottedValue(view.effectiveValues, typePath)
       return storageTypes.find((storageType) => storageType === currentType) ?? null
     },
     applyAnswer: ({ view }, answer) =>
       answer === 'off'
         ? buildSetOrUnsetEdits({ [section.path]: undefined })
-        : buildScheduleEdits(section, answer, view.effective),
+        : buildScheduleEdits(section, answer, view.effectiveValues),
   }
 }
 

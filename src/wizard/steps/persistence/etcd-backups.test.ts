@@ -1,8 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
-import { splitOffFreeText } from '../../../core/cluster/secrets/by-place.ts'
+import { separatePossibleSecrets } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
-import { findBackupJob, getAtPath, type Json, asList, chartMinorsNewestFirst } from '../../../core/index.ts'
+import {
+  readBackupJobSettings,
+  getAtPath,
+  type Json,
+  asList,
+  chartMinorsNewestFirst,
+  type Config,
+} from '../../../core/index.ts'
 import {
   acted,
   clicked,
@@ -16,7 +23,6 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import type { Config } from '../../../core/config.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
@@ -113,7 +119,7 @@ describe('scheduled backups of deployed etcd', () => {
   test('return with deployed etcd in All settings too', () => {
     const enabled = 'controlPlane.backingStore.etcd.deploy.enabled'
     const off = typed(toS3, enabled, false)
-    expect(findBackupJob(off.overrides)).toBeNull()
+    expect(readBackupJobSettings(off.overrides)).toBeNull()
     expect(typed(off, enabled, true).overrides).toEqual(toS3.overrides)
   })
 
@@ -165,10 +171,10 @@ describe('scheduled backups of deployed etcd', () => {
     const findingOf = (config: Config) =>
       viewOf(config).findings.find(({ rule }) => rule === 'backup-job-broken')
     expect(findingOf(old)?.severity).toBe(severity)
-    expect(splitOffFreeText(old).missing).not.toContain(manifests)
+    expect(separatePossibleSecrets(old).omittedSettings).not.toContain(manifests)
     const fixed = acted(old, { type: 'fix', patch: findingOf(old)?.fix?.patch ?? {} })
     expect(findingOf(fixed)?.severity).toBe(tag === 'hardened' ? 'info' : undefined)
-    expect(findBackupJob(fixed.overrides)).toEqual(findBackupJob(old.overrides))
+    expect(readBackupJobSettings(fixed.overrides)).toEqual(readBackupJobSettings(old.overrides))
     expect(viewOf(fixed).manifests).toHaveLength(viewOf(old).manifests.length)
   })
 
@@ -186,9 +192,9 @@ describe('scheduled backups of deployed etcd', () => {
   test('survive in links and in the address bar', () => {
     for (const config of [toVolume, toS3]) {
       expect(redact(config.overrides).redactedSecrets).toEqual([])
-      expect(splitOffFreeText(config).missing).toEqual([])
+      expect(separatePossibleSecrets(config).omittedSettings).toEqual([])
     }
     const edited = typed(toS3, manifests, `${getDottedValue(toS3.overrides, manifests) as string}# hunter2\n`)
-    expect(splitOffFreeText(edited).missing).toEqual([manifests])
+    expect(separatePossibleSecrets(edited).omittedSettings).toEqual([manifests])
   })
 })

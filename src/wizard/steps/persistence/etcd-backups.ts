@@ -3,21 +3,22 @@ import {
   type BackupJob,
   listBackupJobChecks,
   buildBackupJobManifest,
-  findBackupJob,
+  readBackupJobSettings,
   listBackupJobSteps,
-  type BackupSetting,
+  type BackupSettingName,
   explainInvalidCron,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   isBackupJob,
   type Json,
   type JsonObject,
   defaultBackupJob,
-  setBackupScratchSpace,
+  adaptBackupScratchSpace,
   setBackupSetting,
-  setBackupUser,
+  adaptBackupUser,
   computeBackupVolumeSize,
   updateManifests,
-  readKnownBackupSetting,
+  readLiteralBackupSetting,
+  type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -26,7 +27,6 @@ import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import { describeBackupJob } from './backup-words.ts'
-import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Scheduled backups of deployed etcd. The chart has no setting for them, so the wizard writes a backup job
@@ -39,7 +39,7 @@ const backupJobManifest: OwnedValues = { ownsItemByListPath: { [manifestsPath]: 
 
 /** A field for one setting in the manifest of the backup job. */
 interface JobField extends Omit<FieldEntry, 'path' | 'lens'> {
-  readonly setting: BackupSetting
+  readonly setting: BackupSettingName
   /** Returns the reason why a text is not valid for the setting, or null if it is valid. */
   readonly findValidationError: (text: string) => string | null
 }
@@ -55,13 +55,13 @@ const storageQuestion: QuestionEntry = {
   paths: [manifestsPath],
   title: 'Scheduled backups',
   help: 'Saves etcd, but not the volumes of workloads.',
-  when: (config, view) => hasEtcdPods(config, view) && !resolveDeploymentMode(config),
+  when: (config, view) => hasEtcdPods(config, view) && !resolveHostlessMode(config),
   answers: () => [
     { value: 'off', title: t`Off` },
     { value: 'volume', title: t`Volume` },
     { value: 's3', title: 'S3' },
   ],
-  read: ({ view }) => findBackupJob(view.effective)?.storage ?? 'off',
+  read: ({ view }) => readBackupJobSettings(view.effectiveValues)?.storage ?? 'off',
   applyAnswer: (state, answer) => {
     const valuesWithoutJob = withoutOwnedValues(state.config.overrides, backupJobManifest)
     if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(state, valuesWithoutJob)
@@ -70,8 +70,10 @@ const storageQuestion: QuestionEntry = {
   },
 }
 
-const backsUpToVolume: ConfigCondition = (_, { effective }) => findBackupJob(effective)?.storage === 'volume'
-const backsUpToS3: ConfigCondition = (_, { effective }) => findBackupJob(effective)?.storage === 's3'
+const backsUpToVolume: ConfigCondition = (_, { effectiveValues }) =>
+  readBackupJobSettings(effectiveValues)?.storage === 'volume'
+const backsUpToS3: ConfigCondition = (_, { effectiveValues }) =>
+  readBackupJobSettings(effectiveValues)?.storage === 's3'
 
 const s3Fields = [
   defineJobField({
@@ -156,7 +158,7 @@ export const etcdBackupRows: readonly FormRow[] = [
     title: 'Backup volume size',
     when: backsUpToVolume,
     entries: [volumeSizeField],
-    note: (_, { effective }) => t`Empty means ${computeBackupVolumeSize(effective)}.`,
+    note: (_, { effectiveValues }) => t`Empty means ${computeBackupVolumeSize(effectiveValues)}.`,
   },
 ]
 
@@ -175,18 +177,18 @@ export const etcdBackupsSetUp: SetUp = {
  * they can be read.
  */
 function buildJobForStorage({ overrides, cluster }: Config, storage: BackupJob['storage']): string {
-  const schedule = readKnownBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
-  const keep = readKnownBackupSetting(overrides, 'keep') || defaultBackupJob.keep
+  const schedule = readLiteralBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
+  const keep = readLiteralBackupSetting(overrides, 'keep') || defaultBackupJob.keep
   const isOpenShift = cluster.platform === 'openshift'
   const manifest = buildBackupJobManifest({ ...defaultBackupJob, storage, schedule, keep, isOpenShift })
-  return setBackupScratchSpace(manifest, cluster.platform)
+  return adaptBackupScratchSpace(manifest, cluster.platform)
 }
 
 function adaptJobToPlatform(values: JsonObject, platform: Platform | null): JsonObject {
   const manifestsText = getDottedValue(values, manifestsPath)
   const adaptedText = updateManifests(manifestsText, isBackupJob, (manifest) => {
-    const manifestWithUser = setBackupUser(manifest, { isOpenShift: platform === 'openshift' })
-    return setBackupScratchSpace(manifestWithUser, platform)
+    const manifestWithUser = adaptBackupUser(manifest, { isOpenShift: platform === 'openshift' })
+    return adaptBackupScratchSpace(manifestWithUser, platform)
   })
   return adaptedText === manifestsText ? values : withDottedValue(values, manifestsPath, adaptedText)
 }
@@ -200,8 +202,8 @@ function carryOverScheduleAndKeepCount(
   oldManifest: string,
   newManifest: string,
 ): string {
-  const oldJob = findBackupJob(wrapInValues(oldManifest))
-  const newJob = findBackupJob(wrapInValues(newManifest))
+  const oldJob = readBackupJobSettings(wrapInValues(oldManifest))
+  const newJob = readBackupJobSettings(wrapInValues(newManifest))
   if (!newJob) return savedManifest
   let manifest = savedManifest
   for (const setting of ['schedule', 'keep'] as const) {
@@ -217,14 +219,14 @@ function defineJobField({ setting, findValidationError, ...field }: JobField): F
 /**
  * Lets a field read and write one setting in the manifest of the job. An empty field stands for the default.
  */
-function buildJobSettingLens(setting: BackupSetting): Lens {
+function buildJobSettingLens(setting: BackupSettingName): Lens {
   const defaultText = defaultBackupJob[setting]
   const isNumber = setting === 'keep'
   const lens: Lens = {
     partName: toLensName(setting),
     type: isNumber ? 'integer' : 'string',
     read: (manifestsText) => {
-      const text = findBackupJob(wrapInValues(manifestsText))?.[setting] ?? defaultText
+      const text = readBackupJobSettings(wrapInValues(manifestsText))?.[setting] ?? defaultText
       if (text === defaultText) return undefined
       return isNumber && isValidSetting(setting, text) ? Number(text) : text
     },
@@ -235,17 +237,17 @@ function buildJobSettingLens(setting: BackupSetting): Lens {
       )
     },
     // The setting is null if the user has written it in a form that we cannot edit.
-    isLocked: (manifestsText) => readKnownBackupSetting(wrapInValues(manifestsText), setting) === null,
+    isLocked: (manifestsText) => readLiteralBackupSetting(wrapInValues(manifestsText), setting) === null,
   }
   if (defaultText === '') return lens
   return { ...lens, defaultValue: isNumber ? Number(defaultText) : defaultText }
 }
 
-function toLensName(setting: BackupSetting): string {
+function toLensName(setting: BackupSettingName): string {
   return setting.toUpperCase()
 }
 
-function isValidSetting(setting: BackupSetting, text: string): boolean {
+function isValidSetting(setting: BackupSettingName, text: string): boolean {
   return backupSettingPatterns[setting].test(text)
 }
 

@@ -112,7 +112,7 @@ export function buildSnapshotSettingsRow(section: SnapshotSection): FormRow {
 }
 
 export function areSnapshotsScheduled(section: SnapshotSection, view: DerivedView): boolean {
-  const settings = getDottedValue(view.effective, section.path)
+  const settings = getDottedValue(view.effectiveValues, section.path)
   if (!isObject(settings)) return false
   return section.hasEnabledKey ? settings['enabled'] === true : Object.keys(settings).length > 0
 }
@@ -123,8 +123,8 @@ function buildStorageFields(section: SnapshotSection): readonly FieldEntry[] {
   const storageFields: FieldEntry[] = []
   for (const [storageType, fields] of Object.entries(fieldsByStorageType)) {
     if (storageType === 'azure' && !section.hasAzureFields) continue
-    const isTypeSelected: ConfigCondition = (_, { effective }) =>
-      getDottedValue(effective, `${storagePath}.type`) === storageType
+    const isTypeSelected: ConfigCondition = (_, { effectiveValues }) =>
+      getDottedValue(effectiveValues, `${storagePath}.type`) === storageType
     for (const field of fields) {
       storageFields.push({
         ...field,

@@ -1,4 +1,4 @@
-import { isObject, type JsonObject, asList } from '../../../core/index.ts'
+import { isObject, type JsonObject, asList, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import { countComponentReplicas, claimsDataVolumes, existingClaimLens } from '../../form/components.ts'
@@ -14,7 +14,6 @@ import type {
 import { suggestStorageClassNames } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { backupsGroup } from './backups.ts'
-import type { Edit } from '../../../core/config.ts'
 
 // The form of the Persistence step: the volumes of etcd and the control plane, and backups.
 
@@ -55,12 +54,12 @@ const describeVolumeCount =
   (component: 'etcd' | 'controlPlane', claimsVolumes: ConfigCondition): NonNullable<FieldGroup['note']> =>
   (config, view) => {
     if (!claimsVolumes(config, view)) return t`no new volume`
-    const count = countComponentReplicas(view.effective, component)
+    const count = countComponentReplicas(view.effectiveValues, component)
     return count === 1 ? t`1 volume` : t`${count} volumes`
   }
 
-const claimsEtcdVolumes: ConfigCondition = (_, { effective }) =>
-  getDottedValue(effective, `${etcdPersistencePath}.volumeClaim.enabled`) !== false
+const claimsEtcdVolumes: ConfigCondition = (_, { effectiveValues }) =>
+  getDottedValue(effectiveValues, `${etcdPersistencePath}.volumeClaim.enabled`) !== false
 
 const hasExistingClaim = (effective: JsonObject): boolean =>
   asList(getDottedValue(effective, dataVolumePath)).some(
@@ -89,10 +88,10 @@ const volumeQuestion: QuestionEntry = {
     { value: 'existing', title: t`Existing claim` },
     { value: 'none', title: t`None` },
   ],
-  read: ({ view }) => readVolumeAnswer(view.effective),
+  read: ({ view }) => readVolumeAnswer(view.effectiveValues),
   applyAnswer: ({ view }, answer) => [
     buildClaimEnabledEdit(answer),
-    ...buildDataVolumeEdits(view.effective, answer),
+    ...buildDataVolumeEdits(view.effectiveValues, answer),
   ],
 }
 
@@ -121,8 +120,8 @@ const volumeRow: FormRow = {
   entries: [volumeQuestion],
   note: (config, view) => {
     if (claimsDataVolumes(config, view)) return t`Each replica gets its own volume.`
-    if (hasExistingClaim(view.effective)) return t`An existing claim works only with a single replica.`
-    return readVolumeAnswer(view.effective) === 'auto'
+    if (hasExistingClaim(view.effectiveValues)) return t`An existing claim works only with a single replica.`
+    return readVolumeAnswer(view.effectiveValues) === 'auto'
       ? t`This backing store does not need one.`
       : t`Files in the pod are lost when it is deleted.`
   },
@@ -133,7 +132,7 @@ const volumeRow: FormRow = {
       title: 'Persistent volume',
       help: 'Without one, SQLite loses its data with the pod.',
       options: ['auto', 'true', 'false'],
-      when: (_, { effective }) => readVolumeAnswer(effective) === null,
+      when: (_, { effectiveValues }) => readVolumeAnswer(effectiveValues) === null,
     },
     {
       path: dataVolumePath,
@@ -142,7 +141,7 @@ const volumeRow: FormRow = {
       format: 'dns-subdomain',
       example: 'my-existing-pvc',
       lens: existingClaimLens,
-      when: (_, { effective }) => hasExistingClaim(effective),
+      when: (_, { effectiveValues }) => hasExistingClaim(effectiveValues),
     },
   ],
 }

@@ -1,10 +1,14 @@
 import { hasEtcdPods, whenSettingIsTrue, isK8sDistroSelected } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
-import { vclusterImageFields, defaultImageRegistryPath, componentImageRows } from '../../form/images.ts'
+import {
+  vclusterImageFields,
+  defaultImageRegistryPath,
+  kubernetesAndEtcdImageRows,
+} from '../../form/images.ts'
 import type { FormTableCell, FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
-import { kubernetesComponentImageRows } from '../distro/processes.ts'
-import { runsDnsPods } from '../high-availability/step.ts'
+import { kubernetesComponentImageSections } from '../distro/processes.ts'
+import { hasDnsPods } from '../high-availability/step.ts'
 
 // The form of the step "Pods and images": images, security contexts, labels, DNS, extra containers and
 // probes. Most of it is in collapsible sections.
@@ -59,7 +63,7 @@ const commandSection: FormRow = {
       path: `${statefulSetPath}.env`,
       title: 'Environment variables',
       help: 'For the control plane, such as HTTP_PROXY.',
-      example: yamlExamples.env,
+      example: yamlExamples.controlPlaneEnv,
     },
     {
       path: `${etcdStatefulSetPath}.env`,
@@ -172,7 +176,7 @@ const dnsSection: FormRow = {
       path: `${statefulSetPath}.dnsConfig.searches`,
       title: 'Search domains',
       help: 'Tried for short names.',
-      example: yamlExamples.searches,
+      example: yamlExamples.dnsSearchDomains,
     },
     {
       path: `${statefulSetPath}.dnsConfig.options`,
@@ -321,8 +325,8 @@ export const podsAndImageStep: Step = {
       title: 'Other images and registries',
       isTitleHidden: true,
       collapsibleSections: [
-        ...componentImageRows,
-        ...kubernetesComponentImageRows,
+        ...kubernetesAndEtcdImageRows,
+        ...kubernetesComponentImageSections,
         {
           title: 'Private registry and pull secrets',
           entries: [
@@ -338,7 +342,7 @@ export const podsAndImageStep: Step = {
               title: 'CoreDNS image',
               help: 'If this is empty, vCluster chooses the image.',
               example: 'coredns/coredns:1.12.1',
-              when: runsDnsPods,
+              when: hasDnsPods,
             },
             {
               path: 'controlPlane.advanced.serviceAccount.imagePullSecrets',

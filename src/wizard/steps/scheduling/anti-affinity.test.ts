@@ -1,23 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import { apply, defaultConfig, type Json } from '../../../core/index.ts'
+import { applyPatch, defaultConfig, type Json, type ConfigPatch } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
 import { nodeSpreadQuestions } from '../../form/components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'
-import type { ConfigPatch } from '../../../core/config.ts'
 import { defineSpreadQuestion } from './topology-spread.ts'
 
 const [host, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
 const release = 'my-vcluster'
 
 const inputWith = ({ paths: [path = ''] }: QuestionEntry, value: Json | undefined, patch: ConfigPatch = {}) =>
-  inputOf(apply(defaultConfig, { ...patch, edits: [buildSetOrUnsetEdit(path, value)] }))
+  inputOf(applyPatch(defaultConfig, { ...patch, edits: [buildSetOrUnsetEdit(path, value)] }))
 
 /** The setting of a question after an answer, which must then be the one that is shown. */
 function answered(entry: QuestionEntry, value: Json | undefined, answer: string, patch?: ConfigPatch) {
   const input = inputWith(entry, value, patch)
-  const next = apply(input.config, { edits: entry.applyAnswer(input, answer) })
+  const next = applyPatch(input.config, { edits: entry.applyAnswer(input, answer) })
   expect(entry.read(inputOf(next))).toBe(answer)
   return getDottedValue(next.overrides, entry.paths[0] ?? '')
 }
@@ -106,7 +105,13 @@ describe('anti-affinity', () => {
 
 describe('topology spread', () => {
   const path = 'controlPlane.statefulSet.scheduling.topologySpreadConstraints'
-  const zones = defineSpreadQuestion({ choice: 'zones', app: 'vcluster', path, over: 'zones', help: '' })
+  const zones = defineSpreadQuestion({
+    questionId: 'zones',
+    appLabel: 'vcluster',
+    constraintsPath: path,
+    spreadAcross: 'zones',
+    help: '',
+  })
   const strict = (app: string, fields = {}) =>
     term(app, { maxSkew: 1, topologyKey: zone, whenUnsatisfiable: 'DoNotSchedule', ...fields })
   const soft = (app: string, fields = {}) => strict(app, { whenUnsatisfiable: 'ScheduleAnyway', ...fields })

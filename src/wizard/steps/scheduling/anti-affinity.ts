@@ -28,11 +28,11 @@ import {
 // edits only the one term that the wizard writes, and leaves the user's other terms alone.
 
 interface AntiAffinityOptions {
-  readonly choice: string
+  readonly questionId: string
   /** The label `app` of the pods: `vcluster` or `vcluster-etcd`. */
-  readonly app: string
+  readonly appLabel: string
   /** The dotted path of the section that has the key `affinity`. */
-  readonly scheduling: string
+  readonly schedulingPath: string
   readonly help: string
 }
 
@@ -67,21 +67,22 @@ const etcdAppLabel = 'vcluster-etcd'
  * offered for etcd, because the chart then adds its own term.
  */
 export function defineAntiAffinityQuestion(options: AntiAffinityOptions): QuestionEntry {
-  const affinityPath = `${options.scheduling}.affinity`
-  const isEtcd = options.app === etcdAppLabel
+  const affinityPath = `${options.schedulingPath}.affinity`
+  const isEtcd = options.appLabel === etcdAppLabel
   return {
-    questionId: options.choice,
+    questionId: options.questionId,
     paths: [affinityPath],
     title: 'Anti-affinity',
     summary: antiAffinitySummaryOptions,
     help: options.help,
     answers: () =>
       isEtcd ? listSpreadAnswers().filter(({ value }) => value !== noSpread) : listSpreadAnswers(),
-    read: ({ view }) => readAntiAffinityAnswer(getDottedValue(view.effective, affinityPath), options.app),
+    read: ({ view }) =>
+      readAntiAffinityAnswer(getDottedValue(view.effectiveValues, affinityPath), options.appLabel),
     applyAnswer: ({ config, view }, answer) => {
-      const podLabels = { app: options.app, release: config.release.name }
+      const podLabels = { app: options.appLabel, release: config.release.name }
       const newAffinity = applyAnswerToAffinity(
-        getDottedValue(view.effective, affinityPath),
+        getDottedValue(view.effectiveValues, affinityPath),
         podLabels,
         answer,
       )

@@ -3,10 +3,10 @@ import type { Json } from '../../../core/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { poolLabelLens, poolNameLens, poolTaintLens, withNodePool } from './node-pool.ts'
 import {
-  avoidsSpot,
-  withoutNodeRestrictions,
+  doesAffinityAvoidSpotNodes,
+  withoutNodeMatchExpressions,
   customSpotLabelLens,
-  restrictsNodes,
+  hasRequiredNodeAffinity,
   withSpotNodesExcluded,
 } from './spot-nodes.ts'
 
@@ -77,7 +77,10 @@ test.each<[Json | undefined, boolean, boolean]>([
   [onNodes([gkeSpot], [large]), true, false],
   [onNodes([{ ...gkeSpot, operator: 'In' }]), true, false],
 ])('spot nodes are avoided only if every term excludes them (%#)', (affinity, restricts, avoids) =>
-  expect([restrictsNodes(affinity), avoidsSpot(affinity)]).toEqual([restricts, avoids]),
+  expect([hasRequiredNodeAffinity(affinity), doesAffinityAvoidSpotNodes(affinity)]).toEqual([
+    restricts,
+    avoids,
+  ]),
 )
 
 test('the labels of spot nodes are replaced in every term, and other rules stay', () => {
@@ -87,9 +90,9 @@ test('the labels of spot nodes are replaced in every term, and other rules stay'
     onNodes([gkeSpot], [gkeSpot, large]),
   )
   expect(withSpotNodesExcluded(undefined, 'gke')).toEqual(onNodes([gkeSpot, preemptible]))
-  expect(withoutNodeRestrictions(terms({ ...byName, matchExpressions: [old] }))).toEqual(terms(byName))
-  expect(withoutNodeRestrictions({ podAffinity: { a: 1 }, ...onNodes([old]) })).toEqual({
+  expect(withoutNodeMatchExpressions(terms({ ...byName, matchExpressions: [old] }))).toEqual(terms(byName))
+  expect(withoutNodeMatchExpressions({ podAffinity: { a: 1 }, ...onNodes([old]) })).toEqual({
     podAffinity: { a: 1 },
   })
-  expect(withoutNodeRestrictions(onNodes([old]))).toBeUndefined()
+  expect(withoutNodeMatchExpressions(onNodes([old]))).toBeUndefined()
 })

@@ -1,7 +1,7 @@
 import {
   asMap,
-  canNamePool,
-  formatValidators,
+  canBePoolLabel,
+  parsersByFormat,
   isObject,
   type Json,
   type JsonObject,
@@ -11,7 +11,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 
 // Lets form fields edit the node pool on which a component runs. The pool is one label in the node selector,
 // and optionally one toleration for its taint. A `Lens` reads and writes such a part of a setting.
@@ -42,14 +42,14 @@ const poolTaintKeyPattern = /^(?!node\.kubernetes\.io\/)./
 export function findNodePool(selector: Json | undefined): NodePool | undefined {
   const candidates = Object.entries(asMap(selector)).map(([labelKey, name]) => ({ labelKey, name }))
   const wellKnownPool = candidates.find(({ labelKey }) => poolLabels.includes(labelKey))
-  return wellKnownPool ?? candidates.find(({ labelKey }) => canNamePool(labelKey))
+  return wellKnownPool ?? candidates.find(({ labelKey }) => canBePoolLabel(labelKey))
 }
 
 /** Replaces the pool in a node selector. Without a new pool, it removes every label that could name one. */
 export function withNodePool(selector: Json | undefined, pool: NodePool | undefined): Json | undefined {
   const labels = Object.entries(asMap(selector))
   if (!pool) {
-    const remainingLabels = labels.filter(([key]) => !canNamePool(key))
+    const remainingLabels = labels.filter(([key]) => !canBePoolLabel(key))
     return remainingLabels.length > 0 ? Object.fromEntries(remainingLabels) : undefined
   }
   const oldLabelKey = findNodePool(selector)?.labelKey
@@ -60,7 +60,7 @@ export function withNodePool(selector: Json | undefined, pool: NodePool | undefi
 /** Splits `key=value:effect`. Returns null if Kubernetes would reject one of the parts. */
 export function parseLabelOrTaint(text: string): LabelOrTaint | null {
   const { key = '', value, effect } = labelOrTaintPattern.exec(text)?.groups ?? {}
-  const isValid = formatValidators['label-key'](key).ok && formatValidators['label-value'](value ?? '').ok
+  const isValid = parsersByFormat['label-key'](key).ok && parsersByFormat['label-value'](value ?? '').ok
   return isValid ? { key, value, effect } : null
 }
 
@@ -74,7 +74,7 @@ export const poolNameLens: Lens = {
     return withNodePool(selector, { labelKey, name })
   },
   findValidationError: (text) => {
-    const isValidName = text !== '' && formatValidators['label-value'](text).ok
+    const isValidName = text !== '' && parsersByFormat['label-value'](text).ok
     return isValidName ? null : t`Enter only the name of the pool, such as vclusters.`
   },
 }
@@ -90,10 +90,10 @@ export const poolLabelLens: Lens = {
   },
   write: (selector, enteredKey) => {
     const name = findNodePool(selector)?.name ?? ''
-    return withNodePool(selector, { labelKey: toTextOrFallback(enteredKey, defaultPoolLabel), name })
+    return withNodePool(selector, { labelKey: toNonEmptyTextOr(enteredKey, defaultPoolLabel), name })
   },
   findValidationError: (text) =>
-    formatValidators['label-key'](text).ok ? null : t`Enter the key of a label, such as example.com/pool.`,
+    parsersByFormat['label-key'](text).ok ? null : t`Enter the key of a label, such as example.com/pool.`,
 }
 
 /**
@@ -108,7 +108,7 @@ export const poolTaintLens: Lens = {
     return isObject(poolToleration) ? formatAsTaint(poolToleration) : undefined
   },
   write: (oldTolerations, text) => {
-    const taint = parseLabelOrTaint(toTextOrFallback(text, ''))
+    const taint = parseLabelOrTaint(toNonEmptyTextOr(text, ''))
     const poolTolerations = taint ? [buildToleration(taint)] : []
     const tolerations = [...asList(oldTolerations)]
     const oldIndex = tolerations.findIndex(isPoolToleration)
@@ -122,14 +122,14 @@ export const poolTaintLens: Lens = {
 
 /** Checks whether a toleration may be for a pool: it has a key, which is not that of a node condition. */
 function isPoolToleration(toleration: Json): boolean {
-  const key = toTextOrFallback(asMap(toleration)['key'], '')
+  const key = toNonEmptyTextOr(asMap(toleration)['key'], '')
   return poolTaintKeyPattern.test(key)
 }
 
 function formatAsTaint(toleration: JsonObject): string {
-  const key = toTextOrFallback(toleration['key'], '')
-  const value = toTextOrFallback(toleration['value'], '')
-  const effect = toTextOrFallback(toleration['effect'], '')
+  const key = toNonEmptyTextOr(toleration['key'], '')
+  const value = toNonEmptyTextOr(toleration['value'], '')
+  const effect = toNonEmptyTextOr(toleration['effect'], '')
   const valuePart = value ? `=${value}` : ''
   const effectPart = effect ? `:${effect}` : ''
   return `${key}${valuePart}${effectPart}`

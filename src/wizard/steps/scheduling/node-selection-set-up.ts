@@ -3,7 +3,7 @@ import {
   isBackupJob,
   type Json,
   type JsonObject,
-  listNodeManagers,
+  listPossibleNodeProvisioners,
   getPoolLabel,
   poolLabels,
   setBackupAffinity,
@@ -22,7 +22,7 @@ import {
   updateDottedValue,
   writeComponentNodesAnswer,
 } from './nodes-answer.ts'
-import { avoidsSpot, withSpotNodesExcluded } from './spot-nodes.ts'
+import { doesAffinityAvoidSpotNodes, withSpotNodesExcluded } from './spot-nodes.ts'
 import { whichNodesQuestion } from './which-nodes.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
@@ -91,7 +91,7 @@ function alignBackupJobWithEtcd(values: JsonObject, oldValues: JsonObject, relea
     isSameJson(getDottedValue(oldValues, path), getDottedValue(values, path))
   if (isUnchanged(etcdAffinityPath) && isUnchanged(hostManifestsPath)) return values
 
-  const etcdAvoidsSpot = avoidsSpot(getDottedValue(values, etcdAffinityPath))
+  const etcdAvoidsSpot = doesAffinityAvoidSpotNodes(getDottedValue(values, etcdAffinityPath))
   const valuesWithAffinity = updateDottedValue(values, etcdAffinityPath, (affinity) =>
     etcdAvoidsSpot ? withEtcdAntiAffinity(affinity, releaseName) : affinity,
   )
@@ -126,7 +126,7 @@ function translatePoolLabel(
 ): Json | undefined {
   const { labelKey = '', name = '' } = findNodePool(selector) ?? {}
   const isOldUsualLabel = labelKey === getPoolLabel(oldPlatform)
-  const newPlatformLabels = listNodeManagers(newPlatform).map((manager) => manager.pool)
+  const newPlatformLabels = listPossibleNodeProvisioners(newPlatform).map((manager) => manager.poolLabel)
   const isLabelOfOtherPlatform = poolLabels.includes(labelKey) && !newPlatformLabels.includes(labelKey)
   if (!isOldUsualLabel && !isLabelOfOtherPlatform) return selector
   return withNodePool(selector, { labelKey: getPoolLabel(newPlatform), name })
@@ -137,7 +137,7 @@ function translateSpotLabels(
   affinity: Json | undefined,
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
-  if (!avoidsSpot(affinity)) return affinity
+  if (!doesAffinityAvoidSpotNodes(affinity)) return affinity
   const matchesGeneratedAffinity = (mode: { readonly isAutoMode: boolean }): boolean =>
     isSameJson(affinity, withSpotNodesExcluded(affinity, oldPlatform, mode))
   const isUnedited =

@@ -1,25 +1,25 @@
 import {
   isSameJson,
-  hasNodesOnDemand,
-  isAtLeast,
+  hasAutomaticNodeProvisioning,
+  isMinorAtLeast,
   type Json,
   type JsonObject,
   getPoolLabel,
+  type Config,
 } from '../../../core/index.ts'
-import { workloadPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/components.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
-import { runsDnsPods } from '../high-availability/step.ts'
+import { hasDnsPods } from '../high-availability/step.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'
 import { findNodePool, type NodePool, poolTaintLens, withNodePool } from './node-pool.ts'
 import {
-  avoidsSpot,
-  withoutNodeRestrictions,
+  doesAffinityAvoidSpotNodes,
+  withoutNodeMatchExpressions,
   customSpotLabelLens,
-  restrictsNodes,
+  hasRequiredNodeAffinity,
   withSpotNodesExcluded,
 } from './spot-nodes.ts'
-import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Reads and writes the answer to the form's question on which nodes the control plane, etcd and CoreDNS run.
@@ -38,9 +38,9 @@ interface ComponentAnswer {
 
 /** The dotted path under which each component has its `nodeSelector`, `tolerations` and `affinity`. */
 export const schedulingPathByComponent = {
-  controlPlane: `${workloadPaths.controlPlane}.scheduling`,
-  etcd: `${workloadPaths.etcd}.scheduling`,
-  coredns: workloadPaths.coredns,
+  controlPlane: `${podComponentPaths.controlPlane}.scheduling`,
+  etcd: `${podComponentPaths.etcd}.scheduling`,
+  coredns: podComponentPaths.coredns,
 }
 
 /** The platforms with an "auto mode", in which the cloud manages the nodes and gives them other labels. */
@@ -64,8 +64,8 @@ export function readNodesAnswer(state: ConfigWithView): NodesAnswer | null {
 export function readComponentNodesAnswer(values: JsonObject, schedulingPath: string): NodesAnswer | null {
   if (findComponentPool(values, schedulingPath)) return 'pool'
   const affinity = getDottedValue(values, `${schedulingPath}.affinity`)
-  if (avoidsSpot(affinity)) return 'no-spot'
-  return restrictsNodes(affinity) ? null : 'any'
+  if (doesAffinityAvoidSpotNodes(affinity)) return 'no-spot'
+  return hasRequiredNodeAffinity(affinity) ? null : 'any'
 }
 
 /** Returns the overrides with `answer` written for all components to which it applies. */
@@ -109,7 +109,7 @@ export function listSchedulingPaths({ config, view }: ConfigWithView): readonly 
   const schedulingPaths = [schedulingPathByComponent.controlPlane]
   if (hasEtcdPods(config, view)) schedulingPaths.push(schedulingPathByComponent.etcd)
   // CoreDNS has no affinity or tolerations before chart 0.21.
-  const canPlaceDnsPods = runsDnsPods(config, view) && isAtLeast(config.chart, '0.21')
+  const canPlaceDnsPods = hasDnsPods(config, view) && isMinorAtLeast(config.chart, '0.21')
   const appliesToCoreDns = canPlaceDnsPods && !hasTenantNodePool(config) && !selectsGkeComputeClass(config)
   if (appliesToCoreDns) schedulingPaths.push(schedulingPathByComponent.coredns)
   return schedulingPaths
@@ -141,7 +141,7 @@ export function usesAutoModeNodes({ overrides, host, cluster: { platform } }: Co
   const pool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
   if (pool) return pool.labelKey === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.affinity`)
-  if (!avoidsSpot(affinity)) return hasNodesOnDemand(host)
+  if (!doesAffinityAvoidSpotNodes(affinity)) return hasAutomaticNodeProvisioning(host)
   const autoModeAffinity = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })
   return isSameJson(affinity, autoModeAffinity)
 }
@@ -203,7 +203,7 @@ function buildAffinity(
   oldAffinity: Json | undefined,
   { schedulingPath, answer, sourceConfig }: ComponentAnswer,
 ): Json | undefined {
-  let affinity = withoutNodeRestrictions(oldAffinity)
+  let affinity = withoutNodeMatchExpressions(oldAffinity)
   if (answer === 'no-spot') affinity = excludeSpotNodes(affinity, sourceConfig)
   // Any affinity for etcd replaces the chart's default anti-affinity, which must then be spelled out.
   const changesEtcdAffinity =

@@ -6,14 +6,14 @@ import {
   type JsonArray,
   type JsonObject,
   asList,
-  listNodeManagers,
+  listPossibleNodeProvisioners,
   setAtPath,
   spotLabels,
   unsetAtPath,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 import { parseLabelOrTaint } from './node-pool.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
@@ -23,13 +23,13 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 const termsPath = ['nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
 
 /** Checks whether an affinity has any required node selector term. */
-export const restrictsNodes = (affinity: Json | undefined): boolean => listTerms(affinity).length > 0
+export const hasRequiredNodeAffinity = (affinity: Json | undefined): boolean => listTerms(affinity).length > 0
 
 /**
  * Checks whether every term excludes a known spot label. A node needs to match only one term, so a single
  * term without such an exclusion would admit spot nodes.
  */
-export function avoidsSpot(affinity: Json | undefined): boolean {
+export function doesAffinityAvoidSpotNodes(affinity: Json | undefined): boolean {
   const terms = listTerms(affinity)
   return terms.length > 0 && terms.every((term) => listExpressions(term).some(excludesKnownSpotLabel))
 }
@@ -37,7 +37,7 @@ export function avoidsSpot(affinity: Json | undefined): boolean {
 /**
  * Removes the `matchExpressions` of all required terms. Their `matchFields` and all other affinities stay.
  */
-export const withoutNodeRestrictions = (affinity: Json | undefined): Json | undefined =>
+export const withoutNodeMatchExpressions = (affinity: Json | undefined): Json | undefined =>
   updateExpressionsOfAllTerms(affinity, () => [])
 
 /**
@@ -50,8 +50,8 @@ export function withSpotNodesExcluded(
   { isAutoMode = false } = {},
 ): Json | undefined {
   // Each tool that creates nodes, such as Karpenter, has its own labels for spot nodes.
-  const nodeProvisioners = listNodeManagers(platform, { isAutoMode })
-  const spotValueByKey = new Map(nodeProvisioners.flatMap(({ spot }) => Object.entries(spot)))
+  const nodeProvisioners = listPossibleNodeProvisioners(platform, { isAutoMode })
+  const spotValueByKey = new Map(nodeProvisioners.flatMap(({ spotLabels: spot }) => Object.entries(spot)))
   return updateExpressionsOfAllTerms(affinity, (expressions) => {
     const spotExclusions = [...spotValueByKey].map(([key, value]) => buildNotInExpression(key, value))
     const otherExpressions = expressions.filter((expression) => !excludesKnownSpotLabel(expression))
@@ -75,7 +75,7 @@ export const customSpotLabelLens: Lens = {
     updateExpressionsOfAllTerms(affinity, (expressions) => {
       const oldExclusion = expressions.find(excludesCustomLabel)
       const otherExpressions = expressions.filter((expression) => expression !== oldExclusion)
-      const newExclusion = parseLabelToExclusion(toTextOrFallback(text, ''))
+      const newExclusion = parseLabelToExclusion(toNonEmptyTextOr(text, ''))
       return newExclusion ? [...otherExpressions, newExclusion] : otherExpressions
     }),
   findValidationError: (text) =>
@@ -90,7 +90,7 @@ function updateExpressionsOfAllTerms(
   affinity: Json | undefined,
   update: (expressions: readonly JsonObject[]) => JsonArray,
 ): Json | undefined {
-  const oldTerms = restrictsNodes(affinity) ? listTerms(affinity) : [{}]
+  const oldTerms = hasRequiredNodeAffinity(affinity) ? listTerms(affinity) : [{}]
   const newTerms = oldTerms
     .map((term) => withExpressions(term, update(listExpressions(term))))
     .filter((term) => Object.keys(term).length > 0)
@@ -126,7 +126,7 @@ function formatExcludedLabel({ key, operator, values }: JsonObject): string | un
   const excludesOneValue = operator === 'NotIn' && Array.isArray(values) && values.length === 1
   if (!excludesOneValue) return undefined
   // The only value may have any JSON type, and `join` turns it into text.
-  return `${toTextOrFallback(key, '')}=${values.join()}`
+  return `${toNonEmptyTextOr(key, '')}=${values.join()}`
 }
 
 /** Returns the expression that excludes the label `key=value`, or null for any other text. */

@@ -13,7 +13,7 @@ import type {
   Summariser,
 } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
-import { runsDnsPods } from '../high-availability/step.ts'
+import { hasDnsPods } from '../high-availability/step.ts'
 import { defineSpreadQuestion } from './topology-spread.ts'
 
 // The form of the Scheduling step: on which nodes the control plane, etcd and CoreDNS run, and how their
@@ -60,7 +60,7 @@ const components: readonly ScheduledComponent[] = [
   {
     id: 'coredns',
     title: 'CoreDNS',
-    when: runsDnsPods,
+    when: hasDnsPods,
     schedulingPath: 'controlPlane.coredns.deployment',
     priorityClassPath: 'controlPlane.coredns.priorityClassName',
     appLabel: null,
@@ -75,10 +75,10 @@ const components: readonly ScheduledComponent[] = [
 function buildKeepApartRow({ id, title, when, appLabel, schedulingPath }: ScheduledComponent): FormTableRow {
   const antiAffinityQuestion = nodeSpreadQuestions[id]
   const topologySpreadQuestion = defineSpreadQuestion({
-    choice: `zones-${id}`,
-    app: appLabel,
-    path: `${schedulingPath}.topologySpreadConstraints`,
-    over: 'zones',
+    questionId: `zones-${id}`,
+    appLabel,
+    constraintsPath: `${schedulingPath}.topologySpreadConstraints`,
+    spreadAcross: 'zones',
     help: 'Required: pods stay Pending if nodes have no zone label.',
   })
   return {
@@ -153,7 +153,7 @@ function countConstraints(value: Json | undefined): number {
 const summariseConstraints: Summariser = (config, view) => {
   const visibleFields = affinityAndSpreadFields.filter(({ when }) => when?.(config, view))
   const count = visibleFields.reduce(
-    (sum, { path }) => sum + countConstraints(getDottedValue(view.effective, path)),
+    (sum, { path }) => sum + countConstraints(getDottedValue(view.effectiveValues, path)),
     0,
   )
   return count === 1 ? t`1 rule` : t`${count} rules`

@@ -7,6 +7,7 @@ import {
   type JsonObject,
   parseMinorNumber,
   requiredZoneCount,
+  type Config,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
@@ -20,20 +21,19 @@ import {
   spreadPreferred,
   spreadRequired,
 } from './spread-answers.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Declares the question that spreads the pods of a component across nodes or zones with a topology spread
 // constraint. It edits only the constraint for those pods, and leaves the user's other constraints alone.
 
 interface SpreadOptions {
-  readonly choice: string
+  readonly questionId: string
   /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
-  readonly app: string | null
+  readonly appLabel: string | null
   /** The dotted path of the list `topologySpreadConstraints`. */
-  readonly path: string
-  readonly over: 'nodes' | 'zones'
+  readonly constraintsPath: string
+  readonly spreadAcross: 'nodes' | 'zones'
   /** With the answer "Required", these fields replace those of the user's constraint. */
-  readonly required?: JsonObject
+  readonly fieldsWhenRequired?: JsonObject
   readonly help: string
 }
 
@@ -41,24 +41,24 @@ const topologyKeys = { nodes: nodeTopologyKey, zones: 'topology.kubernetes.io/zo
 
 /** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
 export function defineSpreadQuestion(options: SpreadOptions): QuestionEntry {
-  const isAcrossNodes = options.over === 'nodes'
+  const isAcrossNodes = options.spreadAcross === 'nodes'
   const question: QuestionEntry = {
-    questionId: options.choice,
-    paths: [options.path],
+    questionId: options.questionId,
+    paths: [options.constraintsPath],
     title: isAcrossNodes ? 'Anti-affinity' : 'Topology spread',
     help: options.help,
     answers: listSpreadAnswers,
     read: ({ config, view }) => {
-      const constraints = asList(getDottedValue(view.effective, options.path))
+      const constraints = asList(getDottedValue(view.effectiveValues, options.constraintsPath))
       const constraint = constraints.find((item) => isManagedConstraint(item, options, config))
       if (!isObject(constraint)) return noSpread
       return constraint['whenUnsatisfiable'] === 'ScheduleAnyway' ? spreadPreferred : spreadRequired
     },
     applyAnswer: ({ config, view }, answer) => {
-      const constraints = asList(getDottedValue(view.effective, options.path))
+      const constraints = asList(getDottedValue(view.effectiveValues, options.constraintsPath))
       const newConstraints = updateConstraints(constraints, answer, options, config)
       // Even an empty list is written, because for CoreDNS it removes the chart's default constraint.
-      return [{ op: 'set', path: options.path.split('.'), value: newConstraints }]
+      return [{ op: 'set', path: options.constraintsPath.split('.'), value: newConstraints }]
     },
   }
   return isAcrossNodes ? { ...question, summary: antiAffinitySummaryOptions } : question
@@ -79,7 +79,7 @@ function updateConstraints(
   const newConstraint = buildConstraint(oldConstraint, answer, options, config)
   // An existing constraint keeps its position. A new one goes first for nodes, and last for zones.
   if (oldConstraint) return otherConstraints.toSpliced(constraints.indexOf(oldConstraint), 0, newConstraint)
-  return options.over === 'nodes'
+  return options.spreadAcross === 'nodes'
     ? [newConstraint, ...otherConstraints]
     : [...otherConstraints, newConstraint]
 }
@@ -92,7 +92,8 @@ function buildConstraint(
   config: Config,
 ): JsonObject {
   const isRequired = answer === spreadRequired
-  const baseFields = isRequired && options.required ? options.required : asMap(oldConstraint)
+  const baseFields =
+    isRequired && options.fieldsWhenRequired ? options.fieldsWhenRequired : asMap(oldConstraint)
   const { minDomains: baseMinDomains, ...otherFields } = baseFields
   const minDomains = baseMinDomains === undefined ? getDefaultMinDomains(options, config) : baseMinDomains
   const fields: Record<string, Json> = { maxSkew: 1, ...otherFields }
@@ -100,16 +101,16 @@ function buildConstraint(
   if (isRequired && minDomains !== undefined) fields['minDomains'] = minDomains
   return {
     ...fields,
-    topologyKey: topologyKeys[options.over],
+    topologyKey: topologyKeys[options.spreadAcross],
     whenUnsatisfiable: isRequired ? 'DoNotSchedule' : 'ScheduleAnyway',
-    labelSelector: { matchLabels: getPodLabels(options.app, config) },
+    labelSelector: { matchLabels: getPodLabels(options.appLabel, config) },
   }
 }
 
 /** A spread across zones asks for 3 of them, if the host cluster is known to have that many. */
 function getDefaultMinDomains(options: SpreadOptions, config: Config): number | undefined {
   const hasEnoughZones = (config.cluster.zones ?? 0) >= requiredZoneCount
-  return options.over === 'zones' && hasEnoughZones ? requiredZoneCount : undefined
+  return options.spreadAcross === 'zones' && hasEnoughZones ? requiredZoneCount : undefined
 }
 
 /**
@@ -117,9 +118,9 @@ function getDefaultMinDomains(options: SpreadOptions, config: Config): number | 
  * pods.
  */
 function isManagedConstraint(constraint: Json, options: SpreadOptions, config: Config): boolean {
-  if (!isObject(constraint) || constraint['topologyKey'] !== topologyKeys[options.over]) return false
+  if (!isObject(constraint) || constraint['topologyKey'] !== topologyKeys[options.spreadAcross]) return false
   const selectedLabels = asMap(asMap(constraint['labelSelector'])['matchLabels'])
-  if (options.app !== null) return doLabelsSelectApp(selectedLabels, options.app)
+  if (options.appLabel !== null) return doLabelsSelectApp(selectedLabels, options.appLabel)
   return hasExactlyKeys(selectedLabels, Object.keys(getDnsPodLabels(config)))
 }
 

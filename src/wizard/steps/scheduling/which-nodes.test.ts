@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest'
 import type { HostFacts } from '../../../core/cluster/host/index.ts'
-import { apply, getAtPath } from '../../../core/index.ts'
+import { applyPatch, getAtPath, type Config } from '../../../core/index.ts'
 import {
   acted,
   charts,
@@ -11,27 +11,26 @@ import {
   typed,
   viewOf,
 } from '../../actions/wander.fixture.ts'
-import { workloadPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/components.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { writeLensValue } from '../../form/field-value.ts'
+import { buildLensEdits } from '../../form/field-value.ts'
 import type { FieldEntry, QuestionEntry } from '../../form/step.ts'
 import { summariseConfig } from '../../summary/summarise.ts'
 import { nodesRow } from './which-nodes.ts'
-import type { Config } from '../../../core/config.ts'
 
 function enter(config: Config, title: string, text: string): Config {
   const entry = nodesRow.followUpEntries?.find((field) => field.title === title) as FieldEntry
-  return acted(config, { type: 'field', edits: (input) => writeLensValue(entry, input, text) })
+  return acted(config, { type: 'field', edits: (input) => buildLensEdits(entry, input, text) })
 }
 
 /** A setting of the pods of the control plane, etcd, the backup job and CoreDNS. */
 function ofPods(config: Config, ...path: readonly string[]) {
-  const { manifests, effective } = viewOf(config)
+  const { manifests, effectiveValues } = viewOf(config)
   const specs = manifests.flatMap(
     ({ object }) =>
       getAtPath(getAtPath(object, ['spec', 'jobTemplate']) ?? object, ['spec', 'template', 'spec']) ?? [],
   )
-  return [...specs, getAtPath(effective, ['controlPlane', 'coredns', 'deployment'])].map((spec) =>
+  return [...specs, getAtPath(effectiveValues, ['controlPlane', 'coredns', 'deployment'])].map((spec) =>
     getAtPath(spec ?? {}, path),
   )
 }
@@ -58,11 +57,11 @@ test('a pool needs its name, covers components that come later, and follows the 
   expect(ofPods(config, 'tolerations')).toEqual(
     inAllFour([{ key: 'dedicated', value: 'system', effect: 'NoSchedule' }]),
   )
-  expect([faultsOf(config), viewOf(config).valuesToFill, summariseConfig(config, charts).alsoSet]).toEqual([
-    [],
-    [],
-    [],
-  ])
+  expect([
+    faultsOf(config),
+    viewOf(config).valuesToFill,
+    summariseConfig(config, charts).unexplainedSettings,
+  ]).toEqual([[], [], []])
   expect(clicked(config, 'which-nodes: any').overrides).toEqual(grown(small).overrides)
 })
 
@@ -72,7 +71,7 @@ test('no spot nodes: the same, with the labels of the present platform', () => {
     JSON.stringify(rules).match(/(?<="key":")[^"]+/g),
   )
   expect(keys).toEqual(inAllFour(['kubernetes.azure.com/scalesetpriority', 'karpenter.sh/capacity-type']))
-  expect([faultsOf(config), summariseConfig(config, charts).alsoSet]).toEqual([[], []])
+  expect([faultsOf(config), summariseConfig(config, charts).unexplainedSettings]).toEqual([[], []])
   expect(clicked(config, 'which-nodes: any').overrides).toEqual(grown(small).overrides)
 })
 
@@ -102,7 +101,7 @@ test('CoreDNS gets no compute class, but follows the other answers', () => {
   const usual = enter(clicked(small, 'platform: gke', 'which-nodes: pool'), 'Node pool', 'a')
   const automatic = clicked(usual, 'node-manager: automatic', 'store: deployed-etcd')
   const dnsOf = ({ overrides }: Config) =>
-    JSON.stringify(getDottedValue(overrides, workloadPaths.coredns) ?? {})
+    JSON.stringify(getDottedValue(overrides, podComponentPaths.coredns) ?? {})
   expect(JSON.stringify(automatic.overrides)).not.toContain('gke-nodepool')
   expect(JSON.stringify(automatic.overrides).split('cloud.google.com/compute-class')).toHaveLength(3)
   expect(dnsOf(automatic)).toBe(dnsOf(small))
@@ -120,7 +119,7 @@ test('CoreDNS leaves the pool while the tenants have their own', () => {
   expect(typed(both, labels, undefined).overrides).toEqual(pooled.overrides)
 })
 
-const [ownSelector, etcdSelector] = [workloadPaths.controlPlane, workloadPaths.etcd].map(
+const [ownSelector, etcdSelector] = [podComponentPaths.controlPlane, podComponentPaths.etcd].map(
   (home) => `${home}.scheduling.nodeSelector`,
 ) as [string, string]
 const onEks = clicked(firstVisit(), 'platform: eks')
@@ -157,7 +156,7 @@ test.each<[Config, string]>([
   [noSpot, 'no-spot, no spot nodes, [Node groups], Auto Mode'],
   [clicked(noSpot, 'node-manager: automatic'), 'no-spot, no spot nodes, Node groups, [Auto Mode]'],
   [
-    clicked(apply(onEks, { host: autoMode }), 'which-nodes: pool'),
+    clicked(applyPatch(onEks, { host: autoMode }), 'which-nodes: pool'),
     `pool, Node groups, [Auto Mode], ${poolRows}`,
   ],
   [clicked(pooled, 'platform: gke'), `pool, [Node pools], Autopilot, ${poolRows}`],
@@ -191,7 +190,7 @@ test('a label of spot nodes that the user typed reaches components that come lat
   const plain = clicked(firstVisit(), 'preset: try-out', 'which-nodes: no-spot')
   const config = clicked(enter(plain, 'Label of spot nodes', 'cheap=yes'), 'store: deployed-etcd')
   expect(JSON.stringify(config.overrides).match(/"cheap"/g)).toHaveLength(3)
-  expect(JSON.stringify(getDottedValue(config.overrides, workloadPaths.etcd))).toContain(
+  expect(JSON.stringify(getDottedValue(config.overrides, podComponentPaths.etcd))).toContain(
     'preferredDuringScheduling',
   )
 })
@@ -200,7 +199,7 @@ test('CoreDNS of 0.20 gets no rules, because it has no such settings', () => {
   const [before, since] = ['0.20', '0.21'].map((chart) =>
     getDottedValue(
       clicked(small, `chart: ${chart}`, 'which-nodes: no-spot').overrides,
-      `${workloadPaths.coredns}.affinity`,
+      `${podComponentPaths.coredns}.affinity`,
     ),
   )
   expect([before, since]).toEqual([undefined, { nodeAffinity: expect.anything() }])

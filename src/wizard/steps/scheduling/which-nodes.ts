@@ -1,8 +1,8 @@
 import {
   hasKnownNodeLabels,
-  isAtLeast,
+  isMinorAtLeast,
   type JsonObject,
-  listNodeManagers,
+  listPossibleNodeProvisioners,
   getPoolLabel,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -109,7 +109,7 @@ export const nodesRow: FormRow = {
     if (hasTenantNodePool(config)) return t`CoreDNS runs on the tenants’ nodes instead.`
     if (selectsGkeComputeClass(config))
       return t`CoreDNS stays outside: GKE may reject a compute class for it.`
-    return isAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
+    return isMinorAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
   },
   followUpEntries: [
     nodeManagerQuestion,
@@ -127,7 +127,7 @@ export const nodesRow: FormRow = {
       title: 'Label of the pool',
       help: 'The node label that contains the name of the pool.',
       suggestions: ({ cluster }) =>
-        listNodeManagers(cluster.platform).map(({ pool: poolLabel, title }) => ({
+        listPossibleNodeProvisioners(cluster.platform).map(({ poolLabel, title }) => ({
           value: poolLabel,
           note: title,
         })),

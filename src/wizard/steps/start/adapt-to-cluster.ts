@@ -1,18 +1,19 @@
 import {
-  apply,
-  confirmFacts,
+  applyPatch,
+  buildConfirmingPatch,
   isSameJson,
   isObject,
   type Json,
   type JsonObject,
-  renameRelease,
+  buildReleaseRenamePatch,
   buildDefaultInstaller,
+  type ConfigPatch,
+  type Config,
 } from '../../../core/index.ts'
 import { rewriteSavedValues } from '../../actions/aside.ts'
 import { setUps } from '../../set-ups/index.ts'
-import { regenerateStartingPoint } from './follow.ts'
-import { buildPresetInput } from './write.ts'
-import type { ConfigPatch, Config } from '../../../core/config.ts'
+import { patchAndRegeneratePreset } from './follow.ts'
+import { buildStartingPointInput } from './write.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
@@ -45,8 +46,8 @@ export function applyPatchAndAdapt(
     ...(cluster && { cluster }),
     ...(host !== undefined && { host }),
   }
-  const configWithOldFacts = apply(config, otherChanges)
-  const configWithNewFacts = apply(configWithOldFacts, factsPatch)
+  const configWithOldFacts = applyPatch(config, otherChanges)
+  const configWithNewFacts = applyPatch(configWithOldFacts, factsPatch)
   if (haveSameGeneratorInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
 
   // For an installed release, a new name only corrects the name that we had assumed, so the values keep the
@@ -65,15 +66,15 @@ export function applyPatchAndAdapt(
   }
   const regeneratedConfig = isNameCorrected
     ? configWithNewFacts
-    : regenerateStartingPoint(configWithOldFacts, factsPatch)
-  const adaptedConfig = apply(regeneratedConfig, { overrides: adaptValues(regeneratedConfig.overrides) })
+    : patchAndRegeneratePreset(configWithOldFacts, factsPatch)
+  const adaptedConfig = applyPatch(regeneratedConfig, { overrides: adaptValues(regeneratedConfig.overrides) })
   return rewriteSavedValues(adaptedConfig, adaptValues)
 }
 
 /** Checks whether two configs agree in all facts from which a starting point is generated. */
 function haveSameGeneratorInput(oldConfig: Config, newConfig: Config): boolean {
   // The copies are for TypeScript, which does not accept an interface as JSON.
-  return isSameJson({ ...buildPresetInput(oldConfig) }, { ...buildPresetInput(newConfig) })
+  return isSameJson({ ...buildStartingPointInput(oldConfig) }, { ...buildStartingPointInput(newConfig) })
 }
 
 /** Lets each set-up (a feature that takes several settings, such as a node pool) adapt its own values. */
@@ -95,9 +96,9 @@ function adaptSetUpsToPlatform(
  * installed release, the name is not marked as confirmed, because the namespace may still be a guess.
  */
 export function buildRenamePatch(config: Config, name: string): ConfigPatch {
-  const release = { ...config.release, ...renameRelease(config.release, name) }
+  const release = { ...config.release, ...buildReleaseRenamePatch(config.release, name) }
   const { previous } = config.cluster
-  if (!previous) return confirmFacts(config, ['name'], { release })
+  if (!previous) return buildConfirmingPatch(config, ['name'], { release })
   const { installer } = previous
   const isInstallerNamedAfterRelease = installer?.name === config.release.name
   if (!isInstallerNamedAfterRelease) return { release }

@@ -1,13 +1,14 @@
 import {
-  apply,
+  applyPatch,
   type DeploymentMode,
-  resolveDeploymentMode,
+  resolveHostlessMode,
   type JsonObject,
   emptyStartingPoint,
   platformIds,
   deriveTopology,
+  type Config,
 } from '../../../core/index.ts'
-import { listEarlierAnswers } from '../../actions/aside.ts'
+import { listSavedAnswers } from '../../actions/aside.ts'
 import {
   type LoadedCharts,
   buildFormState,
@@ -19,11 +20,15 @@ import { backingStoreQuestion } from '../backing-store/choice.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { zoneSwitch } from '../high-availability/zones.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import { withDefaultPreset, withPreset, withPresetOption, withTeamValues } from './switch-preset.ts'
+import {
+  replaceUntouchedDefaultPreset,
+  withPreset,
+  withPresetOption,
+  withTeamValues,
+} from './switch-preset.ts'
 import { allPresets, platformByDeploymentMode } from './presets.ts'
-import { getPresetIdOfAnswer, readStartAnswer } from './promises.ts'
-import { buildStartingValues } from './write.ts'
-import type { Config } from '../../../core/config.ts'
+import { getPresetIdOfAnswer, readSelectedPresetAnswer } from './promises.ts'
+import { generateStartingPointValues } from './write.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Reads and applies the answers of the form's Start step: the host platform, the deployment mode (host
@@ -39,9 +44,9 @@ export const platformQuestion: Question = {
   applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
-    const hasHostCluster = !resolveDeploymentMode(configWithPlatform)
+    const hasHostCluster = !resolveHostlessMode(configWithPlatform)
     if (!hasHostCluster) return configWithPlatform
-    return withDefaultPreset(configWithPlatform, getDefaultPresetId(platform))
+    return replaceUntouchedDefaultPreset(configWithPlatform, getDefaultPresetId(platform))
   },
 }
 
@@ -51,11 +56,11 @@ export const platformQuestion: Question = {
  */
 export const presetQuestion: Question = {
   id: 'preset',
-  read: readStartAnswer,
+  read: readSelectedPresetAnswer,
   applyAnswer: ({ config }, answer, charts) => {
     const presetId = getPresetIdOfAnswer(answer)
     const isFromFile = presetId === null
-    if (isFromFile) return apply(config, { start: emptyStartingPoint })
+    if (isFromFile) return applyPatch(config, { start: emptyStartingPoint })
     return selectPreset(config, presetId, charts)
   },
 }
@@ -91,7 +96,7 @@ export function buildOptionQuestion(questionId: string): Question {
  */
 export function switchDeploymentMode(config: Config, answer: string, charts: LoadedCharts): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
-  if (mode === resolveDeploymentMode(config)) return config
+  if (mode === resolveHostlessMode(config)) return config
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
   // The default preset of Docker and of Standalone has the name of its mode as its ID.
   const defaultPresetId = mode ?? getDefaultPresetId(platform)
@@ -99,7 +104,7 @@ export function switchDeploymentMode(config: Config, answer: string, charts: Loa
   let newConfig = changeAnswer(config, presetQuestion, presetAnswer, charts)
   // Switching the mode does not count as choosing a preset, so a default preset stays marked as a default.
   const wasDefaultPreset = config.start.isGiven
-  if (wasDefaultPreset) newConfig = apply(newConfig, { start: { ...newConfig.start, isGiven: true } })
+  if (wasDefaultPreset) newConfig = applyPatch(newConfig, { start: { ...newConfig.start, isGiven: true } })
   return changeAnswer(newConfig, platformQuestion, platform ?? unknownPlatformAnswer, charts)
 }
 
@@ -119,7 +124,7 @@ function selectPreset(config: Config, presetId: string, charts: LoadedCharts): C
   const newState = buildFormState(applyPreset(config), charts)
   const isSpreadOverZones = zoneSwitch.read(oldState) === 'on'
   if (!isSpreadOverZones) return newState.config
-  const { controlPlaneReplicas } = deriveTopology(newState.view.effective, config.chart)
+  const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, config.chart)
   const disablesZoneSwitch = controlPlaneReplicas <= 1
   if (!disablesZoneSwitch) return newState.config
   const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
@@ -133,11 +138,11 @@ function preparePresetChange(
   charts: LoadedCharts,
 ): (baseConfig: Config) => Config {
   // Node count, zones and installer do not carry over between a host cluster, Standalone and Docker.
-  const isSameMode = getPresetMode(presetId) === resolveDeploymentMode(config)
+  const isSameMode = getPresetMode(presetId) === resolveHostlessMode(config)
   const clusterReset = isSameMode ? {} : { nodes: null, zones: null, tool: undefined }
-  const backingStore = readStoreId(buildStartingValues({ presetId, presetOptions: [] }, config))
+  const backingStore = readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config))
   return (baseConfig) => {
-    const resetConfig = apply(baseConfig, { cluster: clusterReset })
+    const resetConfig = applyPatch(baseConfig, { cluster: clusterReset })
     // `changeAnswer` saves the settings of the old backing store, for when the user selects it again.
     const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, backingStore, charts)
     return withPreset(configWithStore, presetId)
@@ -145,7 +150,7 @@ function preparePresetChange(
 }
 
 function findLastPresetAnswer(config: Config, mode: DeploymentMode | null): string | undefined {
-  const earlierAnswers = listEarlierAnswers(config, presetQuestion.id)
+  const earlierAnswers = listSavedAnswers(config, presetQuestion.id)
   return earlierAnswers.find(({ answer }) => getPresetMode(getPresetIdOfAnswer(answer)) === mode)?.answer
 }
 

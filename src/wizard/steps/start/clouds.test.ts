@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
-import { modelInstallation } from '../../../core/cluster/failures/index.ts'
+import { buildInstallationModel } from '../../../core/cluster/failures/index.ts'
 import { predictFailureOutcome } from '../../../core/cluster/failures/failure.ts'
-import { isUneditedManifest, splitManifestTexts, emptyStartingPoint } from '../../../core/index.ts'
+import {
+  isUneditedManifest,
+  splitManifestTexts,
+  emptyStartingPoint,
+  type Config,
+} from '../../../core/index.ts'
 import { charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { isStartingPointEdited } from './follow.ts'
-import { parseStartValues } from './origin.ts'
-import { recogniseStart } from './recognise.ts'
-import type { Config } from '../../../core/config.ts'
+import { parseValuesOrEmpty } from './origin.ts'
+import { withDetectedPreset } from './recognise.ts'
 
 const onGke = clicked(firstVisit(), 'platform: gke')
 
@@ -17,12 +21,12 @@ const text = onGke.text.replace(/ *---\n[^]*/, '').replace(/500m(?=\s+memory: 51
 const oldDraft: Config = {
   ...onGke,
   text,
-  overrides: parseStartValues(text),
+  overrides: parseValuesOrEmpty(text),
   start: { ...onGke.start, text },
 }
 
 function nodeUpgrade(config: Config) {
-  const installation = modelInstallation(config, viewOf(config))
+  const installation = buildInstallationModel(config, viewOf(config))
   return installation && predictFailureOutcome(installation, { upgrade: true })
 }
 
@@ -58,8 +62,8 @@ test('Install asks for dynamic-rwo while the version of GKE is unknown', () => {
 
 test.each([
   ['draft', oldDraft],
-  ['file', recogniseStart({ ...oldDraft, start: emptyStartingPoint })],
-  ['link', recogniseStart({ ...oldDraft, start: emptyStartingPoint, text: '' })],
+  ['file', withDetectedPreset({ ...oldDraft, start: emptyStartingPoint })],
+  ['link', withDetectedPreset({ ...oldDraft, start: emptyStartingPoint, text: '' })],
 ])('a %s of 1.2.0 stays "Highly available", and keeps its values with another name', (_, config) => {
   const isChanged = isStartingPointEdited(config, charts.getCatalog(config.chart))
   expect([config.start.presetId, isChanged, faultsOf(config)]).toEqual(['ha', false, faultsOf(onGke)])

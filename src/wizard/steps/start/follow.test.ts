@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   getAtPath,
   type Json,
   emptyStartingPoint,
   readValues,
+  type Config,
 } from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import { regenerateStartingPoint } from './follow.ts'
+import { patchAndRegeneratePreset } from './follow.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
-import { recogniseStart } from './recognise.ts'
-import type { Config } from '../../../core/config.ts'
+import { withDetectedPreset } from './recognise.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 import { withPreset, withPresetOption } from './switch-preset.ts'
 
 const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>
-  apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
+  applyPatch(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
 const onPreset = (config: Config, presetId: string): Config => withPreset(config, presetId)
 const onPlatform = (config: Config, platform: Platform | null): Config =>
   applyPatchAndAdapt(config, { cluster: { platform } })
@@ -77,7 +77,7 @@ test('drafts and links with the comments of an earlier version follow a platform
     .replace('HA with fewer pods', 'Highly available with embedded etcd')
   const draft = { ...now, text, start: { ...now.start, text } }
   expect(onPlatform(draft, 'gke')).toEqual(onPlatform(now, 'gke'))
-  const link = onPlatform(recogniseStart({ ...now, text, start: emptyStartingPoint }), 'gke')
+  const link = onPlatform(withDetectedPreset({ ...now, text, start: emptyStartingPoint }), 'gke')
   expect(link.overrides).toEqual(onPlatform(now, 'gke').overrides)
   expect(link.text).toMatch(/^# HA with fewer pods on Google GKE, /)
 })
@@ -136,10 +136,10 @@ test('a section that the user removed stays removed', () => {
 })
 
 test('settings move to the keys of another chart version', () => {
-  const old = regenerateStartingPoint(ha, { chart: '0.24' })
+  const old = patchAndRegeneratePreset(ha, { chart: '0.24' })
   expect(at(old, 'controlPlane.advanced')).toBeUndefined()
   expect(at(old, 'experimental.deploy.host.manifestsTemplate')).toContain('app: vcluster\n')
-  expect(regenerateStartingPoint(old, { chart: ha.chart })).toEqual(ha)
+  expect(patchAndRegeneratePreset(old, { chart: ha.chart })).toEqual(ha)
 })
 
 test('another release name changes all selectors, including those of the user', () => {
@@ -163,10 +163,10 @@ test('the starting point of a link is recognised', () => {
         (config, option) => withOption(config, option),
         onPlatform(onPreset(defaultConfig, id), 'aks'),
       )
-      expect(recogniseStart({ ...sent, text: '', start: emptyStartingPoint })).toEqual(sent)
+      expect(withDetectedPreset({ ...sent, text: '', start: emptyStartingPoint })).toEqual(sent)
     }
   const changed = edited(ha, memory, '3Gi')
-  expect(recogniseStart({ ...changed, text: '', start: emptyStartingPoint })).toEqual(changed)
+  expect(withDetectedPreset({ ...changed, text: '', start: emptyStartingPoint })).toEqual(changed)
   const file = { ...opened('a: 1\n'), text: '' }
-  expect(recogniseStart(file)).toBe(file)
+  expect(withDetectedPreset(file)).toBe(file)
 })

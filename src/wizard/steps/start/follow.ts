@@ -1,29 +1,35 @@
 import {
-  apply,
+  applyPatch,
   applyEditToValues,
   type Catalog,
   diffValues,
   isSameJson,
   getAtPath,
-  isHeading,
+  isStartingPointHeading,
   type JsonObject,
   minimiseOverrides,
-  moveTodoComments,
+  updateTodosForNewStart,
   quantityToNumber,
   type PathChange,
   readFileHeader,
   toSetOrUnsetEdit,
   setFileHeader,
   removeFileHeader,
+  type ConfigPatch,
+  type Config,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { mergeChanges } from '../../set-ups/merge.ts'
+import { mergeValuesThreeWay } from '../../set-ups/merge.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { dataClaimPaths, withBackingStore } from '../backing-store/with-store.ts'
-import { parseStartValues } from './origin.ts'
+import { parseValuesOrEmpty } from './origin.ts'
 import { normaliseOldPresetValues } from './preset-values.ts'
-import { buildPresetInput, type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
-import type { ConfigPatch, Config } from '../../../core/config.ts'
+import {
+  buildStartingPointInput,
+  type StartingPointSelection,
+  generateStartingPointValues,
+  generateStartingPointFile,
+} from './write.ts'
 
 // A preset, which users know as a starting point, is a ready-made configuration such as "Highly available".
 // The file that it generated is stored in `config.start.text`, so the user's edits are the difference between
@@ -39,23 +45,25 @@ const leadingCommentsPattern = /^(?:#.*\n)*/
  * Applies a patch, and generates the preset again for the new name, chart, platform, backing store or
  * `selection` of preset and options. Values and list items that the user has changed or added stay.
  */
-export function regenerateStartingPoint(
+export function patchAndRegeneratePreset(
   config: Config,
   patch: ConfigPatch = {},
-  selection: StartChoice = config.start,
+  selection: StartingPointSelection = config.start,
 ): Config {
   const baseline = getPresetBaseline(config)
   const userValues = extractUserValues(config, baseline)
   const isSamePreset = selection.presetId === config.start.presetId
   // The same preset keeps the user's backing store, whereas another preset brings its own.
-  const userChoices = isSamePreset
-    ? { userValues, store: readStoreId(config.overrides) }
-    : { userValues }
-  const patchedConfig = apply(config, patch)
-  const newPreset = writeStartingPoint(selection, patchedConfig, userChoices)
+  const userChoices = isSamePreset ? { userValues, store: readStoreId(config.overrides) } : { userValues }
+  const patchedConfig = applyPatch(config, patch)
+  const newPreset = generateStartingPointFile(selection, patchedConfig, userChoices)
   const oldPresetValues = isSamePreset ? reconstructGeneratedValues(config, baseline, userValues) : baseline
-  return apply(patchedConfig, {
-    overrides: mergeChanges({ current: config.overrides, base: oldPresetValues, incoming: newPreset.values }),
+  return applyPatch(patchedConfig, {
+    overrides: mergeValuesThreeWay({
+      current: config.overrides,
+      base: oldPresetValues,
+      incoming: newPreset.values,
+    }),
     text: updateGeneratedComments(config, newPreset.text),
     start: {
       ...config.start,
@@ -71,10 +79,10 @@ export function regenerateStartingPoint(
  * backing store that is currently selected.
  */
 export function getPresetBaseline(config: Config): JsonObject {
-  const fileValues = parseStartValues(config.start.text)
+  const fileValues = parseValuesOrEmpty(config.start.text)
   const hasPreset = config.start.presetId !== null
   if (!hasPreset) return fileValues
-  return withBackingStore(fileValues, readStoreId(config.overrides), buildPresetInput(config))
+  return withBackingStore(fileValues, readStoreId(config.overrides), buildStartingPointInput(config))
 }
 
 /** Returns the settings that the user has added or changed. Removed settings are not included. */
@@ -90,8 +98,8 @@ export function applyValueChanges(values: JsonObject, changes: readonly PathChan
 
 /** Checks whether the values differ from those that the preset writes. */
 export function isStartingPointEdited(config: Config, { defaults }: Catalog): boolean {
-  const presetValues = buildStartingValues(config.start, config)
-  const currentValues = normaliseOldPresetValues(config.overrides, buildPresetInput(config))
+  const presetValues = generateStartingPointValues(config.start, config)
+  const currentValues = normaliseOldPresetValues(config.overrides, buildStartingPointInput(config))
   return !isSameJson(minimiseOverrides(defaults, presetValues), minimiseOverrides(defaults, currentValues))
 }
 
@@ -132,7 +140,10 @@ function reconstructGeneratedValues(
   userValues: JsonObject,
 ): JsonObject {
   const storeAdditions = listGeneratedStoreSettings(config, baseline, userValues)
-  return normaliseOldPresetValues(applyValueChanges(baseline, storeAdditions), buildPresetInput(config))
+  return normaliseOldPresetValues(
+    applyValueChanges(baseline, storeAdditions),
+    buildStartingPointInput(config),
+  )
 }
 
 /**
@@ -145,9 +156,9 @@ function listGeneratedStoreSettings(
   userValues: JsonObject,
 ): readonly PathChange[] {
   const store = readStoreId(config.overrides)
-  const isStoreSwitched = store !== readStoreId(parseStartValues(config.start.text))
+  const isStoreSwitched = store !== readStoreId(parseValuesOrEmpty(config.start.text))
   if (!isStoreSwitched) return []
-  const presetValues = buildStartingValues(config.start, config, { userValues, store })
+  const presetValues = generateStartingPointValues(config.start, config, { userValues, store })
   return diffValues(baseline, presetValues).filter(
     ({ path, before: baselineValue, after: presetValue }) =>
       baselineValue === undefined && isSameJson(getAtPath(config.overrides, path), presetValue),
@@ -156,7 +167,7 @@ function listGeneratedStoreSettings(
 
 function replacePresetComments(text: string, oldPresetText: string, newPresetText: string): string {
   const textWithNewHeading = replaceLeadingComments(text, oldPresetText, newPresetText)
-  return moveTodoComments(textWithNewHeading, oldPresetText, newPresetText)
+  return updateTodosForNewStart(textWithNewHeading, oldPresetText, newPresetText)
 }
 
 /** Replaces the comments that the old preset put at the top of `text` by those of the new preset. */
@@ -167,7 +178,7 @@ function replaceLeadingComments(text: string, oldPresetText: string, newPresetTe
   // A file from an old link may start with a title that the preset no longer has. Only that line is replaced.
   const [oldFirstLine = ''] = text.split('\n', 1)
   const [newFirstLine = ''] = newPresetText.split('\n', 1)
-  const areBothHeadings = isHeading(oldFirstLine) && isHeading(newFirstLine)
+  const areBothHeadings = isStartingPointHeading(oldFirstLine) && isStartingPointHeading(newFirstLine)
   return areBothHeadings ? newFirstLine + text.slice(oldFirstLine.length) : text
 }
 

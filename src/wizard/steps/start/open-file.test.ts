@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import { parseDocument } from 'yaml'
 import {
-  apply,
-  convertPrivateSettingsToTodos,
+  applyPatch,
+  convertSecretsCommentToTodos,
   defaultConfig,
   readFileHeader,
-  readPrivateSettingPaths,
+  listPathsLeftInSecretsFile,
   setFileHeader,
+  type Config,
 } from '../../../core/index.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 import {
@@ -20,13 +21,13 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { delivered } from '../../delivery/deliver.fixture.ts'
 import { platforms } from '../../form/conditions.ts'
-import { readDownloadFacts, editFile } from './open-file.ts'
-import { parseStartValues } from './origin.ts'
+import { parseDownloadComments, buildEditorChangePatch } from './open-file.ts'
+import { parseValuesOrEmpty } from './origin.ts'
 import { allPresets } from './presets.ts'
-import type { Config } from '../../../core/config.ts'
 
 const fileOf = (config: Config): string => viewOf(config).valuesYaml
-const pasted = (config: Config, text: string): Config => apply(config, editFile(config, text, fileOf(config)))
+const pasted = (config: Config, text: string): Config =>
+  applyPatch(config, buildEditorChangePatch(config, text, fileOf(config)))
 const named = (config: Config): Config =>
   acted(config, { type: 'edit', patch: { release: { name: 'shop', namespace: 'sales' } } })
 
@@ -37,7 +38,7 @@ test.each([
 ])('download, reformat, reopen and answer equals answering: %s, %s', { timeout: 60_000 }, (...clicks) => {
   const form = named(clicked(firstVisit(), ...clicks))
   // A file has neither earlier answers, nor whether its starting point was clicked.
-  const config = apply(form, { aside: [], start: { ...form.start, isGiven: undefined } })
+  const config = applyPatch(form, { aside: [], start: { ...form.start, isGiven: undefined } })
   const reopened = pasted(firstVisit(), parseDocument(fileOf(config)).toString({ indent: 4 }))
   const shown = (at: Config) => controlsOf(at).map(({ name, chosen }) => [name, chosen])
   expect(shown(reopened)).toEqual(shown(config))
@@ -57,7 +58,7 @@ test('the header stays true in a file that the user has typed in', () => {
     '# Name shop, namespace sales.',
     'controlPlane:',
   ])
-  expect(fileOf(apply(edited, { release: { namespace: 'a.\nevil: 1' } }))).not.toContain('evil')
+  expect(fileOf(applyPatch(edited, { release: { namespace: 'a.\nevil: 1' } }))).not.toContain('evil')
 })
 
 test.each(allPresets.map(({ id }) => id))('the header can name the starting point %s', (id) => {
@@ -76,7 +77,7 @@ test.each(allPresets.map(({ id }) => id))('the header can name the starting poin
 
 test('a download of 1.2.0 gives no namespace', () => {
   const { text } = named(clicked(firstVisit(), 'platform: eks'))
-  expect(readDownloadFacts(text)).toMatchObject({
+  expect(parseDownloadComments(text)).toMatchObject({
     version: '0.38',
     platform: 'eks',
     name: 'shop',
@@ -96,7 +97,7 @@ test.each(['telemetry:\n  enabled: false\n', 'logging:\n  encoding: json\nsync: 
       'store: sqlite',
     )
     expect(JSON.stringify(first)).toContain('s3cr3t')
-    const marked = apply(first, { notSecret: [{ path: ['a'], value: 's3cr3t' }] })
+    const marked = applyPatch(first, { notSecret: [{ path: ['a'], value: 's3cr3t' }] })
     expect(JSON.stringify(pasted(marked, text))).not.toContain('s3cr3t')
   },
 )
@@ -104,7 +105,7 @@ test.each(['telemetry:\n  enabled: false\n', 'logging:\n  encoding: json\nsync: 
 test('a download names the settings of its second file', () => {
   const config = withPassword(firstVisit())
   const text = delivered(config, 'helm').files.find(({ name }) => name === 'values.yaml')?.text ?? ''
-  expect(readPrivateSettingPaths(text, parseStartValues(text))).toEqual([source.split('.')])
-  expect(readPrivateSettingPaths(text, config.overrides)).toEqual([])
-  expect(convertPrivateSettingsToTodos(text, parseStartValues(text))).toContain('# dataSource: TO FILL IN')
+  expect(listPathsLeftInSecretsFile(text, parseValuesOrEmpty(text))).toEqual([source.split('.')])
+  expect(listPathsLeftInSecretsFile(text, config.overrides)).toEqual([])
+  expect(convertSecretsCommentToTodos(text, parseValuesOrEmpty(text))).toContain('# dataSource: TO FILL IN')
 })

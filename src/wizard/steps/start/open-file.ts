@@ -1,19 +1,20 @@
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   type FileHeader,
-  isHeading,
+  isStartingPointHeading,
   chartMinorsNewestFirst,
-  renameToMatchSelectors,
+  inferReleaseNameFromSelectors,
   emptyStartingPoint,
   buildTypedTextPatch,
   platformIds,
   readFileHeader,
+  type ConfigPatch,
+  type Config,
 } from '../../../core/index.ts'
-import { parseStartValues } from './origin.ts'
-import { recogniseStart } from './recognise.ts'
+import { parseValuesOrEmpty } from './origin.ts'
+import { withDetectedPreset } from './recognise.ts'
 import { platformHeadingSuffixes } from './write.ts'
-import type { ConfigPatch, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Builds the config patches for opening another values file, and for typing or pasting in the editor. If the
@@ -56,14 +57,14 @@ interface TextChange {
  * Returns the patch for a change of the editor's text from `shownText` to `newText`. Pasted text may count as
  * opening another file.
  */
-export function editFile(config: Config, newText: string, shownText: string): ConfigPatch {
+export function buildEditorChangePatch(config: Config, newText: string, shownText: string): ConfigPatch {
   const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(
     config.invalidText ?? shownText,
     newText,
   )
   if (!isPasted) return buildTypedTextPatch(config, newText, shownText)
 
-  const isDownload = readDownloadFacts(newText) !== null
+  const isDownload = parseDownloadComments(newText) !== null
   const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
   if (!isAnotherFile) return { ...buildTypedTextPatch(config, newText, shownText), ...fileStateReset }
 
@@ -71,28 +72,31 @@ export function editFile(config: Config, newText: string, shownText: string): Co
   const configWithoutInvalidText = { ...config, invalidText: null }
   const filePatch = buildTypedTextPatch(configWithoutInvalidText, newText, shownText)
   const isInstalled = Boolean(config.cluster.previous)
-  return openFile(config, isInstalled ? filePatch : { ...filePatch, ...buildVersionAndNamePatch(newText) })
+  return completeOpenFilePatch(
+    config,
+    isInstalled ? filePatch : { ...filePatch, ...buildVersionAndNamePatch(newText) },
+  )
 }
 
 /**
  * Adds the platform, the zones and the starting point to a patch that opens another file. An installed
  * virtual cluster gets no starting point, because that would change its values unasked.
  */
-export function openFile(config: Config, filePatch: ConfigPatch): ConfigPatch {
-  const facts = readDownloadFacts(filePatch.text ?? '')
+export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): ConfigPatch {
+  const facts = parseDownloadComments(filePatch.text ?? '')
   const recordedCluster = facts ? { platform: facts.platform, zones: facts.zones } : {}
   const cluster = { ...filePatch.cluster, ...recordedCluster }
   const patch = { ...filePatch, ...fileStateReset, cluster, start: emptyStartingPoint }
-  const openedConfig = apply(config, patch)
+  const openedConfig = applyPatch(config, patch)
   const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
   if (isInstalled || isInvalidYaml) return patch
-  const { start, text } = recogniseStart(openedConfig)
+  const { start, text } = withDetectedPreset(openedConfig)
   return { ...patch, start, text }
 }
 
 /** Returns null unless the wizard wrote the file. */
-export function readDownloadFacts(text: string): DownloadFacts | null {
+export function parseDownloadComments(text: string): DownloadFacts | null {
   const header = readFileHeader(text)
   if (!header) return parseOldDownload(text)
   return { ...header, platform: platformIds.find((id) => id === header.platform) ?? null }
@@ -103,12 +107,12 @@ export function readDownloadFacts(text: string): DownloadFacts | null {
  * name is in their label selectors.
  */
 function parseOldDownload(text: string): DownloadFacts | null {
-  const title = text.split(/\r?\n/, titleSearchLineCount).find(isHeading)
+  const title = text.split(/\r?\n/, titleSearchLineCount).find(isStartingPointHeading)
   if (title === undefined) return null
   const version = title.split(' ').at(-1) ?? ''
   const platform =
     platformIds.find((id) => id !== 'other' && title.includes(`${platformHeadingSuffixes[id]},`)) ?? null
-  const releaseInSelectors = renameToMatchSelectors(parseStartValues(text), unknownRelease)
+  const releaseInSelectors = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), unknownRelease)
   return {
     version,
     platform,
@@ -139,7 +143,7 @@ function collectLines(text: string): ReadonlySet<string> {
 
 /** Returns the patch that takes the chart version, the name and the namespace from a download. */
 function buildVersionAndNamePatch(text: string): ConfigPatch {
-  const facts = readDownloadFacts(text)
+  const facts = parseDownloadComments(text)
   if (!facts) return {}
   const { version, name, namespace } = facts
   const chartMinor = chartMinorsNewestFirst.find(
@@ -149,5 +153,8 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
   if (namespace) return { ...versionPatch, release: { name, namespace } }
   if (!name) return versionPatch
   // An old download has no namespace, and its name only in the label selectors.
-  return { ...versionPatch, release: renameToMatchSelectors(parseStartValues(text), defaultConfig.release) }
+  return {
+    ...versionPatch,
+    release: inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release),
+  }
 }

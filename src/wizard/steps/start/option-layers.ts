@@ -1,7 +1,7 @@
 import {
   fileComments,
   type JsonObject,
-  mergeValuesFiles,
+  mergeValuesInOrder,
   nonRootUserId,
   buildRestrictedSecurityContexts,
 } from '../../../core/index.ts'
@@ -9,7 +9,7 @@ import { readDistroId, getDottedValue } from '../../form/conditions.ts'
 import { defaultImageRegistryPath } from '../../form/images.ts'
 import { buildHardenedValues } from '../isolation/hardening.ts'
 import { buildNetworkIsolationValues } from '../isolation/network.ts'
-import { computeNodePortShare, buildRaisedQuota } from '../isolation/quota.ts'
+import { computeNodePortQuotaUsage, buildRaisedQuota } from '../isolation/quota.ts'
 import type { PresetOptionId } from './presets.ts'
 import type { PresetValuesLayer } from './preset-values.ts'
 import { buildControlPlaneLimits } from '../isolation/control-plane-limits.ts'
@@ -100,12 +100,12 @@ function buildLargeResourceQuota(baseValues: JsonObject): JsonObject {
 const untrustedTenantsLayer: PresetValuesLayer = {
   buildValues: (presetInput, baseValues) => {
     const hardenedValues = buildHardenedValues(presetInput.chartMinor)
-    const nodePortQuotaValues = buildRaisedQuota(computeNodePortShare(baseValues))
+    const nodePortQuotaValues = buildRaisedQuota(computeNodePortQuotaUsage(baseValues))
     const networkValues = buildNetworkIsolationValues(
       presetInput,
-      mergeValuesFiles([hardenedValues, baseValues]),
+      mergeValuesInOrder([hardenedValues, baseValues]),
     )
-    return mergeValuesFiles([
+    return mergeValuesInOrder([
       buildControlPlaneLimits(baseValues),
       { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },
       { policies: { resourceQuota: buildLargeResourceQuota(baseValues) } },
@@ -115,7 +115,7 @@ const untrustedTenantsLayer: PresetValuesLayer = {
       { policies: { podSecurityStandard: 'restricted' } },
     ])
   },
-  comments: [fileComments.quota, fileComments.network],
+  comments: [fileComments.quota, fileComments.networkPolicy],
 }
 
 export const presetOptionLayers: Readonly<Record<PresetOptionId, PresetValuesLayer>> = {

@@ -5,8 +5,8 @@ import {
   memoizeRecent,
   type Path,
   readValues,
+  type Config,
 } from '../../../core/index.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Compares the user's values with their starting point: the ready-made configuration whose file is stored in
 // `config.start.text`.
@@ -17,13 +17,13 @@ const cachedFileCount = 8
  * Parses a values file. Invalid YAML gives no values. The last results are cached, because the wizard reads
  * the same few starting-point files many times while it handles one click.
  */
-export const parseStartValues = memoizeRecent((text: string): JsonObject => {
+export const parseValuesOrEmpty = memoizeRecent((text: string): JsonObject => {
   const result = readValues(text)
   return result.ok ? result.values : {}
 }, cachedFileCount)
 
 /** Checks whether the value at `path` differs from that of the starting point. */
-export function differsFromStart({ start, overrides }: Config, path: Path): boolean {
-  const startingPointValues = parseStartValues(start.text)
+export function differsFromStartingPoint({ start, overrides }: Config, path: Path): boolean {
+  const startingPointValues = parseValuesOrEmpty(start.text)
   return !isSameJson(getAtPath(startingPointValues, path), getAtPath(overrides, path))
 }

@@ -1,11 +1,11 @@
 import {
   affinityListKeys,
   buildDisruptionBudgetManifest,
-  controlPlaneMemory,
+  recommendedMemoryRequest,
   getCorednsLabels,
   type FileComment,
   fileComments,
-  isAtLeast,
+  isMinorAtLeast,
   parseMinorNumber,
   buildOnePodPerNodeTerm,
   requiredZoneCount,
@@ -13,7 +13,11 @@ import {
   type Path,
 } from '../../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import { hasBudgetSetting, hasBudgets, withDnsBudget } from '../high-availability/budgets.ts'
+import {
+  canChartCreateDisruptionBudget,
+  hasDisruptionBudgets,
+  withDnsDisruptionBudget,
+} from '../high-availability/budgets.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // The pieces of Helm values from which the presets are built. A preset is a ready-made configuration such as
@@ -24,7 +28,7 @@ export interface PresetInput {
   /** The release name, for label selectors. */
   readonly releaseName: string
   /** The namespace of the release. */
-  readonly namespace: string
+  readonly releaseNamespace: string
   /** The minor version of the chart. */
   readonly chartMinor: string
   /** Null if unknown. */
@@ -66,7 +70,7 @@ export function buildExtraDisruptionBudgets(
   workloads: { readonly etcd: boolean },
 ): JsonObject {
   const manifests: string[] = []
-  if (!hasBudgetSetting(chart)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
+  if (!canChartCreateDisruptionBudget(chart)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
   if (workloads.etcd) manifests.push(buildDisruptionBudgetManifest('vcluster-etcd'))
   if (manifests.length === 0) return {}
   return { experimental: { deploy: { host: { manifestsTemplate: manifests.join('---\n') } } } }
@@ -83,8 +87,8 @@ export const buildSsdPersistence = (size: string, { storageClass }: PresetInput)
  */
 export function buildProductionResources(chart: string): JsonObject {
   return {
-    requests: { cpu: '500m', memory: controlPlaneMemory },
-    limits: isAtLeast(chart, '0.30') ? { cpu: '2000m' } : { cpu: '2000m', memory: '4Gi' },
+    requests: { cpu: '500m', memory: recommendedMemoryRequest },
+    limits: isMinorAtLeast(chart, '0.30') ? { cpu: '2000m' } : { cpu: '2000m', memory: '4Gi' },
   }
 }
 
@@ -160,7 +164,9 @@ export function normaliseOldPresetValues(values: JsonObject, presetInput: Preset
     getDottedValue(values, cpuPath) === '200m'
       ? withDottedValue(values, cpuPath, getEtcdCpuRequest(presetInput))
       : values
-  return hasBudgets(valuesWithCpu) ? withDnsBudget(valuesWithCpu, presetInput.chartMinor) : valuesWithCpu
+  return hasDisruptionBudgets(valuesWithCpu)
+    ? withDnsDisruptionBudget(valuesWithCpu, presetInput.chartMinor)
+    : valuesWithCpu
 }
 
 /** Builds the value of `controlPlane.backingStore` for three etcd members with volumes. */
@@ -185,9 +191,12 @@ export const buildDeployedEtcd = (presetInput: PresetInput): JsonObject => ({
 export const replicaComments: readonly FileComment[] = [
   fileComments.onePerNode,
   fileComments.dnsReplicas,
-  fileComments.drain,
-  fileComments.budgets,
+  fileComments.controlPlaneDisruptionBudget,
+  fileComments.extraDisruptionBudgets,
 ]
 
 /** Comments for the settings of embedded etcd. */
-export const embeddedEtcdComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]
+export const embeddedEtcdComments: readonly FileComment[] = [
+  fileComments.embeddedEtcd,
+  fileComments.embeddedEtcdMembers,
+]

@@ -1,10 +1,9 @@
-import { type Store, type Topology, deriveTopology } from '../../../core/index.ts'
-import { listEarlierAnswers, hasSavedValues } from '../../actions/aside.ts'
+import { type Store, type Topology, deriveTopology, type Config } from '../../../core/index.ts'
+import { listSavedAnswers, hasSavedValues } from '../../actions/aside.ts'
 import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { countToleratedFailures } from '../high-availability/failures.ts'
 import { allPresets, type PresetId } from './presets.ts'
-import type { Config } from '../../../core/config.ts'
 
 // Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
 // gives a guarantee, such as "keeps running when a node fails". When the user's edits break that guarantee,
@@ -13,9 +12,9 @@ import type { Config } from '../../../core/config.ts'
 type GuaranteeCheck = (topology: Topology, state: ConfigWithView) => boolean
 
 export interface PresetCardAnswers {
-  readonly chosen: string
+  readonly selectedAnswer: string
   /** The answer of the card "Your own values", or null if that card is not offered. */
-  readonly own: string | null
+  readonly ownValuesAnswer: string | null
 }
 
 const survivesNodeFailure: GuaranteeCheck = ({ controlPlaneReplicas, store }, state) => {
@@ -66,17 +65,17 @@ const ownValuesPrefix = 'own:'
  * Returns the preset's ID while the values keep its guarantee, and otherwise the answer for "Your own
  * values".
  */
-export function readStartAnswer(state: ConfigWithView): string {
+export function readSelectedPresetAnswer(state: ConfigWithView): string {
   const preset = allPresets.find(({ id }) => id === state.config.start.presetId)
   if (!preset) return ownValuesPrefix
   return isGuaranteeKept(preset.id, state) ? preset.id : ownValuesPrefix + preset.id
 }
 
-export function readStartAnswers(state: ConfigWithView): PresetCardAnswers {
-  const selectedAnswer = readStartAnswer(state)
+export function readPresetCardAnswers(state: ConfigWithView): PresetCardAnswers {
+  const selectedAnswer = readSelectedPresetAnswer(state)
   const areOwnValuesSelected = selectedAnswer.startsWith(ownValuesPrefix)
   const ownValuesAnswer = areOwnValuesSelected ? selectedAnswer : findRestorableOwnValuesAnswer(state.config)
-  return { chosen: selectedAnswer, own: ownValuesAnswer }
+  return { selectedAnswer, ownValuesAnswer }
 }
 
 /** Returns `ha` for both `ha` and `own:ha`, and null for `own:`. */
@@ -88,7 +87,7 @@ export function getPresetIdOfAnswer(answer: string): string | null {
 function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
   const checkGuarantee = guaranteeChecksByPresetId[presetId]
   if (!checkGuarantee) return true
-  const topology = deriveTopology(state.view.effective, state.config.chart)
+  const topology = deriveTopology(state.view.effectiveValues, state.config.chart)
   return checkGuarantee(topology, state)
 }
 
@@ -97,7 +96,7 @@ function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
  * them.
  */
 function findRestorableOwnValuesAnswer(config: Config): string | null {
-  const restorableAnswer = listEarlierAnswers(config, 'preset').find(
+  const restorableAnswer = listSavedAnswers(config, 'preset').find(
     (earlierAnswer) => earlierAnswer.answer.startsWith(ownValuesPrefix) && hasSavedValues(earlierAnswer),
   )
   return restorableAnswer?.answer ?? null

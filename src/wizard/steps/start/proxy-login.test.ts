@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { splitVariableReferences } from '../../../core/checks/rules/persistence/expansion.ts'
-import { decodeLink, defaultConfig, encodeLink, getAtPath, asList } from '../../../core/index.ts'
+import { decodeLink, defaultConfig, encodeLink, getAtPath, asList, type Config } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   clicked,
@@ -13,7 +13,6 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { buildSecretVariable } from '../../form/variable-rows.ts'
 import { proxyUrlInput, proxyLoginInput } from './proxy.ts'
-import type { Config } from '../../../core/config.ts'
 
 const url = 'http://proxy.example:3128'
 const behind = (config: Config, address = url): Config => typedText(config, proxyUrlInput, address)

@@ -21,17 +21,17 @@ export const isLoginVariable = (name: Json | undefined): boolean =>
 export const hasLogin = (url: string): boolean => url.includes('@')
 
 /** Puts references to the login variables into a URL, in place of any other login. */
-export const withLogin = (url: string): string =>
+export const withLoginReferences = (url: string): string =>
   url.replace(schemeAndLoginPattern, (_, scheme: string | undefined) => (scheme ?? '') + loginReferences)
 
-export const withoutLogin = (url: string): string => url.replace(loginReferences, '')
+export const withoutLoginReferences = (url: string): string => url.replace(loginReferences, '')
 
 const findVariable = (variables: JsonArray, name: string): Json =>
   variables.findLast((variable) => getAtPath(variable, ['name']) === name) ?? null
 
 /** Returns the name of the Secret with the password, or an empty text if there is none. */
 export const readLoginSecretName = (variables: JsonArray): string =>
-  readSecretKeyRef(findVariable(variables, 'PROXY_PASSWORD'))?.secret ?? ''
+  readSecretKeyRef(findVariable(variables, 'PROXY_PASSWORD'))?.secretName ?? ''
 
 /**
  * Makes the login variables read from the Secret `secretName`, and keeps the Secret keys that the user has

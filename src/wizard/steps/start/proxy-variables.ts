@@ -1,20 +1,25 @@
 import {
-  apply,
+  applyPatch,
   controlPlaneEnvPath,
-  listNoProxyEntries,
+  listRequiredNoProxyEntries,
   type EnvVariable,
-  listControlPlaneVariables,
+  listControlPlaneEnvVariables,
   isSameJson,
   getAtPath,
   type JsonArray,
   asList,
-  splitNoProxyEntries,
+  splitCommaSeparatedList,
   type Path,
   findProxyVariable,
   toSetOrUnsetEdit,
+  type Config,
 } from '../../../core/index.ts'
-import { readLoginSecretName, withLogin, withLoginVariables, withoutLogin } from './proxy-login.ts'
-import type { Config } from '../../../core/config.ts'
+import {
+  readLoginSecretName,
+  withLoginReferences,
+  withLoginVariables,
+  withoutLoginReferences,
+} from './proxy-login.ts'
 
 // Reads and writes the environment variables that give the control plane an HTTP proxy. An exemption is a
 // host in NO_PROXY. Some exemptions, such as etcd, are required by the config and maintained by the wizard;
@@ -42,14 +47,14 @@ export const isProxyUrlVariableName = (name: string): boolean => proxyUrlVariabl
 export const isNoProxyVariableName = (name: string): boolean => name === 'NO_PROXY' || name === 'no_proxy'
 
 export function readProxySettings(config: Config): ProxySettings {
-  const variables = listControlPlaneVariables(config.overrides)
+  const variables = listControlPlaneEnvVariables(config.overrides)
   const urlVariable =
     findProxyVariable(variables, 'HTTPS_PROXY') ?? findProxyVariable(variables, 'HTTP_PROXY')
   const noProxyVariable = findProxyVariable(variables, 'NO_PROXY')
   const url = urlVariable ? urlVariable.value : ''
   const noProxyText = noProxyVariable ? noProxyVariable.value : ''
   if (noProxyText === null) return { url, userExemptions: null }
-  const userExemptions = subtract(splitNoProxyEntries(noProxyText), listRequiredExemptions(config))
+  const userExemptions = subtract(splitCommaSeparatedList(noProxyText), listRequiredExemptions(config))
   return { url, userExemptions: userExemptions.join(',') }
 }
 
@@ -79,7 +84,7 @@ export function withLoginSecret(config: Config, secretName: string): Config {
   const configWithUrls = rewriteVariables(
     config,
     variablesWithUrl,
-    secretName === '' ? withoutLogin : withLogin,
+    secretName === '' ? withoutLoginReferences : withLoginReferences,
   )
   const envItems = withLoginVariables(readList(configWithUrls, controlPlaneEnvPath), secretName)
   return writeList(configWithUrls, controlPlaneEnvPath, envItems)
@@ -88,7 +93,7 @@ export function withLoginSecret(config: Config, secretName: string): Config {
 /** Replaces the user's exemptions, which are given as one text with commas. */
 export function withUserProxyExemptions(config: Config, userExemptions: string): Config {
   const requiredExemptions = hasHttpProxy(config) ? listRequiredExemptions(config) : []
-  return changeExemptions(config, () => [...requiredExemptions, ...splitNoProxyEntries(userExemptions)])
+  return changeExemptions(config, () => [...requiredExemptions, ...splitCommaSeparatedList(userExemptions)])
 }
 
 /** Updates the required exemptions after a change of the release name, the backing store or an address. */
@@ -134,11 +139,11 @@ function removeProxy(config: Config): Config {
  */
 function changeExemptions(config: Config, change: (exemptions: Exemptions) => Exemptions): Config {
   const computeValue = (oldValue: string): string => {
-    const oldExemptions = splitNoProxyEntries(oldValue)
+    const oldExemptions = splitCommaSeparatedList(oldValue)
     const newExemptions = [...new Set(change(oldExemptions))]
     return isSameJson(newExemptions, oldExemptions) ? oldValue : newExemptions.join(',')
   }
-  const variables = listControlPlaneVariables(config.overrides).filter(({ name }) =>
+  const variables = listControlPlaneEnvVariables(config.overrides).filter(({ name }) =>
     isNoProxyVariableName(name),
   )
   if (variables.length > 0) {
@@ -180,11 +185,11 @@ function appendVariables(config: Config, variables: JsonArray): Config {
 }
 
 function listUrlVariables({ overrides }: Config): readonly EnvVariable[] {
-  return listControlPlaneVariables(overrides).filter(({ name }) => isProxyUrlVariableName(name))
+  return listControlPlaneEnvVariables(overrides).filter(({ name }) => isProxyUrlVariableName(name))
 }
 
 function listRequiredExemptions({ overrides, release }: Config): Exemptions {
-  return listNoProxyEntries(overrides, release)
+  return listRequiredNoProxyEntries(overrides, release)
 }
 
 function readList({ overrides }: Config, path: Path): JsonArray {
@@ -194,7 +199,7 @@ function readList({ overrides }: Config, path: Path): JsonArray {
 /** An empty list removes the setting. */
 function writeList(config: Config, path: Path, items: JsonArray): Config {
   const edit = toSetOrUnsetEdit({ path, after: items.length > 0 ? items : undefined })
-  return apply(config, { edits: [edit] })
+  return applyPatch(config, { edits: [edit] })
 }
 
 function subtract(items: readonly string[], excludedItems: readonly string[]): readonly string[] {

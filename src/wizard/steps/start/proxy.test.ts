@@ -4,7 +4,8 @@ import {
   defaultConfig,
   encodeLink,
   type JsonArray,
-  reduceToAddress,
+  omitFreeTextForUrl,
+  type Config,
 } from '../../../core/index.ts'
 import {
   acted,
@@ -17,7 +18,6 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { proxyUrlInput, proxyExemptionsInput } from './proxy.ts'
-import type { Config } from '../../../core/config.ts'
 
 const url = 'http://proxy.example.com:3128'
 const withProxyUrl = (config: Config, text: string): Config => typedText(config, proxyUrlInput, text)
@@ -86,7 +86,7 @@ test.each([
   'me:hunter2@proxy:3128',
 ])('keeps the password of %s out of the address and of links', (secret) => {
   const config = clicked(withProxyUrl(firstVisit(), secret), 'preset: large')
-  expect(JSON.stringify(reduceToAddress(config))).not.toContain('hunter2')
+  expect(JSON.stringify(omitFreeTextForUrl(config))).not.toContain('hunter2')
   const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
   const opened = JSON.stringify(decodeLink(fragment, defaultConfig, [config.chart]))
   expect(opened).toContain(',.svc,')

@@ -1,9 +1,9 @@
-import { controlPlaneEnvPath, formatValidators, type Parsed } from '../../../core/index.ts'
+import { controlPlaneEnvPath, parsersByFormat, type Parsed, type Config } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { MultiSettingTextInput } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { hasLogin, isLoginVariable, withLogin, withoutLogin } from './proxy-login.ts'
+import { hasLogin, isLoginVariable, withLoginReferences, withoutLoginReferences } from './proxy-login.ts'
 import {
   hasHttpProxy,
   isNoProxyVariableName,
@@ -15,7 +15,6 @@ import {
   withProxyUrl,
   withUserProxyExemptions,
 } from './proxy-variables.ts'
-import type { Config } from '../../../core/config.ts'
 
 // The form's three inputs for an HTTP proxy: its URL, the Secret with its login, and the exemptions (hosts in
 // NO_PROXY). They edit environment variables of the control plane. The wizard adds the exemptions that the
@@ -38,7 +37,7 @@ export const proxyUrlInput: MultiSettingTextInput = {
   example: 'http://proxy.example:3128',
   read: ({ config }) => {
     const { url } = readProxySettings(config)
-    return url && hasLoginSecret(config) ? withoutLogin(url) : url
+    return url && hasLoginSecret(config) ? withoutLoginReferences(url) : url
   },
   parse: (text, { config }) => {
     const hasSecondLogin = hasLoginSecret(config) && hasLogin(text)
@@ -48,7 +47,7 @@ export const proxyUrlInput: MultiSettingTextInput = {
   },
   write: (state, url) => {
     const needsLoginReferences = url !== '' && hasLoginSecret(state.config)
-    const newConfig = withProxyUrl(state.config, needsLoginReferences ? withLogin(url) : url)
+    const newConfig = withProxyUrl(state.config, needsLoginReferences ? withLoginReferences(url) : url)
     return diffOverridesToEdits(state, newConfig.overrides)
   },
 }
@@ -64,7 +63,7 @@ export const proxyLoginInput: MultiSettingTextInput = {
   },
   parse: (text) => {
     const secretName = text.trim()
-    return secretName === '' ? { ok: true, value: '' } : formatValidators['dns-subdomain'](secretName)
+    return secretName === '' ? { ok: true, value: '' } : parsersByFormat['dns-subdomain'](secretName)
   },
   write: (state, secretName) =>
     diffOverridesToEdits(state, withLoginSecret(state.config, secretName).overrides),

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
-import { confirmFacts, resolvePurpose } from '../../../core/index.ts'
+import { buildConfirmingPatch, resolvePurpose, type Config } from '../../../core/index.ts'
 import { acted, clicked, faultsOf, firstVisit } from '../../actions/wander.fixture.ts'
-import type { Config } from '../../../core/config.ts'
 
 const forgetful = clicked(firstVisit(), 'store: sqlite', 'volume: none')
 const stated = (config: Config, intent: Config['cluster']['intent']) =>
-  acted(config, { type: 'edit', patch: confirmFacts(config, ['purpose'], { cluster: { intent } }) })
+  acted(config, { type: 'edit', patch: buildConfirmingPatch(config, ['purpose'], { cluster: { intent } }) })
 
 test('a cluster for production that would lose its data has warnings, until it is not for production', () => {
   expect(faultsOf(forgetful)).toContain('store-sqlite-production')
@@ -24,7 +23,7 @@ test('a detour leaves no trace in the facts', () => {
 })
 
 test('a held purpose survives other edits, and keeps the other confirmed facts', () => {
-  const named = acted(firstVisit(), { type: 'edit', patch: confirmFacts(firstVisit(), ['name']) })
+  const named = acted(firstVisit(), { type: 'edit', patch: buildConfirmingPatch(firstVisit(), ['name']) })
   const held = clicked(named, 'store: sqlite', 'quota: on')
   expect([resolvePurpose(held), held.cluster.confirmed]).toEqual(['production', ['name', 'purpose']])
   expect(clicked(held, 'store: deployed-etcd').cluster).toEqual(named.cluster)

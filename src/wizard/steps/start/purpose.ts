@@ -1,7 +1,12 @@
-import { apply, confirmFacts, defaultConfig, resolvePurpose } from '../../../core/index.ts'
-import { listEarlierAnswers, withEarlierAnswers } from '../../actions/aside.ts'
-import { buildStartingValues } from './write.ts'
-import type { Config } from '../../../core/config.ts'
+import {
+  applyPatch,
+  buildConfirmingPatch,
+  defaultConfig,
+  resolvePurpose,
+  type Config,
+} from '../../../core/index.ts'
+import { listSavedAnswers, withSavedAnswers } from '../../actions/aside.ts'
+import { generateStartingPointValues } from './write.ts'
 
 // The purpose of a virtual cluster is development, staging or production. Unless the user chooses it, it is
 // derived from the number of replicas. So that an edit does not change it as a side effect, this file pins
@@ -20,7 +25,7 @@ const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {
  * For example, "Highly available" stays production after a switch to SQLite. A newly chosen starting point
  * brings its own purpose instead.
  */
-export function keepPurpose(
+export function preventPurposeSideEffect(
   oldConfig: Config,
   newConfig: Config,
   { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
@@ -28,7 +33,10 @@ export function keepPurpose(
   const unpinnedConfig = unpinPurpose(newConfig)
   const usesStartingPointPurpose = hasNewStartingPoint && newConfig.start.presetId !== null
   const purposeToKeep = usesStartingPointPurpose
-    ? resolvePurpose({ ...unpinnedConfig, overrides: buildStartingValues(newConfig.start, newConfig) })
+    ? resolvePurpose({
+        ...unpinnedConfig,
+        overrides: generateStartingPointValues(newConfig.start, newConfig),
+      })
     : resolvePurpose(oldConfig)
 
   const needsPin = resolvePurpose(unpinnedConfig) !== purposeToKeep
@@ -38,14 +46,14 @@ export function keepPurpose(
 }
 
 /** Removes only the marker, so that the stored purpose counts as the user's choice from now on. */
-export function withStatedPurpose(config: Config): Config {
+export function markPurposeAsUserChosen(config: Config): Config {
   return hasPinMarker(config) ? removePinMarker(config) : config
 }
 
 /** A chosen purpose is stored in `cluster.intent`, and listed in `cluster.confirmed`. */
 function pinPurpose(config: Config, purpose: Config['cluster']['intent']): Config {
-  const purposePatch = confirmFacts(config, ['purpose'], { cluster: { intent: purpose } })
-  return withEarlierAnswers(apply(config, purposePatch), pinMarkerId, [buildPinMarker()])
+  const purposePatch = buildConfirmingPatch(config, ['purpose'], { cluster: { intent: purpose } })
+  return withSavedAnswers(applyPatch(config, purposePatch), pinMarkerId, [buildPinMarker()])
 }
 
 /** Undoes `pinPurpose`, so that the purpose is derived from the values again. */
@@ -56,13 +64,13 @@ function unpinPurpose(config: Config): Config {
     intent: defaultConfig.cluster.intent,
     confirmed: otherConfirmations?.length ? otherConfirmations : undefined,
   }
-  return apply(removePinMarker(config), { cluster })
+  return applyPatch(removePinMarker(config), { cluster })
 }
 
 function hasPinMarker(config: Config): boolean {
-  return listEarlierAnswers(config, pinMarkerId).length > 0
+  return listSavedAnswers(config, pinMarkerId).length > 0
 }
 
 function removePinMarker(config: Config): Config {
-  return withEarlierAnswers(config, pinMarkerId, [])
+  return withSavedAnswers(config, pinMarkerId, [])
 }

@@ -1,8 +1,17 @@
-import { diffValues, isHeading, readFileHeader, unwrapComments } from '../../../core/index.ts'
+import {
+  diffValues,
+  isStartingPointHeading,
+  readFileHeader,
+  unwrapComments,
+  type Config,
+} from '../../../core/index.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
-import { type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
-import type { Config } from '../../../core/config.ts'
+import {
+  type StartingPointSelection,
+  generateStartingPointValues,
+  generateStartingPointFile,
+} from './write.ts'
 
 // Finds out from which preset (a ready-made configuration, which users know as a starting point) an opened
 // file or link began, so that the wizard can tell the user's edits from generated values. A selection is a
@@ -28,7 +37,7 @@ const otherStorePenalty = 0.5
  * Sets `config.start` to the preset that the header comment of the file records, or else to a guess. Values
  * that came without a file also get the preset's text, with its comments.
  */
-export function recogniseStart(config: Config): Config {
+export function withDetectedPreset(config: Config): Config {
   const header = readFileHeader(config.text)
   const selection = header ? parseSelection(header.origin) : guessSelection(config)
   if (!selection) return config
@@ -38,7 +47,7 @@ export function recogniseStart(config: Config): Config {
 }
 
 /** Finds the preset and options from which the fewest settings differ. */
-export function findNearestStart(config: Config, presets = allPresets): StartChoice {
+export function findNearestPreset(config: Config, presets = allPresets): StartingPointSelection {
   const selectionsWithoutOptions = presets.map(({ id }) => ({ presetId: id, presetOptions: [] }))
   let bestSelection = pickNearestSelection(config, selectionsWithoutOptions)
   // Add each option that brings the preset closer.
@@ -53,16 +62,16 @@ export function findNearestStart(config: Config, presets = allPresets): StartCho
 }
 
 /** Returns the file that the preset generates, against which the user's edits are measured. */
-function buildPresetText(config: Config, selection: StartChoice): string {
+function buildPresetText(config: Config, selection: StartingPointSelection): string {
   const backingStore = readStoreId(config.overrides)
-  const generatedText = writeStartingPoint(selection, config, { store: backingStore }).text
+  const generatedText = generateStartingPointFile(selection, config, { store: backingStore }).text
   // The wizard did not wrap comments up to its version 1.1. Such files must still count as unedited.
   const differsOnlyInWrapping = unwrapComments(generatedText) === unwrapComments(config.text)
   return differsOnlyInWrapping ? config.text : generatedText
 }
 
 /** Reads the IDs in the header comment, such as `['ha', 'offline']`: first the preset, then its options. */
-function parseSelection(recordedIds: readonly string[]): StartChoice {
+function parseSelection(recordedIds: readonly string[]): StartingPointSelection {
   const [recordedPresetId] = recordedIds
   return {
     presetId: allPresets.find(({ id }) => id === recordedPresetId)?.id ?? null,
@@ -74,20 +83,23 @@ function parseSelection(recordedIds: readonly string[]): StartChoice {
  * Returns the preset that the title of the file names, or else the nearest one if at least half of its
  * settings match.
  */
-function guessSelection(config: Config): StartChoice | null {
-  const titleLine = config.text.split(/\r?\n/, titleSearchLineCount).find(isHeading)
+function guessSelection(config: Config): StartingPointSelection | null {
+  const titleLine = config.text.split(/\r?\n/, titleSearchLineCount).find(isStartingPointHeading)
   const presetName = titleLine?.slice('# '.length).split(presetNameEndPattern)[0]
   const namedPresets = allPresets.filter(({ title }) => title === presetName)
-  if (namedPresets.length > 0) return findNearestStart(config, namedPresets)
+  if (namedPresets.length > 0) return findNearestPreset(config, namedPresets)
 
-  const selection = findNearestStart(config)
+  const selection = findNearestPreset(config)
   const { differenceCount, settingCount } = measureDistance(config, selection)
   const matchesAtLeastHalf = differenceCount <= settingCount / 2
   return matchesAtLeastHalf ? selection : null
 }
 
 /** In a tie, the first selection wins. */
-function pickNearestSelection(config: Config, selections: readonly StartChoice[]): StartChoice {
+function pickNearestSelection(
+  config: Config,
+  selections: readonly StartingPointSelection[],
+): StartingPointSelection {
   const candidates = selections.map((selection) => ({
     selection,
     distance: measureDistance(config, selection),
@@ -99,11 +111,11 @@ function pickNearestSelection(config: Config, selections: readonly StartChoice[]
 }
 
 /** Compares the config with a preset that is given the config's backing store. */
-function measureDistance(config: Config, selection: StartChoice): PresetDistance {
+function measureDistance(config: Config, selection: StartingPointSelection): PresetDistance {
   const configStore = readStoreId(config.overrides)
-  const presetStore = readStoreId(buildStartingValues(selection, config))
+  const presetStore = readStoreId(generateStartingPointValues(selection, config))
   const storePenalty = presetStore === configStore ? 0 : otherStorePenalty
-  const presetValues = buildStartingValues(selection, config, { store: configStore })
+  const presetValues = generateStartingPointValues(selection, config, { store: configStore })
   return {
     differenceCount: diffValues(presetValues, config.overrides).length + storePenalty,
     settingCount: diffValues({}, presetValues).length,

@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest'
 import { derive, type LoadedChart } from '../../../core/derive.ts'
 import {
-  apply,
+  applyPatch,
   defaultConfig,
   computeFootprint,
   getAtPath,
-  isAtLeast,
-  isHeading,
+  isMinorAtLeast,
+  isStartingPointHeading,
   type JsonObject,
   chartMinorsNewestFirst,
   readValues,
   type DerivedView,
-  resolveDeploymentMode,
+  resolveHostlessMode,
+  type Config,
 } from '../../../core/index.ts'
-import { loadVersion } from '../../../core/chart/load-version.ts'
-import { reviseHeading } from '../../../core/exchange/values-file/file-heading.ts'
+import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
+import { dropOutdatedHeadingName } from '../../../core/exchange/values-file/file-heading.ts'
 import { unwrapComments } from '../../../core/text/values/wrap-comment.ts'
 import { redactText } from '../../../core/cluster/secrets/redact.ts'
 import { allPresets, availablePresetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
-import { writeStartingPoint } from './write.ts'
+import { generateStartingPointFile } from './write.ts'
 import { presetLayers } from './starting-points.ts'
 import { endsOf, sampleOf } from '../../../testing/test-depth.setup.ts'
-import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const versions = new Map<string, LoadedChart | null>()
-for (const minor of chartMinorsNewestFirst) versions.set(minor, await loadVersion(minor))
+for (const minor of chartMinorsNewestFirst) versions.set(minor, await loadChartOfMinor(minor))
 
 const everyPlatform: readonly (Platform | null)[] = [
   null,
@@ -57,13 +57,13 @@ interface Written {
 function start(point: Preset, chart: string, ids: readonly string[], platform: Platform | null): Written {
   const version = versions.get(chart)
   if (!version) throw new Error(`No chart ${chart}`)
-  const config: Config = apply(defaultConfig, { chart, cluster: { ...known, platform } })
-  const { text, values } = writeStartingPoint({ presetId: point.id, presetOptions: ids }, config)
-  return { text, values, view: derive(apply(config, { text, overrides: values }), version) }
+  const config: Config = applyPatch(defaultConfig, { chart, cluster: { ...known, platform } })
+  const { text, values } = generateStartingPointFile({ presetId: point.id, presetOptions: ids }, config)
+  return { text, values, view: derive(applyPatch(config, { text, overrides: values }), version) }
 }
 
 const chartsOf = ({ minChartMinor = '0.20' }: Preset): readonly string[] =>
-  endsOf(chartMinorsNewestFirst.filter((minor) => isAtLeast(minor, minChartMinor)))
+  endsOf(chartMinorsNewestFirst.filter((minor) => isMinorAtLeast(minor, minChartMinor)))
 const asPods = allPresets.filter(({ deploymentMode }) => deploymentMode === undefined)
 const cases = asPods.flatMap((point) => chartsOf(point).map((chart) => ({ id: point.id, chart, point })))
 
@@ -76,10 +76,10 @@ function misread({ text, values }: Written): boolean {
 test.each(cases)('$id needs the resources on its card with $chart', ({ point, chart }) => {
   const all = availablePresetOptions.map(({ id }) => id)
   const written = start(point, chart, all, 'eks')
-  const { manifests, effective, helmRejections } = written.view
-  const { storage, nodes } = computeFootprint(manifests, effective)
+  const { manifests, effectiveValues, helmRejections } = written.view
+  const { storage, requiredNodeCount } = computeFootprint(manifests, effectiveValues)
   expect([helmRejections, misread(written)]).toEqual([[], false])
-  expect({ diskGi: storage / 2 ** 30, nodeCount: nodes }).toEqual(point.requiredResources)
+  expect({ diskGi: storage / 2 ** 30, nodeCount: requiredNodeCount }).toEqual(point.requiredResources)
 })
 
 function problems({ view }: Written): readonly string[] {
@@ -120,12 +120,12 @@ test.each(sampleOf(combinations, 5))(
 
 test.each(allPresets)('$id has only comments that are true for some version', (point) => {
   const written = chartsOf(point).map((chart) => start(point, chart, [], 'eks'))
-  const unused = presetLayers[point.id].comments.filter(({ above, getText }) =>
+  const unused = presetLayers[point.id].comments.filter(({ keyPath, getText }) =>
     written.every(({ text, values }) => {
       const comment = getText(values)
       return (
         comment === null ||
-        getAtPath(values, above) === undefined ||
+        getAtPath(values, keyPath) === undefined ||
         !unwrapComments(text).includes(` ${comment}\n`)
       )
     }),
@@ -170,8 +170,8 @@ test.each(allPresets)('$id has its name at the top, and each comment directly ab
       platform,
     )
     const [first = '', ...lines] = text.split('\n')
-    expect(first.startsWith(`# ${point.title}`) && isHeading(first)).toBe(true)
-    expect(reviseHeading(first, view.effective)).toBeNull()
+    expect(first.startsWith(`# ${point.title}`) && isStartingPointHeading(first)).toBe(true)
+    expect(dropOutdatedHeadingName(first, view.effectiveValues)).toBeNull()
     const rest = lines
       .join('\n')
       .replace(/^(?:#.*\n)*/, '')
@@ -190,9 +190,10 @@ test.each<readonly [name: string, path: string]>([
   ['one etcd member', 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability'],
 ])('with %s, the file is not called highly available', (_, path) => {
   const version = versions.get(defaultConfig.chart)
-  const { text, values } = writeStartingPoint({ presetId: 'ha', presetOptions: [] }, defaultConfig)
+  const { text, values } = generateStartingPointFile({ presetId: 'ha', presetOptions: [] }, defaultConfig)
   const edits = [{ op: 'unset', path: path.split('.') }] as const
-  const file = version && derive(apply(defaultConfig, { text, overrides: values, edits }), version).valuesYaml
+  const file =
+    version && derive(applyPatch(defaultConfig, { text, overrides: values, edits }), version).valuesYaml
   expect(file).toMatch(/^# For vCluster /)
   expect(file?.match(/# At most one/g)).toHaveLength(path === 'controlPlane.backingStore' ? 1 : 2)
 })
@@ -229,7 +230,7 @@ test.each(hostlessPresets)(
   (point) => {
     for (const chart of chartsOf(point)) {
       const { values, view } = start(point, chart, ['offline', 'untrusted'], 'bare-metal')
-      expect(resolveDeploymentMode({ ...defaultConfig, overrides: values })).toBe(point.deploymentMode)
+      expect(resolveHostlessMode({ ...defaultConfig, overrides: values })).toBe(point.deploymentMode)
       const rules = view.findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule)
       expect(
         rules.filter((rule) => !/^(?:version-|certificates-not-renewed|value-to-fill-in)/.test(rule)),
@@ -242,6 +243,9 @@ test.each(['Own nodes', 'Own database', 'Own etcd', 'Own volume'])(
   'recognises the earlier title %s',
   (title) => {
     const first = `# ${title} on Amazon EKS, vCluster 0.38`
-    expect([isHeading(first), reviseHeading(first, {})]).toEqual([true, '# For vCluster 0.38'])
+    expect([isStartingPointHeading(first), dropOutdatedHeadingName(first, {})]).toEqual([
+      true,
+      '# For vCluster 0.38',
+    ])
   },
 )

@@ -1,5 +1,5 @@
-import { fileComments, isAtLeast, type JsonObject } from '../../../core/index.ts'
-import { buildControlPlaneBudget } from '../high-availability/budgets.ts'
+import { fileComments, isMinorAtLeast, type JsonObject } from '../../../core/index.ts'
+import { buildChartDisruptionBudgetValues } from '../high-availability/budgets.ts'
 import {
   type PresetValuesLayer,
   buildExtraDisruptionBudgets,
@@ -31,7 +31,7 @@ const tryOutLayer: PresetValuesLayer = {
       ? {}
       : { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
   comments: [],
-  commentsByPlatform: { eks: [fileComments.eksClass] },
+  commentsByPlatform: { eks: [fileComments.eksStorageClass] },
 }
 
 const highlyAvailableLayer: PresetValuesLayer = {
@@ -44,11 +44,11 @@ const highlyAvailableLayer: PresetValuesLayer = {
       },
       backingStore: buildDeployedEtcd(presetInput),
       coredns: buildDnsReplicas(2, presetInput),
-      ...buildControlPlaneBudget(presetInput.chartMinor),
+      ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: true }),
   }),
-  comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
+  comments: [...replicaComments, fileComments.deployedEtcd, fileComments.oneMemberPerNode],
 }
 
 const replicaAndEtcdComments = [...replicaComments, ...embeddedEtcdComments]
@@ -73,7 +73,7 @@ const largeResources = { cpu: '4', memory: '8Gi' }
 
 /** Raises the size limit of etcd to 8 GiB. Embedded etcd accepts flags since chart 0.26. */
 const buildEtcdQuotaArgs = (chartMinor: string): JsonObject =>
-  isAtLeast(chartMinor, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
+  isMinorAtLeast(chartMinor, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
 
 const largeLayer: PresetValuesLayer = {
   buildValues: (presetInput) => ({
@@ -95,11 +95,11 @@ const largeLayer: PresetValuesLayer = {
         },
       },
       coredns: buildDnsReplicas(3, presetInput),
-      ...buildControlPlaneBudget(presetInput.chartMinor),
+      ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
-  comments: [...replicaAndEtcdComments, fileComments.garbage, fileComments.requests],
+  comments: [...replicaAndEtcdComments, fileComments.garbageCollection, fileComments.apiRequestLimit],
 }
 
 /** The layers by preset ID. With an `own-` preset, the user provides the nodes, database, etcd or volume. */

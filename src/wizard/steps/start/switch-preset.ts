@@ -1,5 +1,5 @@
 import {
-  apply,
+  applyPatch,
   diffValues,
   dumpYamlFragment,
   getAtPath,
@@ -8,22 +8,22 @@ import {
   emptyStartingPoint,
   type Path,
   toSetOrUnsetEdit,
+  type Config,
 } from '../../../core/index.ts'
-import { isSharedList, mergeChanges } from '../../set-ups/merge.ts'
+import { isListSharedWithSetUps, mergeValuesThreeWay } from '../../set-ups/merge.ts'
 import { findAccessMethod } from '../access/methods.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { availablePresetOptions } from './presets.ts'
-import { isClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
+import { isDataClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
 import {
   applyValueChanges,
   extractUserValues,
   getPresetBaseline,
-  regenerateStartingPoint,
+  patchAndRegeneratePreset,
   updateGeneratedComments,
 } from './follow.ts'
-import { parseStartValues } from './origin.ts'
-import { buildPresetInput, buildStartingValues } from './write.ts'
-import type { Config } from '../../../core/config.ts'
+import { parseValuesOrEmpty } from './origin.ts'
+import { buildStartingPointInput, generateStartingPointValues } from './write.ts'
 import { buildAccessMethodEdits } from '../access/access-question.ts'
 
 // Switches the config to another preset (a ready-made configuration such as "Highly available", stored in
@@ -56,33 +56,33 @@ const noExternalAccessId = ''
  */
 export function withPreset(config: Config, presetId: string): Config {
   const { isGiven: _wasDefaultPreset, ...start } = config.start
-  const presetValues = buildStartingValues({ presetId, presetOptions: [] }, config)
+  const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
-  const newConfig = regenerateStartingPoint(preparedConfig, {}, { ...start, presetId })
+  const newConfig = patchAndRegeneratePreset(preparedConfig, {}, { ...start, presetId })
   // Add what is still missing from the preset. In lists that also hold the user's items, the preset's items
   // win.
-  const overrides = mergeChanges({
+  const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
     base: {},
     incoming: presetValues,
-    mayOverwrite: ({ path }) => isSharedList(path),
+    mayOverwrite: ({ path }) => isListSharedWithSetUps(path),
   })
-  return apply(newConfig, { overrides })
+  return applyPatch(newConfig, { overrides })
 }
 
 /**
  * Replaces the default preset of a first visit, and keeps every setting of the user. Nothing changes if the
  * user has chosen the current preset, typed in the file, or changed a setting that tells presets apart.
  */
-export function withDefaultPreset(config: Config, presetId: string): Config {
+export function replaceUntouchedDefaultPreset(config: Config, presetId: string): Config {
   const { start } = config
   const isDefaultPreset = start.isGiven
   const hasTypedInFile = config.text !== start.text
   if (!isDefaultPreset || start.presetId === presetId || hasTypedInFile) return config
   if (hasEditedDefiningSettings(config)) return config
   const newSelection = { presetId, presetOptions: start.presetOptions }
-  const preparedConfig = adoptStoreAndAccess(config, buildStartingValues(newSelection, config))
-  return regenerateStartingPoint(preparedConfig, {}, newSelection)
+  const preparedConfig = adoptStoreAndAccess(config, generateStartingPointValues(newSelection, config))
+  return patchAndRegeneratePreset(preparedConfig, {}, newSelection)
 }
 
 /** Starts from the values of a team. They then belong to the user, and are never generated again. */
@@ -95,15 +95,15 @@ export function withTeamValues(
   const preparedConfig = revertConflictingEdits(config, teamValues)
   const userSettings = diffValues({}, extractUserValues(preparedConfig))
   const keptSettings = userSettings.filter(
-    ({ path }) => isSharedList(path) || !isDecidedByPreset(teamValues, path),
+    ({ path }) => isListSharedWithSetUps(path) || !isDecidedByPreset(teamValues, path),
   )
-  const overrides = mergeChanges({
+  const overrides = mergeValuesThreeWay({
     current: applyValueChanges({}, keptSettings),
     base: {},
     incoming: teamValues,
     mayOverwrite: () => true,
   })
-  return apply(preparedConfig, { overrides, text, start: emptyStartingPoint })
+  return applyPatch(preparedConfig, { overrides, text, start: emptyStartingPoint })
 }
 
 /** Selects or clears an option of the preset. A selected option wins over the user's settings. */
@@ -112,24 +112,24 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
   const newOptionIds = availablePresetOptions
     .map(({ id }) => id)
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
-  const newConfig = regenerateStartingPoint(config, {}, { presetId, presetOptions: newOptionIds })
+  const newConfig = patchAndRegeneratePreset(config, {}, { presetId, presetOptions: newOptionIds })
   // Regenerating has kept the user's values in every conflict. This second merge lets the option overwrite
   // them.
-  const overrides = mergeChanges({
+  const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
     base: getPresetBaseline(config),
-    incoming: parseStartValues(newConfig.start.text),
+    incoming: parseValuesOrEmpty(newConfig.start.text),
     mayOverwrite: ({ after: optionValue }) => isSelected && optionValue !== undefined,
   })
-  return apply(newConfig, { overrides })
+  return applyPatch(newConfig, { overrides })
 }
 
 /** Checks whether the user has changed the backing store, or another setting that tells presets apart. */
 function hasEditedDefiningSettings(config: Config): boolean {
-  const presetStore = readStoreId(buildStartingValues(config.start, config))
+  const presetStore = readStoreId(generateStartingPointValues(config.start, config))
   if (presetStore !== readStoreId(config.overrides)) return true
   const userChanges = diffValues(getPresetBaseline(config), config.overrides)
-  return userChanges.some(({ path }) => findDefiningSection(path) !== undefined && !isClaimSetting(path))
+  return userChanges.some(({ path }) => findDefiningSection(path) !== undefined && !isDataClaimSetting(path))
 }
 
 /**
@@ -141,10 +141,11 @@ function revertConflictingEdits(config: Config, presetValues: JsonObject): Confi
   const revertingChanges = diffValues(preparedConfig.overrides, getPresetBaseline(preparedConfig))
   const edits = revertingChanges
     .filter(
-      ({ path }) => !isClaimSetting(path) && !isSharedList(path) && isDecidedByPreset(presetValues, path),
+      ({ path }) =>
+        !isDataClaimSetting(path) && !isListSharedWithSetUps(path) && isDecidedByPreset(presetValues, path),
     )
     .map(toSetOrUnsetEdit)
-  return apply(preparedConfig, { edits })
+  return applyPatch(preparedConfig, { edits })
 }
 
 /**
@@ -152,11 +153,17 @@ function revertConflictingEdits(config: Config, presetValues: JsonObject): Confi
  * this also turns off the config's access method.
  */
 function adoptStoreAndAccess(config: Config, presetValues: JsonObject): Config {
-  const overrides = withBackingStore(config.overrides, readStoreId(presetValues), buildPresetInput(config))
+  const overrides = withBackingStore(
+    config.overrides,
+    readStoreId(presetValues),
+    buildStartingPointInput(config),
+  )
   const presetMethod = findAccessMethod(presetValues)
   const hasOtherMethod = presetMethod && presetMethod !== findAccessMethod(overrides)
-  const edits = hasOtherMethod ? buildAccessMethodEdits({ effective: overrides }, noExternalAccessId) : []
-  return apply(config, { overrides, edits })
+  const edits = hasOtherMethod
+    ? buildAccessMethodEdits({ effectiveValues: overrides }, noExternalAccessId)
+    : []
+  return applyPatch(config, { overrides, edits })
 }
 
 /**

@@ -1,5 +1,5 @@
-import { controlPlaneMemory, fileComments, type JsonObject } from '../../../core/index.ts'
-import { buildControlPlaneBudget } from '../high-availability/budgets.ts'
+import { recommendedMemoryRequest, fileComments, type JsonObject } from '../../../core/index.ts'
+import { buildChartDisruptionBudgetValues } from '../high-availability/budgets.ts'
 import { getInternalAnnotations, privateSourceRanges } from '../access/load-balancer.ts'
 import {
   type PresetInput,
@@ -57,7 +57,7 @@ export const privateNodesLayer: PresetValuesLayer = {
         scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
       },
       coredns: buildDnsReplicas(2, presetInput),
-      ...buildControlPlaneBudget(presetInput.chartMinor),
+      ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
     networking: { serviceCIDR: '10.96.0.0/12' },
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
@@ -97,7 +97,7 @@ export const buildThreeReplicaValues = (
       scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
     },
     coredns: buildDnsReplicas(2, presetInput),
-    ...buildControlPlaneBudget(presetInput.chartMinor),
+    ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
   },
   ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
 })
@@ -114,7 +114,7 @@ export const externalDatabaseLayer: PresetValuesLayer = {
         database: { external: { enabled: true, caFile: `${certificateFolders.database}/ca.crt` } },
       },
     }),
-  comments: [...replicaComments, fileComments.ownDatabase, fileComments.databaseSecret],
+  comments: [...replicaComments, fileComments.externalDatabase, fileComments.databaseSecret],
 }
 
 /** Builds the settings of an external etcd, and the mount of its client certificate. */
@@ -140,14 +140,14 @@ export const buildExternalEtcdParts = ({ releaseName }: PresetInput) => ({
 
 export const externalEtcdLayer: PresetValuesLayer = {
   buildValues: (presetInput) => buildThreeReplicaValues(presetInput, buildExternalEtcdParts(presetInput)),
-  comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
+  comments: [...replicaComments, fileComments.externalEtcd, fileComments.etcdSecret],
 }
 
 export const existingVolumeLayer: PresetValuesLayer = {
   buildValues: () => ({
     controlPlane: {
       statefulSet: {
-        resources: { requests: { memory: controlPlaneMemory } },
+        resources: { requests: { memory: recommendedMemoryRequest } },
         persistence: {
           volumeClaim: { enabled: false },
           // The user must still enter the name of the claim.
@@ -156,5 +156,5 @@ export const existingVolumeLayer: PresetValuesLayer = {
       },
     },
   }),
-  comments: [fileComments.ownVolume],
+  comments: [fileComments.existingVolume],
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { findSettingComments, defaultConfig } from '../../../core/index.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
-import { recogniseStart } from './recognise.ts'
-import { writeStartingPoint } from './write.ts'
+import { withDetectedPreset } from './recognise.ts'
+import { generateStartingPointFile } from './write.ts'
 
 test.each(allPresets)('the comments of $id fit the editor', ({ id: presetId }) => {
-  const { text } = writeStartingPoint(
+  const { text } = generateStartingPointFile(
     { presetId, presetOptions: availablePresetOptions.map(({ id }) => id) },
     defaultConfig,
   )
@@ -16,9 +16,9 @@ test.each(allPresets)('the comments of $id fit the editor', ({ id: presetId }) =
 
 test('the unwrapped comments of 1.1 do not count as edits of the user', () => {
   const presetId = allPresets.find(({ title }) => title === 'Highly available')?.id ?? null
-  const { text, values } = writeStartingPoint({ presetId, presetOptions: [] }, defaultConfig)
+  const { text, values } = generateStartingPointFile({ presetId, presetOptions: [] }, defaultConfig)
   const old = text.replaceAll(/(#.*)\n *#/g, '$1')
   expect(old).toContain('# etcd stores the state; more than half of its members must run')
   expect(findSettingComments(old, text)).toEqual([])
-  expect(recogniseStart({ ...defaultConfig, text: old, overrides: values }).start.text).toBe(old)
+  expect(withDetectedPreset({ ...defaultConfig, text: old, overrides: values }).start.text).toBe(old)
 })

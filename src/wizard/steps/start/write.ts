@@ -7,23 +7,24 @@ import {
   isObject,
   type JsonObject,
   memoizeRecent,
-  markValuesToFill,
-  mergeValuesFiles,
+  addTodoCommentsToNewFile,
+  mergeValuesInOrder,
   type Path,
-  reviseHeading,
-  choosePresetStorageClass,
+  dropOutdatedHeadingName,
+  chooseStartingPointStorageClass,
   type Store,
   unsetAtPath,
   wrapComment,
+  type AppliedStartingPoint,
+  type Config,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
-import { withDnsBudget } from '../high-availability/budgets.ts'
+import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
 import { openshiftLayer, presetOptionLayers } from './option-layers.ts'
 import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './preset-values.ts'
 import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
 import { presetLayers } from './starting-points.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
-import type { AppliedStartingPoint, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Generates the values and the commented values file of a starting point, which is a ready-made configuration
@@ -34,7 +35,7 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
  * The IDs of the preset and options that are selected on the Start step. There is no preset if the values
  * came from a file.
  */
-export type StartChoice = Pick<AppliedStartingPoint, 'presetId' | 'presetOptions'>
+export type StartingPointSelection = Pick<AppliedStartingPoint, 'presetId' | 'presetOptions'>
 
 /** What the user has changed in later steps, to which the starting point adapts. */
 interface UserChanges {
@@ -59,10 +60,10 @@ interface FileContent extends Pick<MergedLayers, 'values' | 'pathsToFillIn'> {
 
 const backingStoreComments = [
   ...embeddedEtcdComments,
-  fileComments.etcd,
+  fileComments.deployedEtcd,
   fileComments.oneMemberPerNode,
-  fileComments.ownDatabase,
-  fileComments.ownEtcd,
+  fileComments.externalDatabase,
+  fileComments.externalEtcd,
   fileComments.etcdSecret,
 ]
 
@@ -94,12 +95,12 @@ const spacesPerLevel = 2
 const cachedFileCount = 8
 
 /** Returns the text of a starting point's values file, and the values in that file. */
-export function writeStartingPoint(
-  selection: StartChoice,
+export function generateStartingPointFile(
+  selection: StartingPointSelection,
   config: Config,
   userChanges: UserChanges = {},
 ): { text: string; values: JsonObject } {
-  const presetInput = buildPresetInput(config)
+  const presetInput = buildStartingPointInput(config)
   const { values, comments, pathsToFillIn } = mergeLayers(selection, presetInput, userChanges)
   const heading = withAccurateTitle(formatHeading(selection, presetInput), values)
   if (Object.keys(values).length === 0) {
@@ -111,32 +112,32 @@ export function writeStartingPoint(
 }
 
 /** Returns only the values of a starting point, which is much faster than generating its file. */
-export function buildStartingValues(
-  selection: StartChoice,
+export function generateStartingPointValues(
+  selection: StartingPointSelection,
   config: Config,
   userChanges: UserChanges = {},
 ): JsonObject {
-  return mergeLayers(selection, buildPresetInput(config), userChanges).values
+  return mergeLayers(selection, buildStartingPointInput(config), userChanges).values
 }
 
 /** Collects the facts of a config that generated values depend on. */
-export function buildPresetInput({ release, chart, cluster, host }: Config): PresetInput {
+export function buildStartingPointInput({ release, chart, cluster, host }: Config): PresetInput {
   // Facts that were read from a virtual cluster do not describe the host cluster.
   const hostFacts = host?.isVirtual ? null : host
   const clusterFacts = { cluster, host: hostFacts }
   return {
     releaseName: release.name,
-    namespace: release.namespace,
+    releaseNamespace: release.namespace,
     chartMinor: chart,
     platform: cluster.platform,
     zoneCount: cluster.zones,
-    storageClass: choosePresetStorageClass(clusterFacts),
+    storageClass: chooseStartingPointStorageClass(clusterFacts),
     hasUsableDefaultStorageClass: hasUsableDefaultClass(clusterFacts),
   }
 }
 
 function mergeLayers(
-  selection: StartChoice,
+  selection: StartingPointSelection,
   presetInput: PresetInput,
   userChanges: UserChanges,
 ): MergedLayers {
@@ -145,8 +146,8 @@ function mergeLayers(
   const pathsToFillIn: Path[] = []
   for (const layer of listLayers(selection, presetInput, userChanges)) {
     // Each layer sees the values of the earlier layers, and those of the user.
-    const baseValues = mergeValuesFiles([values, userChanges.userValues ?? {}])
-    values = mergeValuesFiles([values, layer.buildValues(presetInput, baseValues)])
+    const baseValues = mergeValuesInOrder([values, userChanges.userValues ?? {}])
+    values = mergeValuesInOrder([values, layer.buildValues(presetInput, baseValues)])
     const platformComments = layer.commentsByPlatform?.[presetInput.platform ?? 'other'] ?? []
     comments.push(...layer.comments, ...platformComments)
     pathsToFillIn.push(...(layer.pathsToFillIn ?? []))
@@ -155,7 +156,7 @@ function mergeLayers(
 }
 
 function listLayers(
-  selection: StartChoice,
+  selection: StartingPointSelection,
   { platform }: PresetInput,
   userChanges: UserChanges,
 ): readonly PresetValuesLayer[] {
@@ -170,7 +171,7 @@ function listLayers(
 }
 
 /** Returns null for unknown presets, and for values from a file. */
-function findPresetLayer({ presetId }: StartChoice): PresetValuesLayer | null {
+function findPresetLayer({ presetId }: StartingPointSelection): PresetValuesLayer | null {
   const isKnownPreset = presetId !== null && Object.hasOwn(presetLayers, presetId)
   return isKnownPreset ? presetLayers[presetId as PresetId] : null
 }
@@ -179,7 +180,7 @@ function findPresetLayer({ presetId }: StartChoice): PresetValuesLayer | null {
 function listSelectedOptions({
   presetId,
   presetOptions: optionIds,
-}: StartChoice): typeof availablePresetOptions {
+}: StartingPointSelection): typeof availablePresetOptions {
   const isHostless = hostlessPresets.some(({ id }) => id === presetId)
   return isHostless ? [] : availablePresetOptions.filter(({ id }) => optionIds.includes(id))
 }
@@ -196,7 +197,7 @@ function adaptPresetLayer(
     ...presetLayer,
     buildValues: (presetInput, baseValues) => {
       let values = presetLayer.buildValues(presetInput, baseValues)
-      values = withDnsBudget(values, presetInput.chartMinor)
+      values = withDnsDisruptionBudget(values, presetInput.chartMinor)
       if (store) values = withBackingStore(values, store, presetInput)
       const usesK8sDistro = readDistroId(userValues) === 'k8s'
       return usesK8sDistro ? values : unsetAtPath(values, ['controlPlane', 'distro', 'k8s'])
@@ -209,7 +210,7 @@ function adaptPresetLayer(
  * Formats the comments at the top of the file: a title such as
  * `# Highly available on Amazon EKS, vCluster 0.36`, and then the selected options.
  */
-function formatHeading(selection: StartChoice, { chartMinor, platform }: PresetInput): string {
+function formatHeading(selection: StartingPointSelection, { chartMinor, platform }: PresetInput): string {
   let heading = ''
   const preset = allPresets.find(({ id }) => id === selection.presetId)
   if (preset) {
@@ -225,7 +226,10 @@ function formatHeading(selection: StartChoice, { chartMinor, platform }: PresetI
 
 /** Drops the preset's name from a heading if the values contradict it, as 3 replicas contradict "Small". */
 function withAccurateTitle(heading: string, values: JsonObject): string {
-  return heading.replace(firstLinePattern, (titleLine) => reviseHeading(titleLine, values) ?? titleLine)
+  return heading.replace(
+    firstLinePattern,
+    (titleLine) => dropOutdatedHeadingName(titleLine, values) ?? titleLine,
+  )
 }
 
 function collectApplicableComments(
@@ -233,7 +237,7 @@ function collectApplicableComments(
   values: JsonObject,
 ): CommentsByDottedPath {
   const commentsByPath: Record<string, string> = {}
-  for (const { above: keyPath, getText } of comments) {
+  for (const { keyPath, getText } of comments) {
     const text = getText(values)
     if (text !== null) commentsByPath[keyPath.join('.')] = text
   }
@@ -247,7 +251,7 @@ function collectApplicableComments(
 const formatFileCached = memoizeRecent((contentJson: string): string => {
   const { heading, values, commentsByPath, pathsToFillIn } = JSON.parse(contentJson) as FileContent
   const textWithoutTodos = heading + formatYaml(values, commentsByPath)
-  return markValuesToFill(textWithoutTodos, values, pathsToFillIn)
+  return addTodoCommentsToNewFile(textWithoutTodos, values, pathsToFillIn)
 }, cachedFileCount)
 
 /** Formats values as YAML in key order, with comments above their keys. */

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { findChartSetting, getAtPath, type Json, type JsonObject, asList } from '../../../core/index.ts'
+import {
+  findChartSetting,
+  getAtPath,
+  type Json,
+  type JsonObject,
+  asList,
+  type Config,
+} from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import { acted, clicked, faultsOf, firstVisit, inputOf, typed, viewOf } from '../../actions/wander.fixture.ts'
-import { readField, writeField } from '../../form/field-value.ts'
-import { initManifestsPath } from '../access/administrators.ts'
+import { readField, buildFieldEdits } from '../../form/field-value.ts'
+import { virtualClusterManifestsPath } from '../access/administrators.ts'
 import { dnsZonesSetUp, dnsZoneFields } from './dns-zones.ts'
-import { writeZoneFile, dnsZoneRows } from './zone-file.ts'
-import type { Config } from '../../../core/config.ts'
+import { withForwardedZones, dnsZoneRows } from './zone-file.ts'
 
 const zones = { 'corp.example': '10.0.0.2 10.0.0.3', 'lab.example': 'fd00::53' }
 const embedded = (config: Config, isOn = true): Config =>
@@ -21,13 +27,13 @@ function fieldOf(config: Config) {
   return [entry, facts, input] as const
 }
 const withZones = (config: Config, value: Json | undefined): Config =>
-  acted(config, { type: 'field', edits: () => writeField(...fieldOf(config), value) })
+  acted(config, { type: 'field', edits: () => buildFieldEdits(...fieldOf(config), value) })
 
 const objectsOf = (config: Config, kind: string) =>
   viewOf(config).manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [object] : []))
 
 const documentsOf = (config: Config): JsonObject[] =>
-  parseAllDocuments(read.string(viewOf(config).effective, initManifestsPath.split('.'))).map(
+  parseAllDocuments(read.string(viewOf(config).effectiveValues, virtualClusterManifestsPath.split('.'))).map(
     (item) => item.toJS() as JsonObject,
   )
 
@@ -55,7 +61,7 @@ test.each(['0.20', '0.25', '0.36'])(
     expect(objectsOf(config, 'ConfigMap')).toEqual(objectsOf(plain, 'ConfigMap'))
     expect(readField(...fieldOf(config))).toEqual(zones)
     expect(faultsOf(config)).toEqual(faultsOf(plain))
-    expect(dnsZonesSetUp.listPostInstallSteps?.(viewOf(config).effective, config)).toHaveLength(1)
+    expect(dnsZonesSetUp.listPostInstallSteps?.(viewOf(config).effectiveValues, config)).toHaveLength(1)
     expect(withZones(config, undefined).overrides).toEqual(plain.overrides)
   },
 )
@@ -104,10 +110,10 @@ test.each(['0.25', '0.36'])(
 
 test('keeps other files of the ConfigMap, and the plugins of a zone', () => {
   const own = 'kind: ConfigMap\nmetadata:\n  name: coredns-custom\ndata:\n  mine.server: text\n'
-  const config = withZones(withZones(typed(firstVisit(), initManifestsPath, own), zones), undefined)
+  const config = withZones(withZones(typed(firstVisit(), virtualClusterManifestsPath, own), zones), undefined)
   expect(documentsOf(config)).toMatchObject([{ data: { 'mine.server': 'text' } }])
   const file = '# Ours\na.example:1053 {\n  log\n  forward . 10.0.0.1 {\n    force_tcp\n  }\n}\n'
-  expect(writeZoneFile(file, { 'a.example': '10.0.0.2' })).toBe(file.replace('10.0.0.1', '10.0.0.2'))
+  expect(withForwardedZones(file, { 'a.example': '10.0.0.2' })).toBe(file.replace('10.0.0.1', '10.0.0.2'))
 })
 
 test.each([

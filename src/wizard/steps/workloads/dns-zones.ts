@@ -13,9 +13,9 @@ import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { FieldEntry, Lens } from '../../form/step.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { administratorBindingKey, initManifestsPath } from '../access/administrators.ts'
-import { volumeOrder } from '../access/flags.ts'
-import { writeZoneFile, dnsZoneRows, parseZoneFile } from './zone-file.ts'
+import { administratorBindingKey, virtualClusterManifestsPath } from '../access/administrators.ts'
+import { apiServerVolumeOrder } from '../access/flags.ts'
+import { withForwardedZones, dnsZoneRows, parseForwardedZones } from './zone-file.ts'
 
 // The field "DNS zones of your company", which makes CoreDNS forward domains to the user's own DNS servers.
 // The forwarding rules are server blocks in a file that CoreDNS imports. That file is kept in a ConfigMap or,
@@ -51,7 +51,7 @@ interface PolicyRuleList {
 
 /** The pods of CoreDNS mount the ConfigMap `coredns-custom` of the virtual cluster, if it exists. */
 const configMapStorage: FileStorage = {
-  path: initManifestsPath,
+  path: virtualClusterManifestsPath,
   readFileText: (manifests) => getAtPath(readConfigMap(manifests), ['data', fileName]),
   withFileText: withFileInConfigMap,
 }
@@ -74,7 +74,8 @@ export const dnsZoneFields: readonly FieldEntry[] = [configMapStorage, annotatio
   title: 'DNS zones of your company',
   help: 'CoreDNS forwards each zone to its own servers.',
   example: 'corp.example: 10.0.0.2 10.0.0.3',
-  when: (_, { effective }) => canImportZones(effective) && chooseStorage(effective) === storage,
+  when: (_, { effectiveValues }) =>
+    canImportZones(effectiveValues) && chooseStorage(effectiveValues) === storage,
 }))
 
 const isZonesVolumeItem = ({ key }: { readonly key: string }): boolean => key === volumeName
@@ -82,7 +83,10 @@ const ownsVolumeItemByListPath = { [volumesPath]: isZonesVolumeItem, [mountsPath
 
 export const dnsZonesSetUp: SetUp = {
   ownedPaths: [`${annotationsPath}.${annotationName}`],
-  ownsItemByListPath: { ...ownsVolumeItemByListPath, [initManifestsPath]: ({ key }) => key === configMapKey },
+  ownsItemByListPath: {
+    ...ownsVolumeItemByListPath,
+    [virtualClusterManifestsPath]: ({ key }) => key === configMapKey,
+  },
   updateAfterChange: (before, after) => {
     const oldValues = before.config.overrides
     const newValues = moveFileToNewStorage(oldValues, after.config.overrides)
@@ -109,7 +113,7 @@ export const dnsZonesSetUp: SetUp = {
  * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule goes into the
  * list for the control plane if CoreDNS is embedded, and otherwise into the list for workloads.
  */
-export function withZoneServers<RuleList extends PolicyRuleList>(
+export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
   rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
   values: JsonObject,
   ruleLists: readonly RuleList[],
@@ -142,11 +146,11 @@ function buildZonesLens(storage: FileStorage): Lens {
     type: 'string',
     rowShape: dnsZoneRows,
     read: (settingValue) => {
-      const serversByZone = parseZoneFile(storage.readFileText(settingValue))
+      const serversByZone = parseForwardedZones(storage.readFileText(settingValue))
       return Object.keys(serversByZone).length > 0 ? serversByZone : undefined
     },
     write: (settingValue, serversByZone) => {
-      const newFileText = writeZoneFile(storage.readFileText(settingValue), serversByZone)
+      const newFileText = withForwardedZones(storage.readFileText(settingValue), serversByZone)
       return storage.withFileText(settingValue, newFileText)
     },
   }
@@ -154,7 +158,7 @@ function buildZonesLens(storage: FileStorage): Lens {
 
 function readServersByZone(values: JsonObject): JsonObject {
   if (!canImportZones(values)) return {}
-  return parseZoneFile(readStoredFile(values, chooseStorage(values)))
+  return parseForwardedZones(readStoredFile(values, chooseStorage(values)))
 }
 
 /** Checks whether CoreDNS runs with a Corefile that imports the zones. */
@@ -212,7 +216,7 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
   }
   const volume = { name: volumeName, downwardAPI: { items: [downwardApiItem] } }
   const mount = { name: volumeName, mountPath: importedFolder, readOnly: true }
-  const sortOrder = [volumeName, ...volumeOrder]
+  const sortOrder = [volumeName, ...apiServerVolumeOrder]
   const valuesWithVolume = withKeyedItem(
     values,
     volumesPath,
@@ -224,7 +228,7 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
 
 /** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
 function readConfigMap(manifests: Json | undefined): JsonObject {
-  const manifestItems = splitSettingIntoItems(initManifestsPath, manifests)
+  const manifestItems = splitSettingIntoItems(virtualClusterManifestsPath, manifests)
   const configMapText = manifestItems.findLast(({ key }) => key === configMapKey)?.elements[0]
   const parsedYaml = typeof configMapText === 'string' ? parseYaml(configMapText) : null
   if (parsedYaml?.ok) return asMap(parsedYaml.value)
@@ -242,14 +246,14 @@ function withFileInConfigMap(manifests: Json | undefined, fileText: string | und
   const configMapTexts = data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : []
   const sortOrder = [configMapKey, administratorBindingKey]
   // `withKeyedItem` edits whole values, so the manifests are put into otherwise empty values.
-  const oldValues = withDottedValue({}, initManifestsPath, manifests)
+  const oldValues = withDottedValue({}, virtualClusterManifestsPath, manifests)
   const newValues = withKeyedItem(
     oldValues,
-    initManifestsPath,
+    virtualClusterManifestsPath,
     { key: configMapKey, elements: configMapTexts },
     sortOrder,
   )
-  return getDottedValue(newValues, initManifestsPath)
+  return getDottedValue(newValues, virtualClusterManifestsPath)
 }
 
 /**

@@ -41,7 +41,7 @@ const isAutoTreatedAsTrue: ConfigCondition = (config, view) => {
 }
 
 const syncsHostStorageClasses: ConfigCondition = (config, view) => {
-  const value = getDottedValue(view.effective, hostStorageClassesPath)
+  const value = getDottedValue(view.effectiveValues, hostStorageClassesPath)
   if (value === 'auto') return isAutoTreatedAsTrue(config, view)
   return value === true || value === 'true'
 }
@@ -68,7 +68,7 @@ export const storageClassSwitch = defineFeatureSwitch({
   },
 })
 
-export const volumeSwitch = defineFeatureSwitch({
+export const tenantPersistentVolumesSwitch = defineFeatureSwitch({
   questionId: 'own-volumes',
   title: 'Tenant PersistentVolumes',
   help: 'Host classes then work only with Storage classes on.',
@@ -83,7 +83,7 @@ export const volumeSwitch = defineFeatureSwitch({
 /**
  * Turning this off keeps `selector.labels`, which limits pods to a node pool even while nodes are not synced.
  */
-export const nodeSwitch = defineFeatureSwitch({
+export const syncRealNodesSwitch = defineFeatureSwitch({
   questionId: 'real-nodes',
   title: 'Real nodes',
   help: 'Tenants see the host’s nodes instead of pseudo nodes.',
@@ -99,7 +99,7 @@ export const visibleNodesQuestion: QuestionEntry = {
   title: 'Visible nodes',
   help: 'DaemonSets need all nodes.',
   when: (config, view) => {
-    if (!nodeSwitch.isActive(config, view)) return false
+    if (!syncRealNodesSwitch.isActive(config, view)) return false
     // "All nodes" would overrule a node pool, so with a pool the question only appears to undo that answer.
     return !hasNodePool(config, view) || syncsAllNodes(config, view)
   },
@@ -120,7 +120,7 @@ export const metricsSwitch = defineFeatureSwitch({
   pathsRemovedWhenOff: ['integrations.metricsServer'],
 })
 
-export const identitySwitch = defineFeatureSwitch({
+export const cloudIdentitySwitch = defineFeatureSwitch({
   questionId: 'cloud-identity',
   title: 'Cloud identity',
   help: 'Lets pods assume cloud roles (IRSA, Workload Identity).',
@@ -129,8 +129,8 @@ export const identitySwitch = defineFeatureSwitch({
 })
 
 export const cloudIdentitySetUp: SetUp = {
-  question: identitySwitch,
-  ownedPaths: identitySwitch.paths,
+  question: cloudIdentitySwitch,
+  ownedPaths: cloudIdentitySwitch.paths,
   listHostChecks: listCloudIdentityChecks,
 }
 

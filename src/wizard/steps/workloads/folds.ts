@@ -1,4 +1,4 @@
-import { resolveDeploymentMode } from '../../../core/index.ts'
+import { resolveHostlessMode } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -18,12 +18,12 @@ import {
   istioSwitch,
   kubeVirtSwitch,
   metricsSwitch,
-  nodeSwitch,
+  syncRealNodesSwitch,
   snapshotSwitch,
-  volumeSwitch,
+  tenantPersistentVolumesSwitch,
 } from './features.ts'
 import { dnsZoneFields } from './dns-zones.ts'
-import { sleepFold } from './sleep.ts'
+import { sleepWhenIdleSection } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
 
 // The collapsible sections of the Workloads step, for settings that few people need. A section's `summarise`
@@ -77,11 +77,11 @@ const startupInstallSection: FormRow = {
       path: 'experimental.deploy.host.manifests',
       title: 'Manifests on the host',
       help: 'Applied in the host cluster.',
-      when: (config) => resolveDeploymentMode(config) === null,
+      when: (config) => resolveHostlessMode(config) === null,
     },
   ],
   summarise: (config, view) => {
-    const charts = getDottedValue(view.effective, `${deployPath}.helm`)
+    const charts = getDottedValue(view.effectiveValues, `${deployPath}.helm`)
     const chartCount = Array.isArray(charts) ? charts.length : 0
     const manifestConditions = manifestPaths.map(whenInValuesFile)
     const hasManifests = manifestConditions.some((isSet) => isSet(config, view))
@@ -199,7 +199,7 @@ const volumesDevicesAndClassesSection: FormRow = {
   title: 'Volumes, devices and classes',
   when: syncsWorkloadsToHost,
   entries: [
-    volumeSwitch,
+    tenantPersistentVolumesSwitch,
     snapshotSwitch,
     deviceSwitch,
     defineClassSelectorField('storageClasses', 'Visible storage classes'),
@@ -256,7 +256,7 @@ const syncOptionsSection: FormRow = {
       help: 'Gives StatefulSet pods their full host name.',
     },
     ...showOnlyWhen(
-      nodeSwitch.isActive,
+      syncRealNodesSwitch.isActive,
       {
         path: 'sync.fromHost.nodes.clearImageStatus',
         title: 'Hide node images',
@@ -340,12 +340,12 @@ const networkSection: FormRow = {
   ],
 }
 
-export const workloadFolds: readonly FormRow[] = [
+export const workloadCollapsibleSections: readonly FormRow[] = [
   startupInstallSection,
   gatewaysSection,
   operatorsSection,
   customResourcesSection,
-  sleepFold,
+  sleepWhenIdleSection,
   volumesDevicesAndClassesSection,
   syncOptionsSection,
   networkSection,

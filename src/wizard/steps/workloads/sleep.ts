@@ -8,7 +8,7 @@ import {
 } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FormRow, StepEntry } from '../../form/step.ts'
-import { toTextOrFallback } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/words.ts'
 import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
 
 // The section "Sleep when idle" of the Workloads step. The sleep settings moved in charts 0.24 and 0.32, so
@@ -52,15 +52,15 @@ const layouts: readonly SleepLayout[] = [
   },
 ]
 
-export const sleepFold: FormRow = {
+export const sleepWhenIdleSection: FormRow = {
   title: 'Sleep when idle',
   when: syncsWorkloadsToHost,
   entries: layouts.flatMap((layout) => [defineSleepSwitch(layout), ...defineSleepFields(layout)]),
   summarise: (config, view) => {
     const layout = layouts.find((candidate) => whenSleepIsOn(candidate)(config, view))
     if (!layout) return t`off`
-    const idleTimeValue = getDottedValue(view.effective, `${layout.autoSleepPath}.afterInactivity`)
-    const idleTime = toTextOrFallback(idleTimeValue, '')
+    const idleTimeValue = getDottedValue(view.effectiveValues, `${layout.autoSleepPath}.afterInactivity`)
+    const idleTime = toNonEmptyTextOr(idleTimeValue, '')
     return idleTime === '' ? t`on` : t`after ${idleTime}`
   },
 }

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { loadVersion } from '../../../core/chart/load-version.ts'
+import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { derive } from '../../../core/derive.ts'
-import { defaultConfig, isAtLeast, type JsonObject, chartMinorsNewestFirst } from '../../../core/index.ts'
+import {
+  defaultConfig,
+  isMinorAtLeast,
+  type JsonObject,
+  chartMinorsNewestFirst,
+} from '../../../core/index.ts'
 import { buildQuestionFromEntry } from '../../actions/question-input.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { changeAnswer as give } from '../../actions/choose.ts'
@@ -9,10 +14,10 @@ import { charts } from '../../actions/wander.fixture.ts'
 import type { QuestionEntry, FormState } from '../../form/step.ts'
 import {
   metricsSwitch,
-  nodeSwitch,
+  syncRealNodesSwitch,
   storageClassSwitch,
   visibleNodesQuestion,
-  volumeSwitch,
+  tenantPersistentVolumesSwitch,
 } from './features.ts'
 import { workloadsStep, summariseWorkloads } from './step.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
@@ -23,7 +28,7 @@ const switches = workloadsStep.groups
   .filter((entry): entry is QuestionEntry => 'questionId' in entry)
 
 async function open(chart: string, overrides: JsonObject = {}) {
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`No chart ${chart}`)
   const inputOf = (config: FormState['config']): FormState => ({
     config,
@@ -69,7 +74,7 @@ describe.each(endsOf(chartMinorsNewestFirst))('chart %s', (minor) => {
     const offered = switches.filter((entry) => isOffered(entry, start))
     const expected = Object.entries(firstCharts)
       .filter(
-        ([name, first]) => isAtLeast(minor, first) && !(name === 'volume-snapshots' && minor === '0.36'),
+        ([name, first]) => isMinorAtLeast(minor, first) && !(name === 'volume-snapshots' && minor === '0.36'),
       )
       .map(([name]) => name)
     expect(offered.map(({ questionId }) => questionId.replace(/-in-.*/, '')).toSorted()).toEqual(
@@ -103,14 +108,19 @@ describe.each(endsOf(chartMinorsNewestFirst))('chart %s', (minor) => {
 
 const classesOf = ({ view }: FormState) =>
   ['toHost', 'fromHost'].filter(
-    (side) => getDottedValue(view.effective, `sync.${side}.storageClasses.enabled`) === true,
+    (side) => getDottedValue(view.effectiveValues, `sync.${side}.storageClasses.enabled`) === true,
   )
 
 test('own volumes always have storage classes, in one direction', async () => {
   const { start, choose } = await open('0.36')
-  const own = choose(start, volumeSwitch, 'on')
+  const own = choose(start, tenantPersistentVolumesSwitch, 'on')
   const ofHost = choose(own, storageClassSwitch, 'on')
-  const inputs = [own, ofHost, choose(ofHost, storageClassSwitch, 'off'), choose(ofHost, volumeSwitch, 'off')]
+  const inputs = [
+    own,
+    ofHost,
+    choose(ofHost, storageClassSwitch, 'off'),
+    choose(ofHost, tenantPersistentVolumesSwitch, 'off'),
+  ]
   expect(inputs.map(classesOf)).toEqual([['toHost'], ['fromHost'], ['toHost'], ['fromHost']])
 })
 
@@ -127,9 +137,9 @@ test('storage classes that a scheduler switches on can be switched off', async (
 test('real nodes keep a node pool, and do not offer to overrule it', async () => {
   const pool = { sync: { fromHost: { nodes: { selector: { labels: { pool: 'a' } } } } } }
   const { start, choose } = await open('0.36', pool)
-  const on = choose(start, nodeSwitch, 'on')
+  const on = choose(start, syncRealNodesSwitch, 'on')
   expect(isOffered(visibleNodesQuestion, on)).toBe(false)
-  expect(choose(on, nodeSwitch, 'off').config.overrides).toEqual(pool)
+  expect(choose(on, syncRealNodesSwitch, 'off').config.overrides).toEqual(pool)
 })
 
 const on = { enabled: true }

@@ -1,21 +1,20 @@
-import { asMap, type DerivedView } from '../../../core/index.ts'
+import { asMap, type DerivedView, type Config } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, getDottedValue } from '../../form/conditions.ts'
 import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FieldEntry, Step } from '../../form/step.ts'
 import {
-  identitySwitch,
+  cloudIdentitySwitch,
   ingressSwitch,
   metricsSwitch,
-  nodeSwitch,
+  syncRealNodesSwitch,
   storageClassSwitch,
   visibleNodesQuestion,
 } from './features.ts'
-import { workloadFolds } from './folds.ts'
-import { ownNodeFolds } from './own-nodes.ts'
+import { workloadCollapsibleSections } from './folds.ts'
+import { dockerAndPrivateNodeSections } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
-import type { Config } from '../../../core/config.ts'
 
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.
@@ -37,9 +36,9 @@ export const workloadsStep: Step = {
       rows: [
         toRow(ingressSwitch),
         toRow(storageClassSwitch),
-        { ...toRow(nodeSwitch), followUpEntries: [visibleNodesQuestion] },
+        { ...toRow(syncRealNodesSwitch), followUpEntries: [visibleNodesQuestion] },
         toRow(metricsSwitch),
-        toRow(identitySwitch),
+        toRow(cloudIdentitySwitch),
       ],
     },
     {
@@ -85,7 +84,7 @@ export const workloadsStep: Step = {
     {
       title: 'Rarely needed',
       isTitleHidden: true,
-      collapsibleSections: [...workloadFolds, ...ownNodeFolds],
+      collapsibleSections: [...workloadCollapsibleSections, ...dockerAndPrivateNodeSections],
       customComponent: 'synced',
     },
   ],
@@ -100,7 +99,7 @@ interface NamedFeature {
 /** The features that the list of steps mentions by name. All other features are only counted. */
 const namedFeatures: readonly NamedFeature[] = [
   { sectionPath: 'sync.toHost.ingresses', isActive: ingressSwitch.isActive, getName: () => t`Ingresses` },
-  { sectionPath: 'sync.fromHost.nodes', isActive: nodeSwitch.isActive, getName: () => t`nodes` },
+  { sectionPath: 'sync.fromHost.nodes', isActive: syncRealNodesSwitch.isActive, getName: () => t`nodes` },
   {
     sectionPath: 'sync.fromHost.storageClasses',
     isActive: storageClassSwitch.isActive,
@@ -109,7 +108,7 @@ const namedFeatures: readonly NamedFeature[] = [
   { sectionPath: 'integrations.metricsServer', isActive: metricsSwitch.isActive, getName: () => t`metrics` },
   {
     sectionPath: 'sync.toHost.serviceAccounts',
-    isActive: identitySwitch.isActive,
+    isActive: cloudIdentitySwitch.isActive,
     getName: () => t`cloud identity`,
   },
 ]

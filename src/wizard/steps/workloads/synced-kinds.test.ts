@@ -7,7 +7,7 @@ import {
   setAtPath,
 } from '../../../core/index.ts'
 import { findFirstFormLocation, findFormLocations } from '../field-index.ts'
-import { listSyncedKinds, buildSyncedTable } from './synced-kinds.ts'
+import { listSyncedKinds, buildSyncedKindsTable } from './synced-kinds.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 const catalogOf = async (minor: string): Promise<Catalog> => (await loadCatalog(minor)) as Catalog
@@ -27,7 +27,7 @@ test.each(endsOf(chartMinorsNewestFirst))(
       .filter((path) => !options.test(path))
     expect(switches.length).toBeGreaterThan(20)
     expect(pathsIn(catalog).toSorted()).toEqual(switches.toSorted())
-    expect(buildSyncedTable(catalog).rows.flatMap(({ cells }) => Object.keys(cells))).toHaveLength(
+    expect(buildSyncedKindsTable(catalog).rows.flatMap(({ cells }) => Object.keys(cells))).toHaveLength(
       switches.length,
     )
     for (const path of switches)
@@ -48,7 +48,7 @@ test('lists the kinds of a chart that does not exist yet', async () => {
     properties: { tcpWidgets: kind, gateways: kind, mesh: { properties: { gateways: kind } } },
   }
   const schema = setAtPath(catalog.schema, ['properties', 'sync'], { properties: { toHost } })
-  const { rows } = buildSyncedTable({ ...catalog, schema })
+  const { rows } = buildSyncedKindsTable({ ...catalog, schema })
   expect(rows.map(({ title }) => title)).toEqual(['Gateways', 'mesh.gateways', 'TCPWidgets'])
   expect(findFirstFormLocation(['sync', 'toHost', 'tcpWidgets', 'enabled'])?.stepId).toBe('workloads')
 })

@@ -19,7 +19,7 @@ const titlesByDirection = { toHost: 'To the host', fromHost: 'From the host' } a
 type Direction = keyof typeof titlesByDirection
 
 /** The titles of the table, which are the same for every chart. */
-export const syncedTableTitles = {
+export const syncedKindsTableTitles = {
   title: 'All synced resources',
   rowTitle: 'Kind',
   columns: Object.entries(titlesByDirection).map(([id, title]) => ({ id, title })),
@@ -29,7 +29,7 @@ export const syncedTableTitles = {
 export interface SyncedKind {
   readonly direction: Direction
   /** Its keys below the direction: `gatewayApi.httpRoutes`. */
-  readonly kind: string
+  readonly dottedKey: string
   /** Dotted path of its switch: `sync.toHost.ingresses.enabled`. */
   readonly path: string
 }
@@ -57,7 +57,7 @@ export function parseSyncedKind(path: Path): SyncedKind | null {
   if (section !== 'sync' || !isDirection) return null
   const kindKeys = settingKeys.slice(0, -1)
   if (settingKeys.at(-1) !== 'enabled' || !areKeysOfKind(kindKeys)) return null
-  return { direction, kind: kindKeys.join('.'), path: path.join('.') }
+  return { direction, dottedKey: kindKeys.join('.'), path: path.join('.') }
 }
 
 /** Lists all kinds that the schema of a chart has a switch for, except those that the chart rejects. */
@@ -76,7 +76,7 @@ export function listSyncedKinds(catalog: Catalog): readonly SyncedKind[] {
 }
 
 /** Builds the table for a chart, with the rows in alphabetical order. */
-export function buildSyncedTable(catalog: Catalog): FormTable {
+export function buildSyncedKindsTable(catalog: Catalog): FormTable {
   const rowsByTitle = new Map<string, FormTableRow>()
   for (const syncedKind of listSyncedKinds(catalog)) {
     const title = chooseRowTitle(syncedKind, rowsByTitle)
@@ -86,16 +86,16 @@ export function buildSyncedTable(catalog: Catalog): FormTable {
     rowsByTitle.set(title, { id: title, title, cells })
   }
   return {
-    ...syncedTableTitles,
+    ...syncedKindsTableTitles,
     rows: [...rowsByTitle.values()].toSorted((a, b) => a.id.localeCompare(b.id, 'en')),
   }
 }
 
 /** Two groups can have a kind of the same name. The second kind then gets its dotted key as its title. */
 function chooseRowTitle(syncedKind: SyncedKind, rowsByTitle: ReadonlyMap<string, FormTableRow>): string {
-  const title = formatKindTitle(syncedKind.kind)
+  const title = formatKindTitle(syncedKind.dottedKey)
   const isCellTaken = rowsByTitle.get(title)?.cells[syncedKind.direction] !== undefined
-  return isCellTaken ? syncedKind.kind : title
+  return isCellTaken ? syncedKind.dottedKey : title
 }
 
 /** Matches what is capitalised at the start of a key: a known abbreviation, or else the first letter. */
@@ -129,7 +129,7 @@ export function buildSyncedKindQuestion(syncedKind: SyncedKind): QuestionEntry {
         ? [{ value: 'auto', title: t`Auto` }, ...onOffAnswers]
         : onOffAnswers
     },
-    read: ({ view }) => toAnswer(getAtPath(view.effective, path) ?? false),
+    read: ({ view }) => toAnswer(getAtPath(view.effectiveValues, path) ?? false),
     applyAnswer: ({ catalog }, answer) => {
       const settingValue = toSettingValue(answer)
       const defaultValue = getAtPath(catalog.defaults, path) ?? false

@@ -3,7 +3,7 @@ import {
   type Json,
   type JsonObject,
   type Parsed,
-  formatValidators,
+  parsersByFormat,
   parseIpAddress,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -55,7 +55,7 @@ interface ServerBlock {
 }
 
 /** Returns the zones that a Corefile text forwards, each with its servers, separated by spaces. */
-export function parseZoneFile(corefileText: Json | undefined): JsonObject {
+export function parseForwardedZones(corefileText: Json | undefined): JsonObject {
   return Object.fromEntries(listServerBlocks(corefileText).map(({ zone, servers }) => [zone, servers]))
 }
 
@@ -63,7 +63,7 @@ export function parseZoneFile(corefileText: Json | undefined): JsonObject {
  * Returns the Corefile text with exactly these zones, or undefined if no text is left. Other text stays, and
  * so do further plugins of a zone.
  */
-export function writeZoneFile(
+export function withForwardedZones(
   corefileText: Json | undefined,
   serversByZone: Json | undefined,
 ): string | undefined {
@@ -102,7 +102,7 @@ function parseZone(text: string): Parsed<string> {
   const zone = text.trim().toLowerCase().replace(/\.$/, '')
   if (clusterZonePattern.test(zone))
     return { ok: false, reason: t`The virtual cluster resolves ${zone} itself.` }
-  return formatValidators['dns-subdomain'](zone)
+  return parsersByFormat['dns-subdomain'](zone)
 }
 
 /** Accepts only IP addresses, because the forward plugin takes no host names before CoreDNS 1.14.4. */

@@ -83,7 +83,7 @@ export function validateKubeVirtStorage(context: TemplateContext): void {
  * (`vcluster.fileLogging.validate`).
  */
 export function validateLogVolume(context: TemplateContext): void {
-  if (!logsToFile(context)) return
+  if (!isFileLoggingEnabled(context)) return
   const volumesPath = ['controlPlane', 'statefulSet', 'persistence', 'addVolumes']
   const volumes = context.getValue(volumesPath.join('.'))
   if (!Array.isArray(volumes)) return
@@ -100,7 +100,7 @@ export function validateLogVolume(context: TemplateContext): void {
 }
 
 /** Checks whether logs are also written to a file (`vcluster.fileLoggingEnabled`). */
-export function logsToFile(context: TemplateContext): boolean {
+export function isFileLoggingEnabled(context: TemplateContext): boolean {
   // The sections are tested first, because reading a key of a missing section is an error.
   return ['logging', 'logging.file', 'logging.file.enabled'].every((path) =>
     isTruthyInGo(context.getValue(path)),
@@ -111,7 +111,7 @@ export function logsToFile(context: TemplateContext): boolean {
  * Creates a validator for settings that chart 0.36 removed, all of which concern volume snapshots. It rejects
  * them whatever their value is, even if they disable something (`vcluster.legacy.volumeSnapshots.validate`).
  */
-export function createRemovedSettingsCheck(
+export function createRemovedSettingsValidator(
   ...removedPaths: readonly string[]
 ): (context: TemplateContext) => void {
   return ({ values }) => {

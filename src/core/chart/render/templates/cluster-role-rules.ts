@@ -12,7 +12,7 @@ import {
   whenAll,
 } from './conditions.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createExtraRuleSource } from './rbac.ts'
-import { createCustomResourceRules, createPluginRules } from './shared-rules.ts'
+import { grantCustomResourceRules, grantPluginRules } from './shared-rules.ts'
 import { persistentVolumeReadOnlyRules, snapshotClusterRoleRules } from './volume-snapshots.ts'
 
 // The RBAC rules of the control plane's ClusterRole in the newest vCluster chart, ported from
@@ -202,8 +202,8 @@ export const clusterRoleRules: RulesByFeature = {
   ),
   configMapsFromHost: (context) => buildMappedObjectRules(context, 'configMaps'),
   secretsFromHost: (context) => buildMappedObjectRules(context, 'secrets'),
-  customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch),
-  plugins: createPluginRules('clusterRole'),
+  customResources: grantCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch),
+  plugins: grantPluginRules('clusterRole'),
   extraRules: createExtraRuleSource('rbac.clusterRole.extraRules'),
 }
 

@@ -9,7 +9,7 @@ import {
   buildControlPlaneSubject,
   createExtraRuleSource,
 } from './rbac.ts'
-import { collectPolicyRules, createPluginRules } from './shared-rules.ts'
+import { collectPolicyRules, grantPluginRules } from './shared-rules.ts'
 import {
   whenSnapshotClassesSynced,
   whenSnapshotContentsSynced,
@@ -59,7 +59,7 @@ export const clusterRoleBindingTemplate: Template = (context) => {
 export const conditionsNeedingClusterRole: Readonly<Record<string, TemplateCondition>> = {
   overwriteRules: whenTruthy('rbac.clusterRole.overwriteRules'),
   extraRules: whenAnyRuleExists(createExtraRuleSource('rbac.clusterRole.extraRules')),
-  plugins: whenAnyRuleExists(createPluginRules('clusterRole')),
+  plugins: whenAnyRuleExists(grantPluginRules('clusterRole')),
   replicatedServices: whenTruthy('networking.replicateServices.fromHost'),
   vclusterPro: whenTruthy('pro'),
   storageClassesToHost: whenTruthy('sync.toHost.storageClasses.enabled'),

@@ -11,7 +11,7 @@ import { formatControlPlaneImage, formatChartImage, buildBinaryCopyContainer } f
  * Chooses the image tag of a component. `componentKey` is its key below `controlPlane.distro.k8s`, such as
  * `apiServer`.
  */
-export type ComponentTag = (context: TemplateContext, componentKey: string) => string
+export type ChooseComponentImageTag = (context: TemplateContext, componentKey: string) => string
 
 interface KubernetesComponent {
   readonly key: string
@@ -49,8 +49,8 @@ const testVersionPrefix = 'test-'
 const leadingVersionPattern = /^v[0-9]+\.[0-9]+\.[0-9]+/
 
 /** Creates the function that builds the init containers for all enabled components. */
-export function createComponentContainers(
-  chooseTag: ComponentTag,
+export function createComponentContainersBuilder(
+  chooseTag: ChooseComponentImageTag,
 ): (context: TemplateContext) => Container[] {
   return (context) => {
     const copyToolContainer = buildCopyToolContainer(context)
@@ -97,7 +97,7 @@ function buildComponentContainer(
  * has changed, the version of the distribution, the Kubernetes version of the host cluster, and the chart's
  * default tag.
  */
-export function preferHostVersionToDefaultTag(defaultTag: string): ComponentTag {
+export function preferHostVersionToDefaultTag(defaultTag: string): ChooseComponentImageTag {
   return (context, componentKey) => {
     const distroVersion = context.getValue('controlPlane.distro.k8s.version')
     const configuredTag = context.getValue(`controlPlane.distro.k8s.${componentKey}.image.tag`)

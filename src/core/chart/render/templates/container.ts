@@ -2,7 +2,7 @@ import type { Container, EnvVar, Probe } from 'kubernetes-types/core/v1'
 import { printAndParseInQuotes, toGoStringOrEmpty, isTruthyInGo } from '../../../text/go/print.ts'
 import type { Json } from '../../../text/json.ts'
 import type { TemplateContext, ChartDistro } from '../context.ts'
-import { logsToFile } from './checks.ts'
+import { isFileLoggingEnabled } from './checks.ts'
 import { containerSecurityContextPath, addKubeVipCapabilities } from './kube-vip.ts'
 import {
   emulateToYamlIfSet,
@@ -135,7 +135,8 @@ function buildLoggingEnv(context: TemplateContext): EnvVar[] {
   const configuredEncoding = context.getValue('logging.encoding')
   const encoding = isTruthyInGo(configuredEncoding) ? configuredEncoding : 'console'
   const env: EnvVar[] = [{ name: 'LOFT_LOG_ENCODING', value: emulateUnquotedValue(encoding) }]
-  if (logsToFile(context)) env.push({ name: 'LOFT_LOG_FILE', value: '/var/log/vcluster/vcluster.log' })
+  if (isFileLoggingEnabled(context))
+    env.push({ name: 'LOFT_LOG_FILE', value: '/var/log/vcluster/vcluster.log' })
   return env
 }
 

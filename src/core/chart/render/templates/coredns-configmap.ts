@@ -2,7 +2,7 @@ import type { Volume, VolumeMount } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { isTruthyInGo } from '../../../text/go/print.ts'
 import type { Template, TemplateContext } from '../context.ts'
-import { buildCoreDnsConfigData, type CoreDnsShape } from '../coredns-manifests.ts'
+import { buildCoreDnsConfigData, type CoreDnsVariant } from '../coredns-manifests.ts'
 import { emulateToYamlIfSet, emulateUnquotedValue } from './helm-idioms.ts'
 
 // Up to vCluster chart 0.25, the manifests of CoreDNS are stored in a ConfigMap. The control plane mounts it,
@@ -10,7 +10,7 @@ import { emulateToYamlIfSet, emulateUnquotedValue } from './helm-idioms.ts'
 // and the volume for that ConfigMap.
 
 /** Creates the template of the ConfigMap for the variant of the manifests that a chart version has. */
-export function createCoreDnsTemplate(variant: CoreDnsShape): Template {
+export function createCoreDnsTemplate(variant: CoreDnsVariant): Template {
   return (context) => {
     if (!isCoreDnsEnabled(context)) return []
     if (!context.versionSpecific.deploysControlPlanePods(context)) return []

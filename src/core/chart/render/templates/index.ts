@@ -4,7 +4,7 @@ import {
   validateExportKubeConfig,
   validateKubeVirtStorage,
   validateLogVolume,
-  createRemovedSettingsCheck,
+  createRemovedSettingsValidator,
 } from './checks.ts'
 import {
   conditionsNeedingClusterRole,
@@ -43,9 +43,9 @@ import {
 import { roleTemplate, roleBindingTemplate } from './role.ts'
 import { roleRules } from './role-rules.ts'
 import { configSecretTemplate, computeConfigHash } from './config-secret.ts'
-import { chooseWorkloadKind, statefulSetTemplate, buildDeploymentStrategy } from './statefulset.ts'
+import { chooseWorkloadKind, controlPlaneWorkloadTemplate, buildDeploymentStrategy } from './statefulset.ts'
 import {
-  renderAddedVolumes,
+  buildAddedVolumes,
   buildBaseVolumeMounts,
   buildBaseVolumes,
   isVolumeClaimEnabled,
@@ -89,7 +89,7 @@ const rbacParts: RbacParts = {
 const workloadParts: WorkloadParts = {
   valueValidators: [
     validateExportKubeConfig,
-    createRemovedSettingsCheck('deploy.volumeSnapshotController'),
+    createRemovedSettingsValidator('deploy.volumeSnapshotController'),
     validateKubeVirtStorage,
     validateLogVolume,
   ],
@@ -111,7 +111,7 @@ const workloadParts: WorkloadParts = {
   buildBaseVolumes,
   buildBaseVolumeMounts,
   configFolder: '/var/lib/vcluster',
-  buildAddedVolumes: renderAddedVolumes,
+  buildAddedVolumes: buildAddedVolumes,
   etcdProbePaths: { liveness: '/livez', startup: '/readyz' },
 }
 
@@ -137,7 +137,7 @@ export const chart: ChartTemplates = {
     'service-monitor.yaml': serviceMonitorTemplate,
     'service.yaml': controlPlaneServiceTemplate,
     'serviceaccount.yaml': serviceAccountTemplate,
-    'statefulset.yaml': statefulSetTemplate,
+    'statefulset.yaml': controlPlaneWorkloadTemplate,
     'tlsroute.yaml': tlsRouteTemplate,
     'workload-serviceaccount.yaml': workloadServiceAccountTemplate,
   },

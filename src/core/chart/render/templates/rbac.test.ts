@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
-import { coalesceValues } from '../../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../../text/values/coalesce.ts'
 import { HelmError } from '../context.ts'
 import { replaceRemoveOrInsertEntries } from './older-entries.ts'
 
@@ -65,7 +65,7 @@ describe('role', () => {
   it('sorts custom resources by the bytes of their keys and skips disabled ones', async () => {
     const values = custom('toHost', 'a.x', 'B.x', '9.x', '10.x')
     const off = { sync: { toHost: { customResources: { 'z.x': { enabled: false } } } } }
-    const rules = await rulesOf('role.yaml', coalesceValues(values, off))
+    const rules = await rulesOf('role.yaml', computeEffectiveValues(values, off))
     expect(rules.slice(-4).map(({ resources }) => resources[0])).toEqual(['10', '9', 'B', 'a'])
   })
 

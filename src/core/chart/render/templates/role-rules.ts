@@ -11,7 +11,7 @@ import {
   whenTruthy,
 } from './conditions.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createExtraRuleSource } from './rbac.ts'
-import { createCustomResourceRules, createPluginRules } from './shared-rules.ts'
+import { grantCustomResourceRules, grantPluginRules } from './shared-rules.ts'
 import { snapshotRoleRules } from './volume-snapshots.ts'
 
 // The RBAC rules of the control plane's Role in the newest vCluster chart, ported from templates/role.yaml.
@@ -198,8 +198,8 @@ export const roleRules: RulesByFeature = {
       ['update'],
     ),
   ),
-  customResources: createCustomResourceRules('sync.toHost.customResources', rbacVerbs.all),
-  plugins: createPluginRules('role'),
+  customResources: grantCustomResourceRules('sync.toHost.customResources', rbacVerbs.all),
+  plugins: grantPluginRules('role'),
   extraRules: createExtraRuleSource('rbac.role.extraRules'),
 }
 

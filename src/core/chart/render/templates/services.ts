@@ -3,7 +3,7 @@ import { isTruthyInGo, printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type Template, type TemplateContext, HelmError } from '../context.ts'
 import { deploysEtcd, buildEtcdMetadata, buildEtcdPorts } from './etcd.ts'
 import { emulateToYaml, emulateUnquotedValue } from './helm-idioms.ts'
-import { renderReleaseLabel } from './statefulset.ts'
+import { getReleaseLabelForPlace } from './statefulset.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 import { buildMonitorLabel } from './monitoring.ts'
@@ -142,7 +142,7 @@ export const etcdServiceTemplate: Template = (context) => {
     spec: {
       type: 'ClusterIP',
       ports: buildEtcdPorts(),
-      selector: { app: 'vcluster-etcd', release: renderReleaseLabel(context, 'etcd') },
+      selector: { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') },
     },
   } satisfies Service
   return [object]

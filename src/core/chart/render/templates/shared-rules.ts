@@ -28,7 +28,7 @@ export function collectPolicyRules(
  * that map look like `certificates.cert-manager.io/v1`. In chart versions without that version suffix, the
  * whole key is used.
  */
-export function createCustomResourceRules(
+export function grantCustomResourceRules(
   customResourcesPath: string,
   verbs: readonly string[],
   { hasVersionSuffix } = { hasVersionSuffix: true },
@@ -67,7 +67,7 @@ function buildCustomResourceRule(crdName: string, verbs: readonly string[]): Pol
  * Creates a function that returns the rules that plugins ask for: first those of the legacy `plugin` map,
  * then those of `plugins`, each sorted by key.
  */
-export function createPluginRules(roleKey: RoleKey): PolicyRulesBuilder {
+export function grantPluginRules(roleKey: RoleKey): PolicyRulesBuilder {
   return (context) => [
     ...listPluginRules(context.getValue('plugin'), roleKey),
     ...listPluginRules(context.getValue('plugins'), roleKey),

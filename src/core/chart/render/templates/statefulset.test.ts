@@ -4,7 +4,7 @@ import { encodeBase64, sha256 } from '../../../text/go/encodings.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
-import { coalesceValues } from '../../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../../text/values/coalesce.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { renderConfigYaml } from './config-secret.ts'
 
@@ -39,13 +39,13 @@ describe('kind and claim', () => {
     ['with "True" as text', claim('True'), '0.36', 'Deployment'],
     [
       'with embedded etcd and no claim',
-      coalesceValues(claim(false), store('etcd', { embedded: on })),
+      computeEffectiveValues(claim(false), store('etcd', { embedded: on })),
       '0.36',
       'StatefulSet',
     ],
     [
       'with the same in 0.20',
-      coalesceValues(claim(false), store('etcd', { embedded: on })),
+      computeEffectiveValues(claim(false), store('etcd', { embedded: on })),
       '0.20',
       'Deployment',
     ],
@@ -62,11 +62,11 @@ describe('kind and claim', () => {
   it('checks stores only if that affects the claim', async () => {
     const two = store('etcd', { deploy: on, embedded: on })
     expect(await failure(two)).toBe('fail controlPlane.backingStore')
-    expect(await failure(coalesceValues(claim(true), two))).toBe('renders')
+    expect(await failure(computeEffectiveValues(claim(true), two))).toBe('renders')
   })
 
   it('gives embedded etcd an empty volume if it has no claim', async () => {
-    const object = await workload(coalesceValues(claim(false), store('etcd', { embedded: on })))
+    const object = await workload(computeEffectiveValues(claim(false), store('etcd', { embedded: on })))
     expect(at(object, 'spec.template.spec.volumes')).toContainEqual({ name: 'data', emptyDir: {} })
     expect(at(object, 'spec.volumeClaimTemplates')).toBeUndefined()
   })

@@ -26,7 +26,7 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 
 const minKubeMinorForRetentionPolicy = 27
 
-export const statefulSetTemplate: Template = (context) => {
+export const controlPlaneWorkloadTemplate: Template = (context) => {
   runValueValidators(context)
   return [buildControlPlaneWorkload(context)]
 }
@@ -50,7 +50,7 @@ export function buildControlPlaneWorkload(context: TemplateContext): KubernetesO
       ? buildStatefulSetFields(context)
       : { strategy: context.versionSpecific.buildDeploymentStrategy(context) }
   const spec = {
-    selector: { matchLabels: { app: 'vcluster', release: renderReleaseLabel(context, 'selector') } },
+    selector: { matchLabels: { app: 'vcluster', release: getReleaseLabelForPlace(context, 'selector') } },
     ...kindSpecificFields,
     replicas: emulateUnquotedValue<number>(readSetting(context, 'highAvailability.replicas')),
     template: buildPodTemplate(context),
@@ -84,7 +84,7 @@ export function buildRollingUpdateStrategy(context: TemplateContext): Deployment
  * Returns the value of the label `release` in one place of the chart. Older charts omit the quotes in some
  * places, where a release name like `123` then becomes a number.
  */
-export function renderReleaseLabel(context: TemplateContext, place: ReleaseLabelPlace): string {
+export function getReleaseLabelForPlace(context: TemplateContext, place: ReleaseLabelPlace): string {
   const isUnquoted = context.versionSpecific.placesWithUnquotedReleaseName.includes(place)
   return isUnquoted ? emulateUnquotedValue(context.release.name) : context.release.name
 }
@@ -107,7 +107,7 @@ function buildWorkloadMetadata(context: TemplateContext): ObjectMeta {
     labels: {
       app: 'vcluster',
       chart: context.versionSpecific.formatChartLabel(context),
-      release: renderReleaseLabel(context, 'workload'),
+      release: getReleaseLabelForPlace(context, 'workload'),
       heritage: 'Helm',
       ...emulateToYaml<Record<string, string>>(readSetting(context, 'labels')),
     },
@@ -157,7 +157,7 @@ function buildPodMetadata(context: TemplateContext): ObjectMeta {
     },
     labels: {
       app: 'vcluster',
-      release: renderReleaseLabel(context, 'pods'),
+      release: getReleaseLabelForPlace(context, 'pods'),
       ...emulateToYaml<Record<string, string>>(readSetting(context, 'pods.labels')),
     },
   }

@@ -5,7 +5,7 @@ import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import type { Json, JsonArray } from '../../../text/json.ts'
 import { type TemplateContext, HelmError } from '../context.ts'
-import { logsToFile } from './checks.ts'
+import { isFileLoggingEnabled } from './checks.ts'
 import {
   renderAccessModes,
   parseYamlBlock,
@@ -49,7 +49,9 @@ export function buildControlPlaneMounts(context: TemplateContext): VolumeMount[]
 
 /** Builds the volumes that the chart itself defines for the control plane and its Kubernetes distribution. */
 export function buildBaseVolumes(context: TemplateContext): Volume[] {
-  const logVolumes = logsToFile(context) ? [{ name: logVolumeName, emptyDir: { sizeLimit: '1Gi' } }] : []
+  const logVolumes = isFileLoggingEnabled(context)
+    ? [{ name: logVolumeName, emptyDir: { sizeLimit: '1Gi' } }]
+    : []
   const distro = context.versionSpecific.chooseDistro(context)
   const distroVolumes = distro.emptyDirMounts.map(({ name }) => ({ name, emptyDir: {} }))
   return [
@@ -73,7 +75,7 @@ export function buildBaseVolumeMounts(context: TemplateContext): VolumeMount[] {
     { name: 'vcluster-config', mountPath: context.versionSpecific.configFolder },
     { name: 'tmp', mountPath: '/tmp' },
   ]
-  if (logsToFile(context)) mounts.push({ name: logVolumeName, mountPath: '/var/log/vcluster' })
+  if (isFileLoggingEnabled(context)) mounts.push({ name: logVolumeName, mountPath: '/var/log/vcluster' })
   return mounts
 }
 
@@ -101,7 +103,7 @@ function buildDataVolumes(context: TemplateContext): readonly Volume[] {
  * Builds the volumes that the user has added. The chart writes them as YAML and passes that through Helm's
  * `tpl`, which may change types and the number of items.
  */
-export function renderAddedVolumes(context: TemplateContext): readonly Volume[] {
+export function buildAddedVolumes(context: TemplateContext): readonly Volume[] {
   const userVolumes = context.getValue(`${persistencePath}.addVolumes`)
   if (!isTruthyInGo(userVolumes)) return []
   const volumesYaml = toYaml(userVolumes)

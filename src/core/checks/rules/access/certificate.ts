@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import {
   extractValidHost,
-  extractHost,
+  extractUncheckedHost,
   looksLikeIpAddress,
   isHostName,
 } from '../../../text/formats/host-name.ts'
@@ -135,7 +135,7 @@ function listVerifiedServers(values: JsonObject): readonly KubeconfigServer[] {
   for (const sectionPath of [kubeConfigPath, ...secretPaths]) {
     if (read.isTrue(values, [...sectionPath, 'insecure'])) continue
     const path = [...sectionPath, 'server']
-    const host = extractHost(read.string(values, path))
+    const host = extractUncheckedHost(read.string(values, path))
     if (host !== null) servers.push({ path, host })
   }
   return servers
@@ -202,7 +202,7 @@ function listKnownCertificateNames({ values, release }: RuleContext): ReadonlySe
     `${release.name}.${release.namespace}`,
     '*.nodes.vcluster.com',
     read.string(values, ingressHostPath),
-    extractHost(read.string(values, splitDottedPath('controlPlane.endpoint'))),
+    extractUncheckedHost(read.string(values, splitDottedPath('controlPlane.endpoint'))),
     read.string(values, [...serviceSpecPath, 'clusterIP']),
     ...read.list(values, extraSansPath),
   ]

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -22,7 +22,7 @@ const defaultServicePorts = [{ name: 'https', port: 443 }]
 /** The Services whose spec the user can set, each with the workload behind it. */
 const services = [
   { path: serviceSpecPath, workload: 'control plane' },
-  { path: [...paths.coredns, 'service', 'spec'], workload: 'CoreDNS' },
+  { path: [...valuePaths.coredns, 'service', 'spec'], workload: 'CoreDNS' },
 ] as const
 
 export const customRoutingRules: readonly Rule[] = [

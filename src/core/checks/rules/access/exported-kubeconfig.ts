@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { isEnabledWithExampleHostname } from '../../../cluster/topology/missing-values.ts'
-import { extractHost } from '../../../text/formats/host-name.ts'
+import { extractUncheckedHost } from '../../../text/formats/host-name.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -188,7 +188,7 @@ function checkAdditionalSecretServers({ values }: RuleContext): readonly RawFind
 function hasRemoteClients(values: JsonObject): boolean {
   const mainServer = read.string(values, serverPath)
   if (mainServer === '') return isApiExposed(values)
-  const hostname = extractHost(mainServer)
+  const hostname = extractUncheckedHost(mainServer)
   return hostname !== 'localhost' && hostname !== '127.0.0.1'
 }
 

@@ -36,7 +36,7 @@ interface IngressClassSetting {
   readonly path: Path
 }
 
-export const exposureRules: readonly Rule[] = [
+export const ingressAndRouteRules: readonly Rule[] = [
   {
     id: 'ingress-class',
     severity: (context) => (isHostWithoutIngressClasses(context) ? 'warning' : 'info'),

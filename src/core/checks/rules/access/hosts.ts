@@ -28,7 +28,7 @@ const registryPattern =
 /** Matches a scheme, such as `https://`. */
 const schemePattern = /^[a-z]+:\/\//i
 
-export const hostNameRules: readonly Rule[] = [
+export const hostnameAndRegistryRules: readonly Rule[] = [
   {
     id: 'host-invalid',
     severity: 'error',

@@ -93,7 +93,7 @@ export function isLoadBalancerRestricted({ values, placeholderPaths, cluster }: 
 export function isLoadBalancerOnNodeNetwork({ values, cluster: { platform } }: RuleContext): boolean {
   // Only platforms outside the clouds, such as k3s and bare metal, state whether they come with a load
   // balancer.
-  const isOnPremises = getPlatformFacts(platform).hasLoadBalancer !== undefined
+  const isOnPremises = getPlatformFacts(platform).hasBuiltInLoadBalancer !== undefined
   if (platform === 'kind' || isOnPremises) return true
   const annotationKeys = listLoadBalancerAnnotations(values).map(({ key }) => key)
   return [readLoadBalancerClass(values), ...annotationKeys].some((name) =>

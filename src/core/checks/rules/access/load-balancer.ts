@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
-import { cloudBalancers } from '../../../chart/facts/cloud-networks.ts'
+import { cloudLoadBalancerAnnotations } from '../../../chart/facts/cloud-networks.ts'
 import { type Platform, getPlatformFacts } from '../../../chart/facts/platform.ts'
-import { listApiNodePorts, hasLoadBalancer } from '../../../cluster/topology/cloud-use.ts'
+import { listFixedNodePortsOrZero, hasLoadBalancerService } from '../../../cluster/topology/cloud-use.ts'
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -113,7 +113,7 @@ export const loadBalancerRules: readonly Rule[] = [
     ],
     check(context) {
       const address = read.string(context.values, fixedIpPath)
-      if (address === '' || !hasLoadBalancer(context.values)) return []
+      if (address === '' || !hasLoadBalancerService(context.values)) return []
       if (detectLoadBalancerPlatform(context) !== 'eks') return []
       const message = t`AWS does not support loadBalancerIP, so the API will not get the address ${address}. Use a DNS name instead.`
       return [
@@ -132,7 +132,7 @@ export const loadBalancerRules: readonly Rule[] = [
 
 function checkPublicAccess(context: RuleContext): readonly RawFinding[] {
   const { values } = context
-  if (!hasLoadBalancer(values) || isLoadBalancerRestricted(context)) return []
+  if (!hasLoadBalancerService(values) || isLoadBalancerRestricted(context)) return []
   if (isLoadBalancerOnNodeNetwork(context)) {
     const message = t`Everyone who can reach the network of the load balancer can connect. Source ranges limit that.`
     return [
@@ -155,7 +155,9 @@ function checkPublicAccess(context: RuleContext): readonly RawFinding[] {
  * know these annotations, or if the Service asks for a public address.
  */
 function buildMakeInternalFix(values: JsonObject, platform: Platform | null): Fix | null {
-  const internalAnnotations = cloudBalancers.find((balancer) => balancer.platform === platform)?.internal
+  const internalAnnotations = cloudLoadBalancerAnnotations.find(
+    (balancer) => balancer.platform === platform,
+  )?.internalAnnotations
   if (!internalAnnotations || listRequestedAddresses(values).length > 0) return null
   const edits = Object.entries(internalAnnotations).map(([key, value]) =>
     editValue.set([...annotationsPath, key], value),
@@ -167,7 +169,7 @@ function checkNodePorts(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const platform = detectLoadBalancerPlatform(context)
   if (platform !== 'eks' && platform !== 'aks') return []
-  if (!hasLoadBalancer(values) || !lacksNodePort(values)) return []
+  if (!hasLoadBalancerService(values) || !lacksNodePort(values)) return []
   const worksWithoutNodePorts =
     platform === 'eks' ? usesIpTargetsOnEks(values) : avoidsNodePortProbesOnAks(values)
   if (worksWithoutNodePorts) return []
@@ -181,7 +183,7 @@ function checkNodePorts(context: RuleContext): readonly RawFinding[] {
 /** Checks whether a port of the Service gets no node port, neither from Kubernetes nor from the values. */
 function lacksNodePort(values: JsonObject): boolean {
   const isAllocationDisabled = read.switchAsString(values, allocateNodePortsPath) === 'false'
-  return isAllocationDisabled && listApiNodePorts(values).includes(unsetNodePort)
+  return isAllocationDisabled && listFixedNodePortsOrZero(values).includes(unsetNodePort)
 }
 
 /** With IP targets, AWS sends the traffic straight to the pods. */
@@ -208,7 +210,7 @@ function avoidsNodePortProbesOnAks(values: JsonObject): boolean {
  * so that the old quota remains for other Services.
  */
 function buildAllocateNodePortsFix(context: RuleContext): Fix {
-  const neededPorts = listApiNodePorts(context.values).length
+  const neededPorts = listFixedNodePortsOrZero(context.values).length
   const allowedPorts = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
   const isQuotaTooSmall =
     isPolicyRendered(context, policyEnabledPaths.resourceQuota) &&

@@ -4,7 +4,7 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts'
+import { joinNamesWithAnd, toShortText } from '../../engine/wording.ts'
 
 // These rules check the Service in front of the control plane, mainly its node ports.
 
@@ -166,7 +166,7 @@ export const serviceRules: readonly Rule[] = [
       return [
         {
           paths: [proxyPortPath],
-          message: t`The chart expects port 8443, not ${formatValueForMessage(port)}.`,
+          message: t`The chart expects port 8443, not ${toShortText(port)}.`,
           fix: fix.safe(t`Use port 8443`, editValue.unset(proxyPortPath)),
         },
       ]

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { parseDataSource } from '../../../cluster/topology/data-source.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isFileMounted } from '../../../cluster/topology/volumes.ts'
 import type { Edit } from '../../../config.ts'
 import { read } from '../../../text/values/tree.ts'
@@ -17,9 +17,9 @@ const docs = [
 ]
 
 // These settings name the certificate files in the container of the control plane.
-const caSettingPath = [...paths.externalDatabase, 'caFile']
-const certSettingPath = [...paths.externalDatabase, 'certFile']
-const keySettingPath = [...paths.externalDatabase, 'keyFile']
+const caSettingPath = [...valuePaths.externalDatabase, 'caFile']
+const certSettingPath = [...valuePaths.externalDatabase, 'certFile']
+const keySettingPath = [...valuePaths.externalDatabase, 'keyFile']
 const tlsSettingPaths = [caSettingPath, certSettingPath, keySettingPath]
 
 // The fixes mount a Secret with the certificates as this volume, in this folder.
@@ -140,7 +140,7 @@ function checkEncryption(context: RuleContext): readonly RawFinding[] {
   if (hasCa || !isUnencrypted) return []
   return [
     {
-      paths: [paths.externalDataSource, caSettingPath],
+      paths: [valuePaths.externalDataSource, caSettingPath],
       message: t`The connection to ${host} is not encrypted.`,
       fix: fix.toConfirm(t`Verify the server with a CA from a Secret`, ...buildEnableTlsEdits(context)),
     },
@@ -168,7 +168,10 @@ function buildEnableTlsEdits(context: RuleContext): readonly Edit[] {
     disabledSslModePattern,
     '$<separator>sslmode=verify-full',
   )
-  const edits = [editValue.set(caSettingPath, caFile), editValue.set(paths.externalDataSource, dataSource)]
+  const edits = [
+    editValue.set(caSettingPath, caFile),
+    editValue.set(valuePaths.externalDataSource, dataSource),
+  ]
   const needsMount = !isFileMounted(context.values, caFile) && !hasTlsVolume(context)
   if (needsMount) edits.push(...buildMountSecretEdits(context))
   return edits
@@ -208,7 +211,7 @@ function checkImplicitHostVerification(context: RuleContext): readonly RawFindin
   const settingPaths = listCertificateFiles(context).map(({ settingPath }) => settingPath)
   if (settingPaths.length === 0) return []
   const message = t`The certificate of the database must be valid for ${host ?? t`its host`} (sslmode=verify-full).`
-  return [{ paths: [...settingPaths, paths.externalDataSource], message }]
+  return [{ paths: [...settingPaths, valuePaths.externalDataSource], message }]
 }
 
 /** Lists the certificate files that the values name, each with the path of its setting. */
@@ -219,14 +222,16 @@ function listCertificateFiles({ values }: RuleContext) {
 }
 
 function hasTlsVolume({ values }: RuleContext): boolean {
-  return read.list(values, paths.addVolumes).some((volume) => read.string(volume, ['name']) === tlsVolumeName)
+  return read
+    .list(values, valuePaths.addVolumes)
+    .some((volume) => read.string(volume, ['name']) === tlsVolumeName)
 }
 
 function buildMountSecretEdits(context: RuleContext): readonly Edit[] {
   const volume = { name: tlsVolumeName, secret: { secretName: `${context.release.name}-db-tls` } }
   const mount = { name: tlsVolumeName, mountPath: tlsFolder, readOnly: true }
   return [
-    editList.append(context, paths.addVolumes, volume),
-    editList.append(context, paths.addVolumeMounts, mount),
+    editList.append(context, valuePaths.addVolumes, volume),
+    editList.append(context, valuePaths.addVolumeMounts, mount),
   ]
 }

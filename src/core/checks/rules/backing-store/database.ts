@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { parseDataSource } from '../../../cluster/topology/data-source.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -20,7 +20,7 @@ const placeholderPattern = /username:password|hostname|CONNECTION_STRING|CHANGE_
 const withPassword = { dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full' }
 const withoutPassword = { dataSource: 'postgres://vc@db.example.com:5432/team_a?sslmode=verify-full' }
 
-export const databaseSecurityRules: readonly Rule[] = [
+export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-backup',
     severity: 'info',
@@ -35,7 +35,7 @@ export const databaseSecurityRules: readonly Rule[] = [
       const message = isMysql
         ? t`You are responsible for backups and failover of the database. Use a single primary: auto_increment_increment must be 1, which Galera changes by default.`
         : t`You are responsible for backups and failover of the database.`
-      return [{ paths: [paths.externalDatabaseEnabled], message }]
+      return [{ paths: [valuePaths.externalDatabaseEnabled], message }]
     },
     examples: {
       bad: [databaseExample(withPassword), databaseExample({ dataSource: 'mysql://vc@tcp(db:3306)/a' })],
@@ -53,7 +53,7 @@ export const databaseSecurityRules: readonly Rule[] = [
       const replicaCount = context.topology.controlPlaneReplicas
       if (!usesExternalDatabase(context) || replicaCount <= 1) return []
       const message = t`Each of the ${replicaCount} replicas opens its own connections to the database.`
-      return [{ paths: [paths.controlPlaneReplicas], message }]
+      return [{ paths: [valuePaths.controlPlaneReplicas], message }]
     },
     examples: {
       bad: [
@@ -73,7 +73,7 @@ export const databaseSecurityRules: readonly Rule[] = [
     check(context) {
       if (!hasPassword(context)) return []
       const message = t`Everyone who may read the logs or processes of the pod sees the whole data source.`
-      return [{ paths: [paths.externalDataSource], message }]
+      return [{ paths: [valuePaths.externalDataSource], message }]
     },
     examples: { bad: [databaseExample(withPassword)], good: [databaseExample(withoutPassword)] },
   },
@@ -90,7 +90,7 @@ export const databaseSecurityRules: readonly Rule[] = [
       if (placeholder === undefined) return []
       return [
         {
-          paths: [paths.externalDataSource],
+          paths: [valuePaths.externalDataSource],
           message: t`The data source still contains the placeholder "${placeholder}".`,
         },
       ]
@@ -117,19 +117,19 @@ export const databaseSecurityRules: readonly Rule[] = [
     check(context) {
       if (!hasPassword(context)) return []
       const message = t`Anyone who can read this file or the log of the control plane can read the password.`
-      return [{ paths: [paths.externalDataSource], message }]
+      return [{ paths: [valuePaths.externalDataSource], message }]
     },
     examples: { bad: [databaseExample(withPassword)], good: [databaseExample(withoutPassword)] },
   },
 ]
 
 export function usesExternalDatabase({ values }: RuleContext): boolean {
-  return read.isTrue(values, paths.externalDatabaseEnabled)
+  return read.isTrue(values, valuePaths.externalDatabaseEnabled)
 }
 
 /** Returns the data source, or an empty string if there is none or the external database is disabled. */
 export function readExternalDataSource(context: RuleContext): string {
-  return usesExternalDatabase(context) ? read.string(context.values, paths.externalDataSource) : ''
+  return usesExternalDatabase(context) ? read.string(context.values, valuePaths.externalDataSource) : ''
 }
 
 function hasPassword(context: RuleContext): boolean {

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
-import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
-import { readArgs } from '../../../cluster/topology/args.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { hasDisruptionBudgetForApp } from '../../../cluster/topology/host-manifests.ts'
+import { joinFlagsWithValues } from '../../../cluster/topology/args.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
@@ -9,18 +9,18 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleContext, Fix, RawFinding, RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { buildEtcdBudgetEdits } from '../scheduling/keep-apart.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { buildEtcdDisruptionBudgetEdits } from '../scheduling/keep-apart.ts'
+import { toShortText } from '../../engine/wording.ts'
 import { readEtcdQuotaBytes } from '../../../cluster/topology/etcd-quota.ts'
 
 // These rules check "deployed etcd": the etcd StatefulSet that the chart can install next to the control
 // plane as its backing store.
 
 const serviceEnabledPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.service.enabled')
-const statefulSetEnabledPath = [...paths.etcdStatefulSet, 'enabled']
-const extraArgsPath = [...paths.etcdStatefulSet, 'extraArgs']
-const volumeSizePath = [...paths.etcdVolumeClaim, 'size']
-const resourcesPath = [...paths.etcdStatefulSet, 'resources']
+const statefulSetEnabledPath = [...valuePaths.etcdStatefulSet, 'enabled']
+const extraArgsPath = [...valuePaths.etcdStatefulSet, 'extraArgs']
+const volumeSizePath = [...valuePaths.etcdVolumeClaim, 'size']
+const resourcesPath = [...valuePaths.etcdStatefulSet, 'resources']
 const etcdTemplateSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
 /**
@@ -48,14 +48,14 @@ export const etcdDeploymentRules: readonly Rule[] = [
     docs: [etcdTemplateSource],
     check({ topology, values }) {
       if (topology.store !== 'deployed-etcd') return []
-      const isClaimDisabled = read.switchAsString(values, paths.etcdVolumeClaimEnabled) === 'false'
+      const isClaimDisabled = read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'false'
       if (!isClaimDisabled || hasCustomClaimTemplates(values)) return []
       const message = t`etcd has no persistent volumes, so its data is lost with its pods.`
       return [
         {
-          paths: [paths.etcdVolumeClaimEnabled],
+          paths: [valuePaths.etcdVolumeClaimEnabled],
           message,
-          fix: fix.safe(t`Use one volume per member`, editValue.set(paths.etcdVolumeClaimEnabled, true)),
+          fix: fix.safe(t`Use one volume per member`, editValue.set(valuePaths.etcdVolumeClaimEnabled, true)),
         },
       ]
     },
@@ -172,7 +172,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   },
 ]
 
-export const etcdBudgetMissingRule: Rule = {
+export const etcdDisruptionBudgetMissingRule: Rule = {
   id: 'etcd-no-pdb',
   severity: 'warning',
   skipIfAmbiguous: 'store',
@@ -207,7 +207,7 @@ export const etcdBudgetMissingRule: Rule = {
 }
 
 function hasCustomClaimTemplates(values: JsonObject): boolean {
-  return read.list(values, paths.etcdVolumeClaimTemplates).length > 0
+  return read.list(values, valuePaths.etcdVolumeClaimTemplates).length > 0
 }
 
 function checkQuotaFitsVolume(context: RuleContext): readonly RawFinding[] {
@@ -231,7 +231,7 @@ function checkQuotaFitsVolume(context: RuleContext): readonly RawFinding[] {
  * the size is invalid.
  */
 function readVolumeBytes(values: JsonObject): number | null {
-  const isClaimEnabled = read.switchAsString(values, paths.etcdVolumeClaimEnabled) === 'true'
+  const isClaimEnabled = read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'true'
   if (!isClaimEnabled || hasCustomClaimTemplates(values)) return null
   return quantityToNumber(getAtPath(values, volumeSizePath))
 }
@@ -241,7 +241,7 @@ function fitsVolume(quotaBytes: number, volumeBytes: number): boolean {
 }
 
 function describeSmallVolume(values: JsonObject, quotaBytes: number): string {
-  const volumeSize = formatValueForMessage(getAtPath(values, volumeSizePath))
+  const volumeSize = toShortText(getAtPath(values, volumeSizePath))
   if (quotaBytes === Infinity)
     return t`A volume of ${volumeSize} is too small for an etcd database without a quota.`
   const quotaGibibytes = Number((quotaBytes / bytesPerGibibyte).toFixed(2))
@@ -260,7 +260,9 @@ function listQuotaFixes(
     fixes.push(fix.toConfirm(t`Use a volume of ${largerSize}`, editValue.set(volumeSizePath, largerSize)))
   }
   if (hasQuotaFlag(values) && fitsVolume(defaultQuotaBytes, volumeBytes)) {
-    const otherArgs = readArgs(read.list(values, extraArgsPath)).filter(({ flag }) => !isQuotaFlag(flag))
+    const otherArgs = joinFlagsWithValues(read.list(values, extraArgsPath)).filter(
+      ({ joinedArgument }) => !isQuotaFlag(joinedArgument),
+    )
     const remainingItems = otherArgs.flatMap(({ items }) => items)
     fixes.push(fix.toConfirm(t`Use the default quota of 2 GiB`, editValue.set(extraArgsPath, remainingItems)))
   }
@@ -274,7 +276,9 @@ function suggestVolumeSize(quotaBytes: number): string {
 }
 
 function hasQuotaFlag(values: JsonObject): boolean {
-  return readArgs(read.list(values, extraArgsPath)).some(({ flag }) => isQuotaFlag(flag))
+  return joinFlagsWithValues(read.list(values, extraArgsPath)).some(({ joinedArgument }) =>
+    isQuotaFlag(joinedArgument),
+  )
 }
 
 function isQuotaFlag(flag: Json): boolean {
@@ -286,10 +290,10 @@ function checkDisruptionBudgetExists(context: RuleContext): readonly RawFinding[
   const memberCount = topology.etcdReplicas
   if (topology.store !== 'deployed-etcd' || memberCount < minFaultTolerantMembers) return []
   const etcdAppLabel = 'vcluster-etcd'
-  if (hasHostBudget(values, etcdAppLabel)) return []
+  if (hasDisruptionBudgetForApp(values, etcdAppLabel)) return []
   const message = t`The ${memberCount} etcd members have no disruption budget, so etcd may lose its quorum during maintenance.`
-  const finding = { paths: [paths.etcdReplicas], message }
-  const [budgetEdit] = buildEtcdBudgetEdits(context)
+  const finding = { paths: [valuePaths.etcdReplicas], message }
+  const [budgetEdit] = buildEtcdDisruptionBudgetEdits(context)
   if (!budgetEdit) return [finding]
   return [{ ...finding, fix: fix.safe(t`Add a disruption budget for etcd`, budgetEdit) }]
 }

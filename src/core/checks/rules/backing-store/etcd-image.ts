@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { hasDigest } from '../../../text/formats/formats.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
@@ -16,7 +16,7 @@ interface EtcdVersion {
   readonly patch: number
 }
 
-const imagePath = [...paths.etcdStatefulSet, 'image']
+const imagePath = [...valuePaths.etcdStatefulSet, 'image']
 const tagPath = [...imagePath, 'tag']
 const registryPath = [...imagePath, 'registry']
 

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { parseDataSource } from '../../../cluster/topology/data-source.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -12,7 +12,7 @@ import { readExternalDataSource, usesExternalDatabase } from './database.ts'
 // address is either a "data source" (a connection string), or a "connector" that gets it from vCluster
 // Platform. kine is the component that connects the API server to the database.
 
-const connectorPath = [...paths.externalDatabase, 'connector']
+const connectorPath = [...valuePaths.externalDatabase, 'connector']
 const startupSource = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
 const mysqlDriverSource = 'k3s-io/kine pkg/drivers/mysql/mysql.go@v0.13.14'
 const postgresDriverSource = 'k3s-io/kine pkg/drivers/pgsql/pgsql.go@v0.13.14'
@@ -35,7 +35,7 @@ export const externalDatabaseRules: readonly Rule[] = [
       if (readExternalDataSource(context) === '' || !hasConnector) return []
       return [
         {
-          paths: [connectorPath, paths.externalDataSource],
+          paths: [connectorPath, valuePaths.externalDataSource],
           message: t`The external database has both a data source and a connector.`,
           fix: fix.toConfirm(t`Remove the connector`, editValue.unset(connectorPath)),
         },
@@ -60,7 +60,7 @@ export const externalDatabaseRules: readonly Rule[] = [
       if (!usesExternalDatabase(context) || hasAddress) return []
       return [
         {
-          paths: [paths.externalDataSource, paths.externalDatabaseEnabled],
+          paths: [valuePaths.externalDataSource, valuePaths.externalDatabaseEnabled],
           message: t`The external database is enabled, but has neither a data source nor a connector.`,
         },
       ]
@@ -79,12 +79,12 @@ export const externalDatabaseRules: readonly Rule[] = [
       if (host === null || !['localhost', '127.0.0.1', '::1'].includes(host)) return []
       // A proxy for the database, such as that of Cloud SQL, runs beside the control plane.
       const hasSidecar = ['sidecarContainers', 'initContainers'].some(
-        (key) => read.list(context.values, [...paths.controlPlaneStatefulSet, key]).length > 0,
+        (key) => read.list(context.values, [...valuePaths.controlPlaneStatefulSet, key]).length > 0,
       )
       if (hasSidecar) return []
       return [
         {
-          paths: [paths.externalDataSource],
+          paths: [valuePaths.externalDataSource],
           message: t`The database host ${host} is the control-plane pod itself.`,
         },
       ]
@@ -109,12 +109,15 @@ export const externalDatabaseRules: readonly Rule[] = [
       const parts = parseDataSource(readExternalDataSource(context))
       if (parts.scheme !== 'mysql' || parts.isWellFormed) return []
       const message = t`MySQL needs the form mysql://user:password@tcp(host:port)/database.`
-      if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
+      if (parts.correctedDataSource === null) return [{ paths: [valuePaths.externalDataSource], message }]
       return [
         {
-          paths: [paths.externalDataSource],
+          paths: [valuePaths.externalDataSource],
           message,
-          fix: fix.safe(t`Use tcp(host:port)`, editValue.set(paths.externalDataSource, parts.repaired)),
+          fix: fix.safe(
+            t`Use tcp(host:port)`,
+            editValue.set(valuePaths.externalDataSource, parts.correctedDataSource),
+          ),
         },
       ]
     },
@@ -142,9 +145,14 @@ export const externalDatabaseRules: readonly Rule[] = [
       if (!parts.scheme.startsWith('postgres') || !parts.isWellFormed) return []
       const lowercaseName = parts.database.toLowerCase()
       if (parts.database === lowercaseName) return []
-      const lowercaseEdit = editValue.set(paths.externalDataSource, parts.withDatabase(lowercaseName))
+      const lowercaseEdit = editValue.set(
+        valuePaths.externalDataSource,
+        parts.formatWithDatabaseName(lowercaseName),
+      )
       const message = t`kine changes the database name "${parts.database}" to "${lowercaseName}".`
-      return [{ paths: [paths.externalDataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) }]
+      return [
+        { paths: [valuePaths.externalDataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) },
+      ]
     },
     examples: {
       bad: [dataSourceExample('postgres://vc@db.example.com:5432/TeamA')],
@@ -165,11 +173,11 @@ export const externalDatabaseRules: readonly Rule[] = [
       const message = t`The data source has no database name, so "kubernetes" is used.`
       return [
         {
-          paths: [paths.externalDataSource],
+          paths: [valuePaths.externalDataSource],
           message,
           fix: fix.safe(
             t`Use the database ${suggestedName}`,
-            editValue.set(paths.externalDataSource, parts.withDatabase(suggestedName)),
+            editValue.set(valuePaths.externalDataSource, parts.formatWithDatabaseName(suggestedName)),
           ),
         },
       ]
@@ -195,11 +203,11 @@ export const externalDatabaseRules: readonly Rule[] = [
       const parts = parseDataSource(readExternalDataSource(context))
       if (!parts.scheme.startsWith('postgres') || parts.isWellFormed) return []
       const message = t`The PostgreSQL data source is not a valid URL: percent-encode special characters in user name and password.`
-      if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
-      const encodeEdit = editValue.set(paths.externalDataSource, parts.repaired)
+      if (parts.correctedDataSource === null) return [{ paths: [valuePaths.externalDataSource], message }]
+      const encodeEdit = editValue.set(valuePaths.externalDataSource, parts.correctedDataSource)
       return [
         {
-          paths: [paths.externalDataSource],
+          paths: [valuePaths.externalDataSource],
           message,
           fix: fix.safe(t`Encode user and password`, encodeEdit),
         },
@@ -235,7 +243,7 @@ export const externalDatabaseRules: readonly Rule[] = [
         scheme === ''
           ? t`The data source does not specify the type of database.`
           : t`vCluster does not support ${scheme}:// as a database.`
-      return [{ paths: [paths.externalDataSource], message }]
+      return [{ paths: [valuePaths.externalDataSource], message }]
     },
     examples: {
       bad: [
@@ -274,12 +282,12 @@ function checkSqliteFile(context: RuleContext): readonly RawFinding[] {
   const message = hasSeveralReplicas
     ? t`Each of the ${controlPlaneReplicas} replicas would keep its own SQLite file.`
     : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
-  const edits = [editValue.unset(paths.externalDatabase), ...buildSingleReplicaEdits(context.values)]
+  const edits = [editValue.unset(valuePaths.externalDatabase), ...buildSingleReplicaEdits(context.values)]
   return [
     {
       paths: hasSeveralReplicas
-        ? [paths.externalDataSource, paths.controlPlaneReplicas]
-        : [paths.externalDataSource],
+        ? [valuePaths.externalDataSource, valuePaths.controlPlaneReplicas]
+        : [valuePaths.externalDataSource],
       message,
       fix: fix.toConfirm(t`Use the embedded database with 1 replica`, ...edits),
     },

@@ -1,12 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
 import { adviseVersion, supportFactsDate } from '../../../chart/facts/support.ts'
 import {
-  etcdClientFilePaths,
-  etcdClientVolume,
+  etcdTlsSettingPaths,
+  etcdClientVolumeName,
   findMountFolder,
-  setEtcdClientMount,
+  planMountsWithEtcdCertificate,
 } from '../../../cluster/topology/etcd-client.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isFileMounted } from '../../../cluster/topology/volumes.ts'
 import type { Path, JsonObject } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
@@ -25,7 +25,7 @@ interface CertificateFile {
   readonly filePath: string
 }
 
-const endpointPath = [...paths.externalEtcd, 'endpoint']
+const endpointPath = [...valuePaths.externalEtcd, 'endpoint']
 const docs = ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'loft-sh/vcluster pkg/etcd/util.go@v0.36.1']
 
 const defaultMountFolder = '/etc/etcd-client'
@@ -69,7 +69,7 @@ export const externalEtcdRules: readonly Rule[] = [
     check(context) {
       if (!usesExternalEtcd(context)) return []
       const message = t`You are responsible for the members, volumes and backups of this etcd.`
-      return [{ paths: [paths.externalEtcdEnabled], message }]
+      return [{ paths: [valuePaths.externalEtcdEnabled], message }]
     },
     examples: { bad: [externalEtcdExample(completeSettings)], good: [{}] },
   },
@@ -85,7 +85,7 @@ export const externalEtcdRules: readonly Rule[] = [
     check(context) {
       if (!usesExternalEtcd(context) || readEndpoint(context) !== '') return []
       const message = t`External etcd needs an endpoint: host and port.`
-      return [{ paths: [endpointPath, paths.externalEtcdEnabled], message }]
+      return [{ paths: [endpointPath, valuePaths.externalEtcdEnabled], message }]
     },
     examples: {
       bad: [externalEtcdExample({ ...completeSettings, endpoint: '' })],
@@ -198,7 +198,7 @@ export const externalEtcdRules: readonly Rule[] = [
 ]
 
 function usesExternalEtcd({ values }: RuleContext): boolean {
-  return read.isTrue(values, paths.externalEtcdEnabled)
+  return read.isTrue(values, valuePaths.externalEtcdEnabled)
 }
 
 /** Returns an empty string if there is no endpoint, or if external etcd is disabled. */
@@ -208,7 +208,7 @@ function readEndpoint(context: RuleContext): string {
 
 /** Lists the CA, the certificate and the key. */
 function listCertificateFiles(values: JsonObject): readonly CertificateFile[] {
-  return etcdClientFilePaths.map((settingPath) => ({
+  return etcdTlsSettingPaths.map((settingPath) => ({
     settingPath,
     filePath: read.string(values, settingPath),
   }))
@@ -240,7 +240,7 @@ function chooseMountFolder(values: JsonObject, unmountedFiles: readonly Certific
   for (const { filePath } of [...unmountedFiles, ...listCertificateFiles(values)]) {
     const folder = findMountFolder(filePath)
     if (folder === null) continue
-    const canMount = setEtcdClientMount(values, folder) !== null
+    const canMount = planMountsWithEtcdCertificate(values, folder) !== null
     if (canMount) return folder
   }
   return defaultMountFolder
@@ -252,19 +252,19 @@ function chooseMountFolder(values: JsonObject, unmountedFiles: readonly Certific
  */
 function buildMountFix(context: RuleContext, folder: string): Fix | null {
   const { values, release } = context
-  const newMounts = setEtcdClientMount(values, folder)
+  const newMounts = planMountsWithEtcdCertificate(values, folder)
   if (!newMounts) return null
   const mountEdits = [
-    editValue.set(paths.addVolumeMounts, newMounts),
+    editValue.set(valuePaths.addVolumeMounts, newMounts),
     ...listCertificateFiles(values).map((file) => buildMoveFileEdit(file, folder)),
   ]
   const hasVolume = read
-    .list(values, paths.addVolumes)
-    .some((volume) => read.string(volume, ['name']) === etcdClientVolume)
+    .list(values, valuePaths.addVolumes)
+    .some((volume) => read.string(volume, ['name']) === etcdClientVolumeName)
   if (hasVolume) return fix.toConfirm(t`Mount all 3 files in ${folder}`, ...mountEdits)
 
-  const secretVolume = { name: etcdClientVolume, secret: { secretName: `${release.name}-etcd-client` } }
-  const addVolumeEdit = editList.append(context, paths.addVolumes, secretVolume)
+  const secretVolume = { name: etcdClientVolumeName, secret: { secretName: `${release.name}-etcd-client` } }
+  const addVolumeEdit = editList.append(context, valuePaths.addVolumes, secretVolume)
   return fix.toConfirm(t`Mount them from a Secret`, addVolumeEdit, ...mountEdits)
 }
 
@@ -277,15 +277,15 @@ function buildMoveFileEdit({ settingPath, filePath }: CertificateFile, folder: s
 
 function checkExternalEtcdOnOldChart(context: RuleContext): readonly RawFinding[] {
   const { values, overrides, topology, today = supportFactsDate } = context
-  if (getAtPath(values, paths.externalEtcd) === undefined) return []
-  const removeEdit = editValue.unset(paths.externalEtcd)
+  if (getAtPath(values, valuePaths.externalEtcd) === undefined) return []
+  const removeEdit = editValue.unset(valuePaths.externalEtcd)
   const hasOtherStore = topology.enabledStores.length > 0
   const finding = {
-    paths: [paths.externalEtcd],
+    paths: [valuePaths.externalEtcd],
     message: t`This chart has no backingStore.etcd.external, so Helm rejects the file.`,
     fix: hasOtherStore
       ? fix.toConfirm(t`Remove external etcd`, removeEdit)
-      : fix.toConfirm(t`Use deployed etcd`, removeEdit, editValue.set(paths.deployedEtcdEnabled, true)),
+      : fix.toConfirm(t`Use deployed etcd`, removeEdit, editValue.set(valuePaths.deployedEtcdEnabled, true)),
   }
   // A later chart helps only if the certificates are set, because external etcd does not work without them.
   const hasAllCertificates = listCertificateFiles(overrides).every(({ filePath }) => filePath !== '')

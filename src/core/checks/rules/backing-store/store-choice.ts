@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../../../cluster/topology/stores.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { Store } from '../../../cluster/topology/topology.ts'
@@ -11,7 +11,7 @@ import { joinNamesWithAnd } from '../../engine/wording.ts'
 // These rules check the choice of the backing store, in which the virtual cluster keeps its state: SQLite,
 // etcd or an external database.
 
-const embeddedDataSourcePath = [...paths.embeddedDatabase, 'dataSource']
+const embeddedDataSourcePath = [...valuePaths.embeddedDatabase, 'dataSource']
 const productionReplicaCount = 3
 
 /** Matches the start of a data source, such as `mysql://`. */
@@ -68,18 +68,18 @@ export const storeChoiceRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster config/config.go@v0.24.2 (ValidateStoreChanges)'],
     check({ values, topology }) {
       if (topology.enabledStores.length > 0) return []
-      const connectorPath = [...paths.externalDatabase, 'connector']
-      const configuredPaths = [paths.externalDataSource, connectorPath].filter(
+      const connectorPath = [...valuePaths.externalDatabase, 'connector']
+      const configuredPaths = [valuePaths.externalDataSource, connectorPath].filter(
         (path) => read.string(values, path) !== '',
       )
       if (configuredPaths.length === 0) return []
       return [
         {
-          paths: [...configuredPaths, paths.externalDatabaseEnabled],
+          paths: [...configuredPaths, valuePaths.externalDatabaseEnabled],
           message: t`The external database has an address but is disabled, so SQLite is used.`,
           fix: fix.toConfirm(
             t`Enable the external database`,
-            editValue.set(paths.externalDatabaseEnabled, true),
+            editValue.set(valuePaths.externalDatabaseEnabled, true),
           ),
         },
       ]
@@ -149,9 +149,9 @@ function checkEmbeddedDataSource({ values }: RuleContext): readonly RawFinding[]
   if (dataSource === '' || dataSource.startsWith('sqlite://')) return []
   const scheme = schemePattern.exec(dataSource)?.groups?.['scheme'] ?? t`no scheme`
   const edits = [
-    editValue.unset(paths.embeddedDatabase),
-    editValue.set(paths.externalDataSource, dataSource),
-    editValue.set(paths.externalDatabaseEnabled, true),
+    editValue.unset(valuePaths.embeddedDatabase),
+    editValue.set(valuePaths.externalDataSource, dataSource),
+    editValue.set(valuePaths.externalDatabaseEnabled, true),
   ]
   return [
     {
@@ -199,9 +199,9 @@ function checkSqliteOutsideDevelopment({
   const useEtcdFix = fix.toConfirm(
     t`Use deployed etcd with 3 members`,
     ...enabledPaths.map(editValue.unset),
-    editValue.set(paths.deployedEtcdEnabled, true),
-    editValue.set(paths.etcdReplicas, productionReplicaCount),
-    editValue.set(paths.controlPlaneReplicas, productionReplicaCount),
+    editValue.set(valuePaths.deployedEtcdEnabled, true),
+    editValue.set(valuePaths.etcdReplicas, productionReplicaCount),
+    editValue.set(valuePaths.controlPlaneReplicas, productionReplicaCount),
   )
   return [{ ...finding, fix: { ...useEtcdFix, shortTitle: t`Use deployed etcd` } }]
 }

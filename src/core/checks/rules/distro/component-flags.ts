@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { readArgs } from '../../../cluster/topology/args.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { joinFlagsWithValues } from '../../../cluster/topology/args.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Path, type JsonObject, isObject, type Json } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -18,7 +18,7 @@ import { oidcFlagsRule } from './flags/oidc.ts'
 import { unknownFlagRule } from './flags/unknown-flags.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These rules check the command-line flags (`extraArgs`) that the user gives to the API server, the
 // controller manager and the scheduler of the virtual cluster. Duplicate and malformed flags are checked
@@ -102,23 +102,24 @@ export const componentFlagRules: readonly Rule[] = [
 /** Reports flags that a later flag overrides, and flags that replace one that the control plane generates. */
 function checkDuplicateFlags(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
   const listPath = buildExtraArgsPath(component)
-  const args = readArgs(read.list(context.values, listPath))
-  const lastArgByName = new Map(args.map((arg) => [parseDashedFlagName(arg.flag), arg]))
+  const args = joinFlagsWithValues(read.list(context.values, listPath))
+  const lastArgByName = new Map(args.map((arg) => [parseDashedFlagName(arg.joinedArgument), arg]))
   // With a custom command, the control plane generates no flags.
-  const hasCustomCommand = read.list(context.values, [...paths.k8sDistro, component, 'command']).length > 0
+  const hasCustomCommand =
+    read.list(context.values, [...valuePaths.k8sDistro, component, 'command']).length > 0
   const hasGeneratedFlags = component === 'apiServer' && !hasCustomCommand
 
   const findings: RawFinding[] = []
-  for (const { flag, index } of args) {
-    const name = parseDashedFlagName(flag)
+  for (const { joinedArgument, index } of args) {
+    const name = parseDashedFlagName(joinedArgument)
     const itemPath = [...listPath, String(index)]
     const lastArg = lastArgByName.get(name)
     if (isSingleValueFlag(name) && lastArg?.index !== index) {
-      const finding = buildRepeatedFlagFinding(context, itemPath, flag)
-      const isValueLost = lastArg?.flag !== flag
+      const finding = buildRepeatedFlagFinding(context, itemPath, joinedArgument)
+      const isValueLost = lastArg?.joinedArgument !== joinedArgument
       findings.push(isValueLost ? { ...finding, severity: 'warning' } : finding)
     } else if (hasGeneratedFlags && generatedFlagNames.has(name)) {
-      findings.push(buildGeneratedFlagFinding(context, itemPath, flag))
+      findings.push(buildGeneratedFlagFinding(context, itemPath, joinedArgument))
     }
   }
   return findings
@@ -133,16 +134,13 @@ function buildRepeatedFlagFinding(context: RuleContext, itemPath: Path, flag: Js
   return {
     paths: [itemPath],
     message: t`${parseDashedFlagName(flag)} is set twice: only the last one takes effect.`,
-    fix: fix.safe(t`Remove ${formatValueForMessage(flag)}`, buildRemoveFlagEdit(context, itemPath)),
+    fix: fix.safe(t`Remove ${toShortText(flag)}`, buildRemoveFlagEdit(context, itemPath)),
   }
 }
 
 function buildGeneratedFlagFinding(context: RuleContext, itemPath: Path, flag: Json): RawFinding {
   const name = parseDashedFlagName(flag)
-  const removeFix = fix.toConfirm(
-    t`Remove ${formatValueForMessage(flag)}`,
-    buildRemoveFlagEdit(context, itemPath),
-  )
+  const removeFix = fix.toConfirm(t`Remove ${toShortText(flag)}`, buildRemoveFlagEdit(context, itemPath))
   const changesApiPort = name === parseDashedFlagName(apiPortFlag) && flag !== apiPortFlag
   if (changesApiPort) {
     const message = t`The control plane looks for the API server at port 6443, so it will not start.`
@@ -157,13 +155,17 @@ function buildGeneratedFlagFinding(context: RuleContext, itemPath: Path, flag: J
 
 function checkFlagFormats(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
   const listPath = buildExtraArgsPath(component)
-  return readArgs(read.list(context.values, listPath))
-    .filter(({ flag }) => typeof flag !== 'string' || !validFlagPattern.test(flag))
-    .map(({ flag, index }) => buildMalformedFlagFinding(context, [...listPath, String(index)], flag))
+  return joinFlagsWithValues(read.list(context.values, listPath))
+    .filter(
+      ({ joinedArgument }) => typeof joinedArgument !== 'string' || !validFlagPattern.test(joinedArgument),
+    )
+    .map(({ joinedArgument, index }) =>
+      buildMalformedFlagFinding(context, [...listPath, String(index)], joinedArgument),
+    )
 }
 
 function buildMalformedFlagFinding(context: RuleContext, itemPath: Path, flag: Json): RawFinding {
-  const message = t`${formatValueForMessage(flag)} is not a valid flag: use the form --name=value.`
+  const message = t`${toShortText(flag)} is not a valid flag: use the form --name=value.`
   const finding = { paths: [itemPath], message }
   const repairedFlag = repairFlag(flag)
   if (repairedFlag === null) return finding

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -11,10 +11,10 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // can run as configured. Normally the host cluster schedules the pods. The "virtual scheduler" does so inside
 // the virtual cluster, and "hybrid scheduling" uses both.
 
-const apiServerEnabledPath = [...paths.k8sDistro, 'apiServer', 'enabled']
-const controllerManagerEnabledPath = [...paths.k8sDistro, 'controllerManager', 'enabled']
-const schedulerEnabledPath = [...paths.k8sDistro, 'scheduler', 'enabled']
-const schedulerArgsPath = [...paths.k8sDistro, 'scheduler', 'extraArgs']
+const apiServerEnabledPath = [...valuePaths.k8sDistro, 'apiServer', 'enabled']
+const controllerManagerEnabledPath = [...valuePaths.k8sDistro, 'controllerManager', 'enabled']
+const schedulerEnabledPath = [...valuePaths.k8sDistro, 'scheduler', 'enabled']
+const schedulerArgsPath = [...valuePaths.k8sDistro, 'scheduler', 'extraArgs']
 const legacySchedulerEnabledPath = splitDottedPath('controlPlane.advanced.virtualScheduler.enabled')
 const hybridSchedulingPath = splitDottedPath('sync.toHost.pods.hybridScheduling')
 const hybridEnabledPath = [...hybridSchedulingPath, 'enabled']
@@ -208,7 +208,7 @@ function isK8sComponentDisabled({ values, chartMinor }: RuleContext, enabledPath
 }
 
 function checkCustomCommand(values: JsonObject, component: string): readonly RawFinding[] {
-  const commandPath = [...paths.k8sDistro, component, 'command']
+  const commandPath = [...valuePaths.k8sDistro, component, 'command']
   if (read.list(values, commandPath).length === 0) return []
   return [
     {

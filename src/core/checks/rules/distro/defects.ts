@@ -2,13 +2,13 @@ import { t, translate } from '../../../../i18n/index.ts'
 import {
   defects,
   findTriggeredDefects,
-  listNewerFixedReleases,
+  listNewerFixedVersions,
   hasDefect,
 } from '../../../chart/facts/defects.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding, Rule } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { appendFixedReleases } from '../../engine/wording.ts'
+import { appendVersionsWithFix } from '../../engine/wording.ts'
 
 // These rules warn about known bugs in the chosen vCluster release. The bugs are listed in
 // `core/chart/facts/defects.ts`.
@@ -68,9 +68,9 @@ export const certificatesNotRenewedRule: Rule = {
   docs: [`loft-sh/vcluster ${renewalDefect.source}`],
   check({ catalog: { chartVersion } }) {
     if (!hasDefect(chartVersion, 'certificates-not-renewed')) return []
-    const message = appendFixedReleases(
+    const message = appendVersionsWithFix(
       t`This release does not renew its certificates, even at a restart. Upgrade, or run vcluster certs rotate (from 0.27 on) before they expire.`,
-      ...listNewerFixedReleases(chartVersion, renewalDefect),
+      ...listNewerFixedVersions(chartVersion, renewalDefect),
     )
     return [{ paths: [], configField: 'chart', message }]
   },
@@ -79,8 +79,8 @@ export const certificatesNotRenewedRule: Rule = {
 
 function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawFinding {
   const { warning } = defect
-  const versionsWithFix = listNewerFixedReleases(context.catalog.chartVersion, defect)
-  const message = appendFixedReleases(
+  const versionsWithFix = listNewerFixedVersions(context.catalog.chartVersion, defect)
+  const message = appendVersionsWithFix(
     `${translate(warning.title)}. ${translate(warning.workaround)}`,
     ...versionsWithFix,
   )
@@ -91,8 +91,8 @@ function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawF
       : { paths: [splitDottedPath(warning.path)], message }
 
   // Some workarounds add an item to a list in the values, which a fix can do.
-  const listAddition = warning.add
+  const listAddition = warning.workaroundListItem
   if (!listAddition) return finding
-  const appendEdit = editList.append(context, splitDottedPath(listAddition.list), listAddition.item)
-  return { ...finding, fix: fix.toConfirm(t`Add it to ${listAddition.list}`, appendEdit) }
+  const appendEdit = editList.append(context, splitDottedPath(listAddition.listPath), listAddition.item)
+  return { ...finding, fix: fix.toConfirm(t`Add it to ${listAddition.listPath}`, appendEdit) }
 }

@@ -1,8 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { fipsTagsSince, listMissingFipsSettings } from '../../../cluster/topology/fips-images.ts'
-import { fipsRepository, fipsImagePath, usesFips } from '../../../cluster/topology/fips.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import {
+  firstChartMinorWithFipsTags,
+  listEditsToUseFipsImages,
+} from '../../../cluster/topology/fips-images.ts'
+import { fipsRepository, controlPlaneImageRepositoryPath, usesFips } from '../../../cluster/topology/fips.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -12,7 +15,7 @@ import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/ru
 // If the control plane uses the FIPS image of vCluster, this rule checks that Kubernetes, CoreDNS and etcd
 // are FIPS builds too.
 
-const embeddedDnsPath = [...paths.coredns, 'embedded']
+const embeddedDnsPath = [...valuePaths.coredns, 'embedded']
 const etcdImagePath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image')
 const embeddedEtcdEnabledPath = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
 
@@ -44,18 +47,18 @@ function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
   const { values, overrides, catalog, chartMinor } = context
   const distro = resolveDistro(values, chartMinor)
   if (distro !== 'k8s') return [buildNoFipsImageFinding(t`Only the k8s distribution has FIPS images.`)]
-  const hasFipsTags = chartMinor >= fipsTagsSince
+  const hasFipsTags = chartMinor >= firstChartMinorWithFipsTags
   if (hasOwnNodes(context) && !hasFipsTags) {
     return [buildNoFipsImageFinding(t`FIPS on private nodes and Standalone needs vCluster 0.31 or later.`)]
   }
   // The image settings are for the pod of the control plane, which exists only on a host cluster.
   if (!hasHostCluster(context)) return []
-  const missingSettings = listMissingFipsSettings(overrides, catalog.defaults, chartMinor)
+  const missingSettings = listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor)
   if (missingSettings.length === 0) return []
   const edits = missingSettings.map(({ path, value = '' }) => editValue.set(path, value))
   return [
     {
-      paths: [...missingSettings.map(({ path }) => path), fipsImagePath],
+      paths: [...missingSettings.map(({ path }) => path), controlPlaneImageRepositoryPath],
       message: t`The Kubernetes image is not a FIPS build.`,
       fix: fix.toConfirm(t`Use the FIPS image`, ...edits),
     },
@@ -64,21 +67,21 @@ function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
 
 function buildNoFipsImageFinding(message: string): RawFinding {
   return {
-    paths: [fipsImagePath],
+    paths: [controlPlaneImageRepositoryPath],
     message,
-    fix: fix.toConfirm(t`Use the usual image`, editValue.unset(fipsImagePath)),
+    fix: fix.toConfirm(t`Use the usual image`, editValue.unset(controlPlaneImageRepositoryPath)),
   }
 }
 
 function checkCorednsImage(context: RuleContext): readonly RawFinding[] {
   const { values } = context
-  const hasFipsImage = read.string(values, [...paths.coredns, 'deployment', 'image']).includes('fips')
-  const isDisabled = read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false'
+  const hasFipsImage = read.string(values, [...valuePaths.coredns, 'deployment', 'image']).includes('fips')
+  const isDisabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) === 'false'
   const isEmbedded = read.isTrue(values, embeddedDnsPath)
   if (hasOwnNodes(context) || hasFipsImage || isDisabled || isEmbedded) return []
   return [
     {
-      paths: [fipsImagePath, embeddedDnsPath],
+      paths: [controlPlaneImageRepositoryPath, embeddedDnsPath],
       message: t`CoreDNS has no FIPS image, so it must run inside the control plane.`,
       fix: fix.toConfirm(t`Use embedded CoreDNS`, editValue.set(embeddedDnsPath, true)),
     },
@@ -95,12 +98,15 @@ function checkEtcdImage({ values, topology, runningCluster }: RuleContext): read
   const imageSettingsText = JSON.stringify(read.object(values, etcdImagePath))
   if (imageSettingsText.includes('fips')) return []
   const finding = {
-    paths: [fipsImagePath, paths.deployedEtcdEnabled],
+    paths: [controlPlaneImageRepositoryPath, valuePaths.deployedEtcdEnabled],
     message: t`The image of deployed etcd is not a FIPS build. Use embedded etcd, or set a FIPS image for etcd.`,
   }
   // Switching the store is offered only before the first installation.
   if (runningCluster) return [finding]
-  const edits = [editValue.unset(paths.deployedEtcdEnabled), editValue.set(embeddedEtcdEnabledPath, true)]
+  const edits = [
+    editValue.unset(valuePaths.deployedEtcdEnabled),
+    editValue.set(embeddedEtcdEnabledPath, true),
+  ]
   return [{ ...finding, fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }]
 }
 

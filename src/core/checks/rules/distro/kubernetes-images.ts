@@ -1,13 +1,13 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample } from '../../engine/rule.ts'
 
 // The rules about the Kubernetes version of the virtual cluster share these paths and helpers.
 
-export const k8sVersionPath = [...paths.k8sDistro, 'version']
-export const k8sImageTagPath = [...paths.k8sDistro, 'image', 'tag']
+export const k8sVersionPath = [...valuePaths.k8sDistro, 'version']
+export const k8sImageTagPath = [...valuePaths.k8sDistro, 'image', 'tag']
 
 /** The chart template that the rules cite as their source. */
 export const initContainersSource = 'loft-sh/vcluster chart/templates/_init-containers.tpl@v0.24.2, v0.36.1'

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { hasDigest } from '../../../text/formats/formats.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -158,7 +158,7 @@ function hasSingleImage(chartMinor: number): boolean {
 }
 
 function buildComponentTagPath(component: string): Path {
-  return [...paths.k8sDistro, component, 'image', 'tag']
+  return [...valuePaths.k8sDistro, component, 'image', 'tag']
 }
 
 function listImageTagPaths(chartMinor: number): readonly Path[] {

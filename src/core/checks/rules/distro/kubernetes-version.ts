@@ -5,8 +5,8 @@ import {
   resolveTenantKubernetesVersion,
   getKubernetesVersionPath,
 } from '../../../cluster/topology/kubernetes-version.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
-import { defects, listNewerFixedReleases, hasDefect } from '../../../chart/facts/defects.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { defects, listNewerFixedVersions, hasDefect } from '../../../chart/facts/defects.ts'
 import {
   adviseVersion,
   isTestedKubernetesVersion,
@@ -26,14 +26,14 @@ import {
 } from './kubernetes-images.ts'
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { appendFixedReleases } from '../../engine/wording.ts'
+import { appendVersionsWithFix } from '../../engine/wording.ts'
 
 // These rules check that the Kubernetes version of the virtual cluster (the "tenant") works with the vCluster
 // release and with the Kubernetes version of the host cluster. `tenantMinor`, `hostMinor` and `kubeMinor` are
 // numbers: 34 means Kubernetes 1.34.
 
 const componentTagPaths = kubernetesComponents.map((component) => [
-  ...paths.k8sDistro,
+  ...valuePaths.k8sDistro,
   component,
   'image',
   'tag',
@@ -171,7 +171,7 @@ function checkVersionsAreTested(context: RuleContext): readonly RawFinding[] {
 }
 
 function checkTenantIsTested(context: RuleContext): readonly RawFinding[] {
-  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || isTested(context, tenantMinor)) return []
   // The rule `k8s-version-unsupported` reports a version without an image.
   if (findKubernetesImageTag(context.catalog, tenantMinor) === undefined) return []
@@ -213,7 +213,7 @@ function listHostMinors(context: RuleContext): readonly number[] {
 
 function checkTenantMatchesHost(context: RuleContext): readonly RawFinding[] {
   const hostMinor = readHostMinor(context)
-  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (hostMinor === null || tenantMinor === null || tenantMinor === hostMinor) return []
   const message = t`Kubernetes 1.${tenantMinor} on a 1.${hostMinor} host cluster is not a tested combination.`
   const matchingTag = findKubernetesImageTag(context.catalog, hostMinor)
@@ -224,10 +224,10 @@ function checkTenantMatchesHost(context: RuleContext): readonly RawFinding[] {
 function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
   const { hostMinor, brokenTenantMinors, workingTenantMinor, fallbackTag } = endpointSliceSkew
   if (!usesK8sDistro(context) || readHostMinor(context) !== hostMinor) return []
-  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || !brokenTenantMinors.includes(tenantMinor)) return []
   const firstChartWithFix = '0.31'
-  const message = appendFixedReleases(
+  const message = appendVersionsWithFix(
     t`Kubernetes 1.${tenantMinor} on a 1.34 host cluster may not sync EndpointSlices.`,
     firstChartWithFix,
   )
@@ -238,15 +238,15 @@ function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
 function checkPodReadinessSkew(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context)) return []
   const hostMinor = readHostMinor(context)
-  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (hostMinor === null || tenantMinor === null) return []
   const hasSkew = hostMinor >= readinessChangeKubeMinor && tenantMinor < readinessChangeKubeMinor
   const { chartVersion } = context.catalog
   if (!hasSkew || !hasDefect(chartVersion, 'pods-never-ready')) return []
 
-  const message = appendFixedReleases(
+  const message = appendVersionsWithFix(
     t`Pods of Kubernetes 1.${tenantMinor} may never become ready on a 1.${hostMinor} host cluster.`,
-    ...listNewerFixedReleases(chartVersion, defects['pods-never-ready']),
+    ...listNewerFixedVersions(chartVersion, defects['pods-never-ready']),
   )
   const tag = findKubernetesImageTag(context.catalog, readinessChangeKubeMinor)
   if (tag === undefined) return [{ paths: [path], message }]
@@ -260,7 +260,7 @@ function checkVersionIsPinned(context: RuleContext): readonly RawFinding[] {
   const followsHostCluster = resolveTenantKubernetesVersion(context).tag === ''
   if (!followsHostCluster) return []
   const firstChartWithFix = '0.25'
-  const message = appendFixedReleases(
+  const message = appendVersionsWithFix(
     t`No version is set, so each upgrade uses the version of the host cluster.`,
     firstChartWithFix,
   )
@@ -273,7 +273,7 @@ function checkVersionIsPinned(context: RuleContext): readonly RawFinding[] {
 function checkVersionHasImage(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context)) return []
   const { catalog } = context
-  const { minor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
+  const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || findKubernetesImageTag(catalog, tenantMinor) !== undefined) return []
   const images = listKubernetesImageTags(catalog)
   const [newestImage] = images

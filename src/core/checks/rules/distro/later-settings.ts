@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import {
-  describeVersions,
-  type OtherVersions,
-  findOtherVersions,
-  getReleasedMinor,
+  explainSettingOfOtherVersions,
+  type SettingOfOtherVersions,
+  findSettingInOtherVersions,
+  getBuiltInChartMinor,
 } from '../../../chart/catalog/other-versions.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { adviseVersion, supportFactsDate } from '../../../chart/facts/support.ts'
-import { isAtLeast } from '../../../text/formats/minor.ts'
+import { isMinorAtLeast } from '../../../text/formats/minor.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
@@ -25,12 +25,12 @@ interface LaterSetting extends Pick<Rule, 'id' | 'title' | 'why' | 'alsoInDeploy
 }
 
 /** Popular settings that older charts do not have, with an explanation or an alternative. */
-export const newerSettingRules: readonly Rule[] = [
+export const laterSettingRules: readonly Rule[] = [
   buildLaterSettingRule({
     id: 'db-connector',
     title: 'Database connectors need vCluster 0.21 or later',
     why: 'A connector gets the database credentials from vCluster Platform. Earlier charts need the full data source.',
-    path: [...paths.externalDatabase, 'connector'],
+    path: [...valuePaths.externalDatabase, 'connector'],
     firstChartMinor: 21,
     sampleValue: 'main',
   }),
@@ -38,7 +38,7 @@ export const newerSettingRules: readonly Rule[] = [
     id: 'db-identity-provider',
     title: 'Identity providers need vCluster 0.30 or later',
     why: 'They authenticate to the database with a cloud identity (aws) instead of a password.',
-    path: [...paths.externalDatabase, 'identityProvider'],
+    path: [...valuePaths.externalDatabase, 'identityProvider'],
     firstChartMinor: 30,
     sampleValue: 'aws',
   }),
@@ -71,7 +71,7 @@ function buildLaterSettingRule({ path, firstChartMinor, sampleValue, ...ruleFiel
     check(context) {
       if (getAtPath(context.values, path) === undefined) return []
       const versionRange = findVersionsWithSetting(context, path)
-      return versionRange ? [reportSettingTooNew(context, versionRange)] : []
+      return versionRange ? [buildLaterSettingFinding(context, versionRange)] : []
     },
     examples: { bad: [{ overrides: setAtPath({}, path, sampleValue) }], good: [{}] },
   }
@@ -84,17 +84,20 @@ function buildLaterSettingRule({ path, firstChartMinor, sampleValue, ...ruleFiel
 export function findVersionsWithSetting(
   { catalog, overrides }: RuleContext,
   path: Path,
-): OtherVersions | null {
-  const officialVersion = getReleasedMinor(catalog)
-  return findOtherVersions(officialVersion, path, getAtPath(overrides, path))
+): SettingOfOtherVersions | null {
+  const officialVersion = getBuiltInChartMinor(catalog)
+  return findSettingInOtherVersions(officialVersion, path, getAtPath(overrides, path))
 }
 
 /**
  * Builds the finding for a setting of a later chart. The fix switches to such a chart, since the user wants
  * the setting.
  */
-export function reportSettingTooNew(context: RuleContext, versionRange: OtherVersions): RawFinding {
-  const finding = { paths: [versionRange.path], message: describeVersions(versionRange) }
+export function buildLaterSettingFinding(
+  context: RuleContext,
+  versionRange: SettingOfOtherVersions,
+): RawFinding {
+  const finding = { paths: [versionRange.path], message: explainSettingOfOtherVersions(versionRange) }
   // An installed virtual cluster gets no fix, because it needs an upgrade plan.
   const isInstalled = context.runningCluster !== null || context.release.isUpgrade
   if (isInstalled) return finding
@@ -106,12 +109,12 @@ export function reportSettingTooNew(context: RuleContext, versionRange: OtherVer
 }
 
 /** Chooses a chart version that has the setting, such as `0.36`. */
-function chooseVersionWithSetting({ today }: RuleContext, versionRange: OtherVersions): string {
+function chooseVersionWithSetting({ today }: RuleContext, versionRange: SettingOfOtherVersions): string {
   // If the setting is a section, a key that the user set in it may be even newer than the section.
-  const newestKeyRange = versionRange.newest
+  const newestKeyRange = versionRange.newestNestedSetting
   const { first: firstVersion, last: lastVersion } = newestKeyRange ?? versionRange
   const isRemovedAgain = lastVersion !== null
   if (isRemovedAgain) return lastVersion
   const advisedVersion = adviseVersion({ today: today ?? supportFactsDate }).minor
-  return isAtLeast(advisedVersion, firstVersion) ? advisedVersion : firstVersion
+  return isMinorAtLeast(advisedVersion, firstVersion) ? advisedVersion : firstVersion
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { readArgs } from '../../../cluster/topology/args.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { joinFlagsWithValues } from '../../../cluster/topology/args.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { type JsonObject } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
@@ -23,8 +23,8 @@ const apiArgsPath = buildExtraArgsPath('apiServer')
 const maxReadsFlag = '--max-requests-inflight'
 const maxWritesFlag = '--max-mutating-requests-inflight'
 const limitFlagNames = [maxReadsFlag, maxWritesFlag]
-const cpuLimitPath = [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'cpu']
-const memoryLimitPath = [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
+const cpuLimitPath = [...valuePaths.controlPlaneStatefulSet, 'resources', 'limits', 'cpu']
+const memoryLimitPath = [...valuePaths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
 
 const defaultLimits: RequestLimits = { maxReads: 400, maxWrites: 200 }
 
@@ -227,8 +227,8 @@ function sumLimits({ maxReads, maxWrites }: RequestLimits): number {
  * one wins.
  */
 function findFlagValue({ values }: RuleContext, name: string): string | null {
-  const args = readArgs(read.list(values, apiArgsPath))
-  const flag = args.findLast((arg) => parseDashedFlagName(arg.flag) === name)?.flag
+  const args = joinFlagsWithValues(read.list(values, apiArgsPath))
+  const flag = args.findLast((arg) => parseDashedFlagName(arg.joinedArgument) === name)?.joinedArgument
   if (typeof flag !== 'string' || !flag.includes('=')) return null
   return flag.slice(flag.indexOf('=') + 1)
 }
@@ -239,8 +239,8 @@ function buildSetLimitsEdit(context: RuleContext, { maxReads, maxWrites }: Reque
 
 /** Returns an edit that removes both limit flags from `extraArgs`, and appends `newFlags`. */
 function buildReplaceLimitFlagsEdit({ values }: RuleContext, newFlags: readonly string[]): Edit {
-  const otherItems = readArgs(read.list(values, apiArgsPath))
-    .filter(({ flag }) => !limitFlagNames.includes(parseDashedFlagName(flag)))
+  const otherItems = joinFlagsWithValues(read.list(values, apiArgsPath))
+    .filter(({ joinedArgument }) => !limitFlagNames.includes(parseDashedFlagName(joinedArgument)))
     .flatMap(({ items }) => items)
   const newItems = [...otherItems, ...newFlags]
   return newItems.length === 0 ? editValue.unset(apiArgsPath) : editValue.set(apiArgsPath, newItems)

@@ -5,11 +5,11 @@ import {
   supportFactsDate,
   getSupportStatus,
 } from '../../../chart/facts/support.ts'
-import { patchSettings } from '../../../chart/facts/patch-settings.ts'
-import { isAtLeast, parseMinorNumber, parsePatchNumber } from '../../../text/formats/minor.ts'
+import { settingsAddedInPatches } from '../../../chart/facts/patch-settings.ts'
+import { isMinorAtLeast, parseMinorNumber, parsePatchNumber } from '../../../text/formats/minor.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { editValue } from '../../engine/fixes.ts'
-import { isConnectedToPlatform } from '../values/licence.ts'
+import { isConnectedToVclusterPlatform } from '../values/licence.ts'
 import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check whether the chosen vCluster version still gets fixes, and whether its patch release has
@@ -23,7 +23,8 @@ const docs = ['loft-sh/vcluster-docs docs/_partials/vcluster_supported_versions.
  */
 const buildSupportQuery = (context: RuleContext) => ({
   today: context.today ?? supportFactsDate,
-  hasPlatform: isConnectedToPlatform(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
+  hasPlatform:
+    isConnectedToVclusterPlatform(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
 })
 
 const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
@@ -34,7 +35,7 @@ const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
  */
 function findRecommendedVersion(context: RuleContext): string | null {
   const { minor } = adviseVersion(buildSupportQuery(context), { isNewCluster: isNewCluster(context) })
-  return isAtLeast(context.catalog.minor, minor) ? null : minor
+  return isMinorAtLeast(context.catalog.minor, minor) ? null : minor
 }
 
 function suggestNextStep(context: RuleContext, recommendedMinor: string | null): string {
@@ -154,7 +155,7 @@ export const patchTooOldRule: Rule = {
   },
 }
 
-/** `patchSettings` lists the settings that were added within a minor version, such as in 0.37.7. */
+/** `settingsAddedInPatches` lists the settings that were added within a minor version, such as in 0.37.7. */
 function checkSettingsExistInPatch({
   catalog,
   chartMinor,
@@ -163,7 +164,7 @@ function checkSettingsExistInPatch({
 }: RuleContext): readonly RawFinding[] {
   const chartPatch = parsePatchNumber(catalog.chartVersion) ?? 0
   const findings: RawFinding[] = []
-  for (const { path: dottedPath, since: firstVersion } of patchSettings) {
+  for (const { path: dottedPath, since: firstVersion } of settingsAddedInPatches) {
     const firstPatch = parsePatchNumber(firstVersion) ?? 0
     const isAddedInLaterPatch = parseMinorNumber(firstVersion) === chartMinor && chartPatch < firstPatch
     const path = splitDottedPath(dottedPath)

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
@@ -20,8 +20,8 @@ import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 // also be among the "init manifests", which vCluster applies inside the virtual cluster
 // (`experimental.deploy.vcluster`).
 
-const overwriteConfigPath = [...paths.coredns, 'overwriteConfig']
-const overwriteManifestsPath = [...paths.coredns, 'overwriteManifests']
+const overwriteConfigPath = [...valuePaths.coredns, 'overwriteConfig']
+const overwriteManifestsPath = [...valuePaths.coredns, 'overwriteManifests']
 const docs = [
   'loft-sh/vcluster pkg/coredns/template.go@v0.36.1',
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx',
@@ -93,7 +93,7 @@ const noWorkloadRule: Rule = {
   docs,
   check({ values }) {
     const manifestsText = read.string(values, overwriteManifestsPath)
-    const isEmbedded = read.isTrue(values, [...paths.coredns, 'embedded'])
+    const isEmbedded = read.isTrue(values, [...valuePaths.coredns, 'embedded'])
     if (manifestsText === '' || !isCorednsInUse(values) || isEmbedded) return []
     if ([manifestsText, ...readInitTextsAboutCoredns(values)].some(mayContainWorkload)) return []
     return [

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -16,10 +16,10 @@ interface ServerBlock {
   readonly addresses: string
 }
 
-const enabledPath = [...paths.coredns, 'enabled']
-const embeddedPath = [...paths.coredns, 'embedded']
-const deploymentPath = [...paths.coredns, 'deployment']
-const overwriteConfigPath = [...paths.coredns, 'overwriteConfig']
+const enabledPath = [...valuePaths.coredns, 'enabled']
+const embeddedPath = [...valuePaths.coredns, 'embedded']
+const deploymentPath = [...valuePaths.coredns, 'deployment']
+const overwriteConfigPath = [...valuePaths.coredns, 'overwriteConfig']
 const resolveDnsPath = splitDottedPath('networking.resolveDNS')
 const hostFallbackPath = splitDottedPath('networking.advanced.fallbackHostCluster')
 const podSyncPath = splitDottedPath('sync.toHost.pods.enabled')
@@ -179,8 +179,8 @@ export function runsPods(values: JsonObject): boolean {
 function checkListeningPort({ values }: RuleContext): readonly RawFinding[] {
   const corefile = read.string(values, overwriteConfigPath)
   const hasCustomService =
-    read.string(values, [...paths.coredns, 'overwriteManifests']) !== '' ||
-    read.list(values, [...paths.coredns, 'service', 'spec', 'ports']).length > 0
+    read.string(values, [...valuePaths.coredns, 'overwriteManifests']) !== '' ||
+    read.list(values, [...valuePaths.coredns, 'service', 'spec', 'ports']).length > 0
   if (isCorednsDisabled(values) || hasCustomService) return []
   const ports = findServerBlocks(corefile).flatMap(({ addresses }) =>
     addresses.split(/[\s,]+/).map(parsePort),

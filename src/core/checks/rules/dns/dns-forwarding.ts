@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { isIpAddressForGo } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -12,7 +12,7 @@ import type { JsonObject } from '../../../text/json.ts'
 // DNS of the host cluster does not answer.
 
 const fallbackDnsPath = splitDottedPath('policies.networkPolicy.fallbackDns')
-const imagePath = [...paths.coredns, 'deployment', 'image']
+const imagePath = [...valuePaths.coredns, 'deployment', 'image']
 const corefileTemplateSource = 'loft-sh/vcluster pkg/coredns/template.go@v0.36.1'
 
 /** Matches a server with a scheme, such as `tls://1.1.1.1`. */
@@ -103,7 +103,7 @@ function readFallbackServers({ values }: RuleContext): string {
   )
   if (!usesNetworkPolicy || fallsBackToHostCluster || isCorednsDisabled(values)) return ''
   const isCorefileReplaced = ['overwriteConfig', 'overwriteManifests'].some(
-    (key) => read.string(values, [...paths.coredns, key]) !== '',
+    (key) => read.string(values, [...valuePaths.coredns, key]) !== '',
   )
   return isCorefileReplaced ? '' : read.string(values, fallbackDnsPath).trim()
 }
@@ -142,7 +142,7 @@ function isValidServer({ values }: RuleContext, server: string): boolean {
   if (scheme !== 'dns' && scheme !== 'tls') return false
   const isFile = address.startsWith('/')
   if (!isFile) return isIpAddressForGo(stripPortAndZone(address))
-  const isEmbedded = read.isTrue(values, [...paths.coredns, 'embedded'])
+  const isEmbedded = read.isTrue(values, [...valuePaths.coredns, 'embedded'])
   return isEmbedded || corednsFilePattern.test(address)
 }
 

@@ -2,15 +2,18 @@ import { t } from '../../../../i18n/index.ts'
 import {
   buildAlertRulesManifest,
   areValidAlertLabels,
-  isAlertRules,
-  readAlertRules,
+  isAlertRulesManifest,
+  readAlertSettings,
   defaultAlertLabels,
-  setBackupPeriod,
+  replaceBackupPeriod,
 } from '../../../chart/generators/alert-rules.ts'
 import { buildBackupJobManifest, defaultBackupJob } from '../../../chart/generators/backup-job.ts'
-import { isSizeMonitor, buildSizeMonitorManifest } from '../../../chart/generators/size-monitor.ts'
+import {
+  isEtcdSizeServiceMonitor,
+  buildEtcdSizeServiceMonitor,
+} from '../../../chart/generators/size-monitor.ts'
 import { getBackupPeriodSeconds } from '../../../cluster/needs/alert-rules.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Path, JsonObject } from '../../../text/json.ts'
 import { splitManifestTexts } from '../../../text/values/manifest-text.ts'
 import { formatPath, read } from '../../../text/values/tree.ts'
@@ -33,7 +36,7 @@ export const alertsOutdatedRule: Rule = {
   why: 'The PrometheusRule among the host manifests needs the period of the backups and the size of etcd. Otherwise it fires without a reason, or too late.',
   docs: ['https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/'],
   check(context) {
-    const alertsManifest = listTemplateManifests(context.values).find(isAlertRules)
+    const alertsManifest = listTemplateManifests(context.values).find(isAlertRulesManifest)
     if (!alertsManifest) return []
     return [...checkBackupPeriod(context, alertsManifest), ...checkEtcdSizeIsWatched(context, alertsManifest)]
   },
@@ -65,7 +68,7 @@ export const alertsWithoutCertificatesRule: Rule = {
 
 /** Splits the host manifests in `manifestsTemplate` into one text for each object. */
 function listTemplateManifests(values: JsonObject): readonly string[] {
-  return splitManifestTexts(read.string(values, paths.hostManifestsTemplate))
+  return splitManifestTexts(read.string(values, valuePaths.hostManifestsTemplate))
 }
 
 /** Checks whether the store is an etcd that the chart runs, as opposed to an external etcd or a database. */
@@ -75,14 +78,14 @@ function usesOwnEtcd({ topology }: RuleContext): boolean {
 
 /** The alerts contain the seconds between two backups, which must match the backup schedule in the values. */
 function checkBackupPeriod({ values }: RuleContext, alertsManifest: string): readonly RawFinding[] {
-  const secondsInAlerts = readAlertRules(alertsManifest).backupPeriod
+  const secondsInAlerts = readAlertSettings(alertsManifest).backupPeriod
   const secondsInSchedule = getBackupPeriodSeconds(values)
   if (secondsInAlerts === secondsInSchedule) return []
-  const updatedManifest = setBackupPeriod(alertsManifest, secondsInSchedule)
+  const updatedManifest = replaceBackupPeriod(alertsManifest, secondsInSchedule)
   const edit = buildManifestReplacementEdit(values, alertsManifest, updatedManifest)
   return [
     {
-      paths: [paths.hostManifestsTemplate],
+      paths: [valuePaths.hostManifestsTemplate],
       message: t`The alerts do not match the backup schedule. Set $backupPeriod to ${secondsInSchedule}.`,
       fix: fix.toConfirm(t`Match the backup schedule`, edit),
     },
@@ -99,22 +102,22 @@ function checkEtcdSizeIsWatched(context: RuleContext, alertsManifest: string): r
   const hasSizeUnknownAlert = alertsManifest.includes(sizeUnknownAlertName)
   if (hasSizeUnknownAlert || hasSizeMonitor(values)) return []
   const finding = {
-    paths: [paths.hostManifestsTemplate],
+    paths: [valuePaths.hostManifestsTemplate],
     message: t`These alerts have no ServiceMonitor for the size of etcd, so they may miss a full etcd.`,
   }
-  const { labels } = readAlertRules(alertsManifest)
+  const { labels } = readAlertSettings(alertsManifest)
   if (!areValidAlertLabels(labels)) return [finding]
 
   const newManifests = [
     buildAlertRulesManifest({ labels, backupPeriod: getBackupPeriodSeconds(values) }),
-    buildSizeMonitorManifest(labels),
+    buildEtcdSizeServiceMonitor(labels),
   ]
   const edit = buildManifestReplacementEdit(values, alertsManifest, newManifests.join('---\n'))
   return [{ ...finding, fix: fix.toConfirm(t`Replace the alerts`, edit) }]
 }
 
 function hasSizeMonitor(values: JsonObject): boolean {
-  return listTemplateManifests(values).some(isSizeMonitor)
+  return listTemplateManifests(values).some(isEtcdSizeServiceMonitor)
 }
 
 function checkCertificatesAreExported(context: RuleContext): readonly RawFinding[] {
@@ -122,7 +125,7 @@ function checkCertificatesAreExported(context: RuleContext): readonly RawFinding
   if (causePaths.length === 0 || !usesOwnEtcd(context) || !hasSizeMonitor(context.values)) return []
   return [
     {
-      paths: [...causePaths, paths.hostManifestsTemplate],
+      paths: [...causePaths, valuePaths.hostManifestsTemplate],
       message: t`With ${causePaths.map(formatPath).join(', ')}, the Secret lacks a certificate that the alerts need. Export such a kubeconfig as an additional Secret.`,
       fix: fix.toConfirm(t`Keep the certificates`, ...causePaths.map(editValue.unset)),
     },
@@ -150,7 +153,7 @@ function backupScheduleExample(schedule: string, alerts = dailyAlerts): RuleExam
 }
 
 function sizeMonitorExample(exportKubeConfig: JsonObject): RuleExample {
-  const alertsWithMonitor = `${dailyAlerts}---\n${buildSizeMonitorManifest(defaultAlertLabels)}`
+  const alertsWithMonitor = `${dailyAlerts}---\n${buildEtcdSizeServiceMonitor(defaultAlertLabels)}`
   const { overrides } = backupScheduleExample('@daily', alertsWithMonitor)
   return { overrides: { ...overrides, exportKubeConfig } }
 }

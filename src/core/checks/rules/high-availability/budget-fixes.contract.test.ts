@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../apply.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { applyPatch } from '../../../apply.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
@@ -26,7 +26,7 @@ test.each<[string, JsonObject]>([
   const budgets = findingsOf(config, id)
     .flatMap(fixesOf)
     .filter(({ title }) => title.includes('1 replica'))
-    .map(({ patch }) => getAtPath(apply(config, patch).overrides, paths.podDisruptionBudget))
+    .map(({ patch }) => getAtPath(applyPatch(config, patch).overrides, valuePaths.podDisruptionBudget))
   expect(budgets).toEqual([undefined])
 })
 

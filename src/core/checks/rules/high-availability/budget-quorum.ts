@@ -2,15 +2,15 @@ import { t } from '../../../../i18n/index.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { countRequiredHealthyPods } from '../../../cluster/topology/disruption-budgets.ts'
 import { listHostManifestTexts } from '../../../cluster/topology/host-manifests.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import { readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import type { Path, JsonObject } from '../../../text/json.ts'
 import { readEmbeddedManifest, setManifestValue } from '../../../text/values/manifest-text.ts'
 import { getAtPath, read } from '../../../text/values/tree.ts'
-import { readBudgetLimits } from './budget.ts'
+import { readChartBudgetLimits } from './budget.ts'
 import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
-import { listRenderedObjects } from '../manifests/rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders } from '../manifests/rendered-objects.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // This rule checks a PodDisruptionBudget that the user wrote into the "host manifests", the extra objects
@@ -70,7 +70,7 @@ function findEtcdBudget(context: RuleContext): EtcdBudget | null {
   if (!isEmbedded && topology.store !== 'deployed-etcd') return null
   if (listHostManifestTexts(values).length === 0) return null
 
-  const objects = listRenderedObjects(context)
+  const objects = listObjectsRenderedWithoutPlaceholders(context)
   const workloads = ['StatefulSet', 'Deployment']
     .flatMap((kind) => filterByKind(objects, kind))
     .map(readAsWorkload)
@@ -82,7 +82,7 @@ function findEtcdBudget(context: RuleContext): EtcdBudget | null {
   const object = findOnlyBudget(objects, etcdWorkload)
   if (!object) return null
   // The chart can create a budget for the control plane, which the rule `pdb-max-ge-quorum` checks.
-  const isChartBudget = isEmbedded && readBudgetLimits(context) !== null
+  const isChartBudget = isEmbedded && readChartBudgetLimits(context) !== null
   if (isChartBudget) return null
   return {
     object,
@@ -149,8 +149,8 @@ function findManifestText({ values, release }: RuleContext, object: JsonObject):
  * otherwise that of `manifestsTemplate`.
  */
 function findManifestsSettingPath(values: JsonObject, text: string): Path {
-  const isInPlainManifests = read.string(values, paths.hostManifests).includes(text)
-  return isInPlainManifests ? paths.hostManifests : paths.hostManifestsTemplate
+  const isInPlainManifests = read.string(values, valuePaths.hostManifests).includes(text)
+  return isInPlainManifests ? valuePaths.hostManifests : valuePaths.hostManifestsTemplate
 }
 
 /** Returns the text of the manifest with a limit that allows one eviction at a time. */

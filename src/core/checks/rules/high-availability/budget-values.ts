@@ -1,30 +1,30 @@
 import { t } from '../../../../i18n/index.ts'
-import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { hasDisruptionBudgetForApp } from '../../../cluster/topology/host-manifests.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import type { Fix, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import {
-  readBudgetLimits,
+  readChartBudgetLimits,
   budgetEnabledPath,
   minAvailablePath,
   maxUnavailablePath,
   controlPlaneAppLabel,
   countOrPercentagePattern,
-  budgetTemplate,
+  budgetTemplateSource,
   isBudgetLimitSet,
-  buildOneEvictionFix,
+  buildMaxUnavailableOneFix,
   budgetExample,
 } from './budget.ts'
 import { editValue, fix, buildAddHostManifestEdit } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These rules find settings of the control plane's PodDisruptionBudget ("pdb") that Helm, Kubernetes or the
 // control plane rejects.
 
-const budgetPath = paths.podDisruptionBudget
+const budgetPath = valuePaths.podDisruptionBudget
 const evictionPolicyPath = [...budgetPath, 'unhealthyPodEvictionPolicy']
 const specPath = [...budgetPath, 'spec']
 const firstKubeMinorWithEvictionPolicy = 27
@@ -38,8 +38,8 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'A disruption budget takes only one of them. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check(context) {
-      const limits = readBudgetLimits(context)
-      const hasBothLimits = isBudgetLimitSet(limits?.min) && isBudgetLimitSet(limits?.max)
+      const limits = readChartBudgetLimits(context)
+      const hasBothLimits = isBudgetLimitSet(limits?.minAvailable) && isBudgetLimitSet(limits?.maxUnavailable)
       if (!hasBothLimits) return []
       const message = t`The disruption budget sets both minAvailable and maxUnavailable, so the control plane will not start.`
       return [
@@ -117,7 +117,7 @@ export const budgetValueRules: readonly Rule[] = [
     hidesSameSettingFindingsOf: ['value-key-unknown'],
     title: 'Charts before 0.31 have no podDisruptionBudget',
     why: 'Helm rejects the setting. A PodDisruptionBudget in a host manifest has the same effect.',
-    docs: ['loft-sh/vcluster chart/values.schema.json@v0.30.5', budgetTemplate],
+    docs: ['loft-sh/vcluster chart/values.schema.json@v0.30.5', budgetTemplateSource],
     check({ values }) {
       if (getAtPath(values, budgetPath) === undefined) return []
       const message = t`This chart has no podDisruptionBudget: use 0.31 or later, or a host manifest.`
@@ -140,11 +140,11 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'minAvailable and maxUnavailable take a whole number or a percentage.',
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
     check(context) {
-      const limits = readBudgetLimits(context)
+      const limits = readChartBudgetLimits(context)
       if (!limits) return []
       return [
-        ...checkLimitType(limits.min, minAvailablePath),
-        ...checkLimitType(limits.max, maxUnavailablePath),
+        ...checkLimitType(limits.minAvailable, minAvailablePath),
+        ...checkLimitType(limits.maxUnavailable, maxUnavailablePath),
       ]
     },
     examples: {
@@ -164,7 +164,7 @@ export const budgetValueRules: readonly Rule[] = [
 function checkEvictionPolicy(context: RuleContext): readonly RawFinding[] {
   const policy = read.object(context.values, budgetPath)['unhealthyPodEvictionPolicy']
   const hasPolicy = policy !== undefined && policy !== null && policy !== ''
-  const hasBudget = readBudgetLimits(context) !== null
+  const hasBudget = readChartBudgetLimits(context) !== null
   if (!hasBudget || !hasPolicy) return []
 
   const kubeMinor = parseMinorNumber(context.cluster.kubeVersion)
@@ -199,7 +199,7 @@ function buildUnsupportedBudgetFix(values: JsonObject): Fix {
   const edits = [editValue.unset(budgetPath)]
   const isBudgetDisabled = read.switchAsString(values, budgetEnabledPath) === 'false'
   if (isBudgetDisabled) return fix.safe(t`Remove the settings`, ...edits)
-  if (!hasHostBudget(values, controlPlaneAppLabel)) {
+  if (!hasDisruptionBudgetForApp(values, controlPlaneAppLabel)) {
     edits.push(buildAddHostManifestEdit(values, buildDisruptionBudgetManifest(controlPlaneAppLabel)))
   }
   return fix.safe(t`Use a host manifest`, ...edits)
@@ -211,6 +211,6 @@ function checkLimitType(limit: Json | undefined, limitPath: Path): readonly RawF
   const isValidString = typeof limit === 'string' && countOrPercentagePattern.test(limit)
   if (isValidNumber || isValidString) return []
   const limitName = limitPath.at(-1) ?? ''
-  const message = t`${limitName} takes a whole number or a percentage, not ${formatValueForMessage(limit)}.`
-  return [{ paths: [limitPath], message, fix: buildOneEvictionFix() }]
+  const message = t`${limitName} takes a whole number or a percentage, not ${toShortText(limit)}.`
+  return [{ paths: [limitPath], message, fix: buildMaxUnavailableOneFix() }]
 }

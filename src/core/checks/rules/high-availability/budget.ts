@@ -1,6 +1,6 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { hasDisruptionBudgetForApp } from '../../../cluster/topology/host-manifests.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import type { Edit } from '../../../config.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
@@ -15,13 +15,13 @@ import { joinNamesWithAnd } from '../../engine/wording.ts'
 
 /** The two limits of the budget that the chart creates. A missing, null or empty limit is undefined. */
 interface BudgetLimits {
-  readonly min: Json | undefined
-  readonly max: Json | undefined
+  readonly minAvailable: Json | undefined
+  readonly maxUnavailable: Json | undefined
 }
 
-export const budgetEnabledPath = [...paths.podDisruptionBudget, 'enabled']
-export const minAvailablePath = [...paths.podDisruptionBudget, 'minAvailable']
-export const maxUnavailablePath = [...paths.podDisruptionBudget, 'maxUnavailable']
+export const budgetEnabledPath = [...valuePaths.podDisruptionBudget, 'enabled']
+export const minAvailablePath = [...valuePaths.podDisruptionBudget, 'minAvailable']
+export const maxUnavailablePath = [...valuePaths.podDisruptionBudget, 'maxUnavailable']
 
 /** Matches a limit that is written as a string: `2` or `50%`. */
 export const countOrPercentagePattern = /^\d+%?$/
@@ -31,7 +31,7 @@ const firstMinorWithBudgetSetting = 31
 /** With fewer etcd members, no budget keeps the quorum. */
 const minFaultTolerantReplicas = 3
 
-export const budgetTemplate = 'loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'
+export const budgetTemplateSource = 'loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'
 const disruptionControllerSource = 'kubernetes/kubernetes pkg/controller/disruption/disruption.go'
 
 const deployedEtcdSettings = { backingStore: { etcd: { deploy: { enabled: true } } } }
@@ -45,17 +45,18 @@ export const budgetEffectRules: readonly Rule[] = [
     hidesSameSettingFindingsOf: ['pdb-single-replica'],
     title: 'Node drains hang: empty disruption budget',
     why: 'A disruption budget without minAvailable or maxUnavailable blocks every eviction, which also stalls the cluster autoscaler.',
-    docs: [budgetTemplate, disruptionControllerSource],
+    docs: [budgetTemplateSource, disruptionControllerSource],
     check(context) {
-      const limits = readBudgetLimits(context)
-      const isBudgetEmpty = limits !== null && limits.min === undefined && limits.max === undefined
+      const limits = readChartBudgetLimits(context)
+      const isBudgetEmpty =
+        limits !== null && limits.minAvailable === undefined && limits.maxUnavailable === undefined
       if (!isBudgetEmpty) return []
       const message = t`The disruption budget sets neither minAvailable nor maxUnavailable, so it blocks every eviction.`
       return [
         {
           paths: [budgetEnabledPath, minAvailablePath, maxUnavailablePath],
           message,
-          fix: buildOneEvictionFix(),
+          fix: buildMaxUnavailableOneFix(),
         },
       ]
     },
@@ -97,14 +98,20 @@ export const budgetEffectRules: readonly Rule[] = [
     docs: [disruptionControllerSource],
     check(context) {
       const { controlPlaneReplicas } = context.topology
-      const minAvailable = readBudgetLimits(context)?.min
+      const minAvailable = readChartBudgetLimits(context)?.minAvailable
       if (!isBudgetLimitSet(minAvailable) || controlPlaneReplicas < 1) return []
       const requiredPods = toPodCount(minAvailable, controlPlaneReplicas)
       if (requiredPods === null || requiredPods < controlPlaneReplicas) return []
       const isPercentage = typeof minAvailable === 'string' && minAvailable.endsWith('%')
       const percentageText = isPercentage ? ` (${minAvailable})` : ''
       const message = t`The disruption budget requires ${requiredPods} of ${controlPlaneReplicas} pods${percentageText}, so node drains hang.`
-      return [{ paths: [minAvailablePath, paths.controlPlaneReplicas], message, fix: buildOneEvictionFix() }]
+      return [
+        {
+          paths: [minAvailablePath, valuePaths.controlPlaneReplicas],
+          message,
+          fix: buildMaxUnavailableOneFix(),
+        },
+      ]
     },
     examples: {
       bad: [
@@ -124,12 +131,12 @@ export const budgetEffectRules: readonly Rule[] = [
     severity: 'info',
     title: 'Node drains can evict all replicas at once',
     why: 'A disruption budget prevents this. Charts before 0.31 have no setting for it and need a host manifest.',
-    docs: [budgetTemplate],
+    docs: [budgetTemplateSource],
     check(context) {
       const { controlPlaneReplicas } = context.topology
       if (controlPlaneReplicas < 2 || doValuesAskForBudget(context)) return []
       const message = t`The ${controlPlaneReplicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
-      return [{ paths: [paths.controlPlaneReplicas], message, fix: buildAddBudgetFix(context) }]
+      return [{ paths: [valuePaths.controlPlaneReplicas], message, fix: buildAddBudgetFix(context) }]
     },
     examples: {
       bad: [
@@ -160,13 +167,13 @@ export const budgetEffectRules: readonly Rule[] = [
     why: 'With minAvailable: 1, no node drain can evict the pod. With maxUnavailable: 1, every node drain can.',
     docs: ['loft-sh/vcluster issue 1466'],
     check(context) {
-      if (readBudgetLimits(context) === null || context.topology.controlPlaneReplicas !== 1) return []
+      if (readChartBudgetLimits(context) === null || context.topology.controlPlaneReplicas !== 1) return []
       const message = t`With one control-plane pod, the disruption budget either blocks node drains or protects nothing.`
       return [
         {
-          paths: [budgetEnabledPath, paths.controlPlaneReplicas],
+          paths: [budgetEnabledPath, valuePaths.controlPlaneReplicas],
           message,
-          fix: fix.safe(t`Remove the disruption budget`, editValue.unset(paths.podDisruptionBudget)),
+          fix: fix.safe(t`Remove the disruption budget`, editValue.unset(valuePaths.podDisruptionBudget)),
         },
       ]
     },
@@ -181,16 +188,16 @@ export const budgetEffectRules: readonly Rule[] = [
     versions: { from: '0.31' },
     title: 'Node drains hang: the chart ignores a limit of 0',
     why: 'The chart treats 0 as "not set", and a disruption budget without a limit blocks every eviction.',
-    docs: [budgetTemplate],
+    docs: [budgetTemplateSource],
     check(context) {
-      const limits = readBudgetLimits(context)
+      const limits = readChartBudgetLimits(context)
       const zeroLimitPaths: string[][] = []
-      if (limits?.min === 0) zeroLimitPaths.push(minAvailablePath)
-      if (limits?.max === 0) zeroLimitPaths.push(maxUnavailablePath)
+      if (limits?.minAvailable === 0) zeroLimitPaths.push(minAvailablePath)
+      if (limits?.maxUnavailable === 0) zeroLimitPaths.push(maxUnavailablePath)
       if (zeroLimitPaths.length === 0) return []
       const names = joinNamesWithAnd(zeroLimitPaths.map((path) => path.at(-1) ?? ''))
       const message = t`With ${names} set to 0, the disruption budget blocks every eviction.`
-      return [{ paths: zeroLimitPaths, message, fix: buildOneEvictionFix() }]
+      return [{ paths: zeroLimitPaths, message, fix: buildMaxUnavailableOneFix() }]
     },
     examples: {
       bad: [
@@ -206,10 +213,13 @@ export const budgetEffectRules: readonly Rule[] = [
  * Returns the limits of the budget that the chart creates. Returns null if the budget is disabled, or has a
  * `spec` key, which the schema rejects.
  */
-export function readBudgetLimits({ values }: RuleContext): BudgetLimits | null {
-  const budget = read.object(values, paths.podDisruptionBudget)
+export function readChartBudgetLimits({ values }: RuleContext): BudgetLimits | null {
+  const budget = read.object(values, valuePaths.podDisruptionBudget)
   if (budget['enabled'] !== true || Object.hasOwn(budget, 'spec')) return null
-  return { min: blankToUndefined(budget['minAvailable']), max: blankToUndefined(budget['maxUnavailable']) }
+  return {
+    minAvailable: blankToUndefined(budget['minAvailable']),
+    maxUnavailable: blankToUndefined(budget['maxUnavailable']),
+  }
 }
 
 function blankToUndefined(limit: Json | undefined): Json | undefined {
@@ -227,18 +237,18 @@ export function isBudgetLimitSet(limit: Json | undefined): boolean {
 /** Reports a budget that lets a drain evict more embedded etcd members than the quorum can spare. */
 function checkEvictionsKeepQuorum(context: RuleContext): readonly RawFinding[] {
   const { store, controlPlaneReplicas } = context.topology
-  const limits = readBudgetLimits(context)
+  const limits = readChartBudgetLimits(context)
   if (!limits || store !== 'embedded-etcd' || controlPlaneReplicas < 1) return []
   const toleratedFailures = Math.floor((controlPlaneReplicas - 1) / 2)
   const evictablePods = countEvictablePods(limits, controlPlaneReplicas)
   if (evictablePods === null || evictablePods <= toleratedFailures) return []
 
-  const limitPath = isBudgetLimitSet(limits.max) ? maxUnavailablePath : minAvailablePath
+  const limitPath = isBudgetLimitSet(limits.maxUnavailable) ? maxUnavailablePath : minAvailablePath
   return [
     {
-      paths: [limitPath, paths.controlPlaneReplicas],
+      paths: [limitPath, valuePaths.controlPlaneReplicas],
       message: t`The disruption budget allows evicting ${evictablePods} of ${controlPlaneReplicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`,
-      fix: toleratedFailures >= 1 ? buildOneEvictionFix() : buildFaultTolerantFix(),
+      fix: toleratedFailures >= 1 ? buildMaxUnavailableOneFix() : buildFaultTolerantFix(),
     },
   ]
 }
@@ -248,9 +258,9 @@ function checkEvictionsKeepQuorum(context: RuleContext): readonly RawFinding[] {
  * An invalid minAvailable allows no eviction.
  */
 function countEvictablePods(limits: BudgetLimits, replicas: number): number | null {
-  if (isBudgetLimitSet(limits.max)) return toPodCount(limits.max, replicas)
-  if (!isBudgetLimitSet(limits.min)) return null
-  const requiredPods = toPodCount(limits.min, replicas)
+  if (isBudgetLimitSet(limits.maxUnavailable)) return toPodCount(limits.maxUnavailable, replicas)
+  if (!isBudgetLimitSet(limits.minAvailable)) return null
+  const requiredPods = toPodCount(limits.minAvailable, replicas)
   return requiredPods === null ? 0 : replicas - requiredPods
 }
 
@@ -268,11 +278,11 @@ function toPodCount(limit: Json | undefined, replicas: number): number | null {
 
 /** Checks whether the user has configured a budget, in the chart's setting or in a host manifest. */
 function doValuesAskForBudget({ values, chartMinor }: RuleContext): boolean {
-  if (hasHostBudget(values, controlPlaneAppLabel)) return true
+  if (hasDisruptionBudgetForApp(values, controlPlaneAppLabel)) return true
   if (chartMinor >= firstMinorWithBudgetSetting)
     return read.switchAsString(values, budgetEnabledPath) === 'true'
   // Older charts reject the setting. The rule `pdb-unsupported` reports that, so one finding is enough.
-  return getAtPath(values, paths.podDisruptionBudget) !== undefined
+  return getAtPath(values, valuePaths.podDisruptionBudget) !== undefined
 }
 
 function buildAddBudgetFix({ values, chartMinor }: RuleContext): Fix {
@@ -284,7 +294,7 @@ function buildAddBudgetFix({ values, chartMinor }: RuleContext): Fix {
   return fix.safe(title, buildAddHostManifestEdit(values, manifest))
 }
 
-export function buildOneEvictionFix(): Fix {
+export function buildMaxUnavailableOneFix(): Fix {
   return fix.safe(t`Allow one eviction at a time`, ...buildMaxUnavailableOneEdits())
 }
 
@@ -292,7 +302,7 @@ export function buildOneEvictionFix(): Fix {
 function buildFaultTolerantFix(): Fix {
   return fix.toConfirm(
     t`Use ${minFaultTolerantReplicas} replica${pluralSuffix(minFaultTolerantReplicas)}`,
-    editValue.set(paths.controlPlaneReplicas, minFaultTolerantReplicas),
+    editValue.set(valuePaths.controlPlaneReplicas, minFaultTolerantReplicas),
     ...buildMaxUnavailableOneEdits(),
   )
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import {
   type ContainerWithResources,
   listContainersWithResources,
@@ -13,8 +13,8 @@ import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 // A user who sets equal requests and limits for the control plane expects the QoS class Guaranteed. This rule
 // reports that the init container keeps the pod from getting that class.
 
-const controlPlaneResourcesPath = [...paths.controlPlaneStatefulSet, 'resources']
-const initResourcesPath = [...paths.k8sDistro, 'resources']
+const controlPlaneResourcesPath = [...valuePaths.controlPlaneStatefulSet, 'resources']
+const initResourcesPath = [...valuePaths.k8sDistro, 'resources']
 
 const guaranteedResources: JsonObject = {
   requests: { cpu: '2', memory: '4Gi' },

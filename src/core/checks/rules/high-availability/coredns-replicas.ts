@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { chooseSharedNodeTitle } from '../scheduling/antiaffinity.ts'
+import { chooseSharedNodeTitleField } from '../scheduling/antiaffinity.ts'
 import { runsPods, corednsExample } from '../dns/coredns.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { buildKeepApartFix, buildScaleUpEdits } from '../scheduling/keep-apart.ts'
+import { buildKeepApartFix, tryBuildScaleUpEdits } from '../scheduling/keep-apart.ts'
 import type { Fix, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { survivesNodeFailure, describeNodeSharing } from '../scheduling/worst-placement.ts'
 
@@ -41,10 +41,10 @@ export const corednsReplicaRules: readonly Rule[] = [
       const hasPodsInHostCluster = getDnsLocation(context.values) === 'pods'
       if (!coredns || !hasPodsInHostCluster) return []
       if (survivesNodeFailure(context, coredns)) return []
-      const titleField = chooseSharedNodeTitle(coredns)
+      const titleField = chooseSharedNodeTitleField(coredns)
       return [
         {
-          paths: [[...coredns.schedulingPath, 'topologySpreadConstraints'], paths.corednsReplicas],
+          paths: [[...coredns.schedulingPath, 'topologySpreadConstraints'], valuePaths.corednsReplicas],
           ...titleField,
           message: describeNodeSharing(context, coredns),
           fix: buildSharedNodeFix(context, coredns),
@@ -85,10 +85,10 @@ export const corednsReplicaRules: readonly Rule[] = [
       if (!canTenantsRunPods) return []
 
       const finding = {
-        paths: [paths.corednsReplicas, paths.controlPlaneReplicas],
+        paths: [valuePaths.corednsReplicas, valuePaths.controlPlaneReplicas],
         message: t`There are ${controlPlaneReplicas} control-plane replicas, but only one CoreDNS pod.`,
       }
-      const secondPodEdits = buildScaleUpEdits(context, coredns, 2)
+      const secondPodEdits = tryBuildScaleUpEdits(context, coredns, 2)
       const lacksSecondNode = secondPodEdits === null
       if (lacksSecondNode) return [finding]
       return [{ ...finding, fix: fix.safe(t`Use 2 CoreDNS replicas`, ...secondPodEdits) }]
@@ -121,7 +121,7 @@ function findCorednsWorkload(context: RuleContext): WorkloadWithPaths | undefine
 function buildSharedNodeFix(context: RuleContext, coredns: WorkloadWithPaths): Fix {
   const isSingleNodeSetup = context.cluster.nodes === 1 && context.topology.controlPlaneReplicas <= 1
   if (!isSingleNodeSetup) return buildKeepApartFix(context, coredns)
-  return fix.toConfirm(t`Use 1 CoreDNS replica`, editValue.set(paths.corednsReplicas, 1))
+  return fix.toConfirm(t`Use 1 CoreDNS replica`, editValue.set(valuePaths.corednsReplicas, 1))
 }
 
 function spreadExample({

@@ -1,11 +1,11 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
-import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
+import { tryBuildScaleUpEdits } from '../scheduling/keep-apart.ts'
 
 // These rules check the number of etcd members. Embedded etcd has one member in each control-plane pod, while
 // deployed etcd has its own StatefulSet.
@@ -37,7 +37,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
       const suggestedCounts = suggestOddMemberCounts(context, { members, runningMembers })
       const fixFields = buildFixPerCount(suggestedCounts, buildEmbeddedMembersFix)
       return [
-        { paths: [paths.controlPlaneReplicas], message: describeEvenMemberCount(members), ...fixFields },
+        { paths: [valuePaths.controlPlaneReplicas], message: describeEvenMemberCount(members), ...fixFields },
       ]
     },
     examples: {
@@ -65,7 +65,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
       const hasSeveralMembers = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1
       if (!hasSeveralMembers || runningCluster) return []
       const message = t`${topology.controlPlaneReplicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`
-      return [{ paths: [paths.controlPlaneReplicas], message }]
+      return [{ paths: [valuePaths.controlPlaneReplicas], message }]
     },
     examples: {
       bad: [embeddedEtcdExample(3), embeddedEtcdExample(2)],
@@ -88,13 +88,15 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
       const hasSingleMember = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas === 1
       if (!hasSingleMember || cluster.intent === 'development') return []
       const finding = {
-        paths: [paths.controlPlaneReplicas],
+        paths: [valuePaths.controlPlaneReplicas],
         message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
       }
       // Several replicas cannot share a single data volume.
       const hasSingleDataVolume = topology.dataVolumeKind === 'volume'
       if (hasSingleDataVolume) return [finding]
-      return [{ ...finding, fix: fix.safe(t`Use 3 replicas`, editValue.set(paths.controlPlaneReplicas, 3)) }]
+      return [
+        { ...finding, fix: fix.safe(t`Use 3 replicas`, editValue.set(valuePaths.controlPlaneReplicas, 3)) },
+      ]
     },
     examples: {
       bad: [embeddedEtcdExample(1, { intent: 'production' })],
@@ -117,7 +119,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
       const runningMembers = context.runningCluster?.topology.etcdReplicas ?? 0
       const suggestedCounts = suggestOddMemberCounts(context, { members, runningMembers })
       const fixFields = buildFixPerCount(suggestedCounts, buildDeployedMembersFix)
-      return [{ paths: [paths.etcdReplicas], message: describeEvenMemberCount(members), ...fixFields }]
+      return [{ paths: [valuePaths.etcdReplicas], message: describeEvenMemberCount(members), ...fixFields }]
     },
     examples: {
       bad: [deployedEtcdExample({ members: 2 }), deployedEtcdExample({ members: 4 })],
@@ -135,7 +137,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
       const { store, etcdReplicas: members } = topology
       if (store !== 'deployed-etcd' || members <= maxRecommendedMembers) return []
       const message = t`${members} etcd members slow down writes: etcd recommends 7 at most.`
-      return [{ paths: [paths.etcdReplicas], message, fix: buildDeployedMembersFix(5) }]
+      return [{ paths: [valuePaths.etcdReplicas], message, fix: buildDeployedMembersFix(5) }]
     },
     examples: {
       bad: [deployedEtcdExample({ members: 9 }), deployedEtcdExample({ members: 8 })],
@@ -193,7 +195,7 @@ function suggestOddMemberCounts(
 ): readonly number[] {
   // Removing a running member takes extra steps in etcd.
   const canRemoveMember = runningMembers < members
-  const canAddMember = cluster.nodes === null || hasNodesOnDemand(host) || cluster.nodes > members
+  const canAddMember = cluster.nodes === null || hasAutomaticNodeProvisioning(host) || cluster.nodes > members
   // Two members were meant to tolerate a failure, so a single member is only the last resort.
   if (members === 2 && canAddMember) return [members + 1]
 
@@ -218,11 +220,11 @@ function buildFixPerCount(
 
 function buildEmbeddedMembersFix(members: number): Fix {
   const title = members === 1 ? t`Use 1 replica` : t`Use ${members} replicas`
-  return fix.safe(title, editValue.set(paths.controlPlaneReplicas, members))
+  return fix.safe(title, editValue.set(valuePaths.controlPlaneReplicas, members))
 }
 
 function buildDeployedMembersFix(members: number): Fix {
-  return fix.safe(formatMembersFixTitle(members), editValue.set(paths.etcdReplicas, members))
+  return fix.safe(formatMembersFixTitle(members), editValue.set(valuePaths.etcdReplicas, members))
 }
 
 /**
@@ -231,7 +233,7 @@ function buildDeployedMembersFix(members: number): Fix {
  */
 function buildThreeMembersFix(context: RuleContext): Fix {
   const etcd = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
-  const scaleUpEdits = etcd ? buildScaleUpEdits(context, etcd, 3) : null
+  const scaleUpEdits = etcd ? tryBuildScaleUpEdits(context, etcd, 3) : null
   if (!scaleUpEdits) return buildDeployedMembersFix(3)
   return fix.toConfirm(formatMembersFixTitle(3), ...scaleUpEdits)
 }
@@ -242,10 +244,10 @@ function formatMembersFixTitle(members: number): string {
 
 function reportSingleMember(controlPlaneReplicas: number): RawFinding {
   if (controlPlaneReplicas <= 1) {
-    return { paths: [paths.etcdReplicas], message: t`Everything depends on one etcd member.` }
+    return { paths: [valuePaths.etcdReplicas], message: t`Everything depends on one etcd member.` }
   }
   return {
-    paths: [paths.etcdReplicas, paths.controlPlaneReplicas],
+    paths: [valuePaths.etcdReplicas, valuePaths.controlPlaneReplicas],
     message: t`${controlPlaneReplicas} control-plane replicas depend on one etcd member.`,
   }
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
-import { estimateLeaderFailoverSeconds } from '../../../chart/facts/failure-times.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { estimateFailoverSecondsRange } from '../../../chart/facts/failure-times.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -19,7 +19,7 @@ interface Timings {
 }
 
 const timingNames = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
-const timingPaths: readonly Path[] = timingNames.map((name) => paths[name])
+const timingPaths: readonly Path[] = timingNames.map((name) => valuePaths[name])
 
 const chartDefaultTimings: Timings = { leaseDuration: 60, renewDeadline: 40, retryPeriod: 15 }
 const fastFailoverTimings: Timings = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
@@ -98,12 +98,12 @@ export const leaderElectionRules: readonly Rule[] = [
     check({ values, topology }) {
       const { leaseDuration, retryPeriod } = readTimings(values)
       if (topology.controlPlaneReplicas <= 1 || leaseDuration <= maxAdvisedLeaseSeconds) return []
-      const [, longestFailoverSeconds] = estimateLeaderFailoverSeconds({
+      const [, longestFailoverSeconds] = estimateFailoverSecondsRange({
         duration: leaseDuration,
         retry: retryPeriod,
       })
       const message = t`If the leader fails, another replica may take over only after ${longestFailoverSeconds} seconds.`
-      return [{ paths: [paths.leaseDuration], message, fix: buildTimingsFix(fastFailoverTimings) }]
+      return [{ paths: [valuePaths.leaseDuration], message, fix: buildTimingsFix(fastFailoverTimings) }]
     },
     examples: {
       bad: [electionExample({ leaseDuration: 300 }), electionExample({ replicas: 2, leaseDuration: 121 })],
@@ -167,7 +167,7 @@ export const leaderElectionRules: readonly Rule[] = [
       if (changedNames.length === 0) return []
       return [
         {
-          paths: changedNames.map((name) => paths[name]),
+          paths: changedNames.map((name) => valuePaths[name]),
           message: t`A single replica does not elect a leader, so these times have no effect.`,
           fix: fix.safe(t`Remove the times`, ...timingPaths.map(editValue.unset)),
         },
@@ -208,11 +208,11 @@ function checkLeaseOutlastsDeadline({ values, topology }: RuleContext): readonly
   const longerLease = suggestLeaseDuration(renewDeadline)
   return [
     {
-      paths: [paths.leaseDuration, paths.renewDeadline],
+      paths: [valuePaths.leaseDuration, valuePaths.renewDeadline],
       message: t`leaseDuration (${leaseDuration} s) must be longer than renewDeadline (${renewDeadline} s).`,
       fix: fix.safe(
         t`Use a lease of ${longerLease} seconds`,
-        editValue.set(paths.leaseDuration, longerLease),
+        editValue.set(valuePaths.leaseDuration, longerLease),
       ),
     },
   ]
@@ -231,8 +231,8 @@ function checkRoomForSlowAnswers({ values, topology }: RuleContext): readonly Ra
 
   const isLeaseShort = leaseDuration < minAdvisedLeaseSeconds
   const causePaths: Path[] = []
-  if (isLeaseShort) causePaths.push(paths.leaseDuration)
-  if (slackSeconds < minAdvisedSlackSeconds) causePaths.push(paths.renewDeadline, paths.retryPeriod)
+  if (isLeaseShort) causePaths.push(valuePaths.leaseDuration)
+  if (slackSeconds < minAdvisedSlackSeconds) causePaths.push(valuePaths.renewDeadline, valuePaths.retryPeriod)
   if (causePaths.length === 0) return []
 
   const message = isLeaseShort
@@ -249,13 +249,13 @@ function checkRetryFitsDeadline({ values, topology }: RuleContext): readonly Raw
   if (isBelowOneSecond || computeRetrySlackSeconds(timings) > 0) return []
 
   const longerDeadline = 2 * retryPeriod
-  const edits = [editValue.set(paths.renewDeadline, longerDeadline)]
+  const edits = [editValue.set(valuePaths.renewDeadline, longerDeadline)]
   if (leaseDuration <= longerDeadline) {
-    edits.push(editValue.set(paths.leaseDuration, suggestLeaseDuration(longerDeadline)))
+    edits.push(editValue.set(valuePaths.leaseDuration, suggestLeaseDuration(longerDeadline)))
   }
   return [
     {
-      paths: [paths.renewDeadline, paths.retryPeriod],
+      paths: [valuePaths.renewDeadline, valuePaths.retryPeriod],
       message: t`renewDeadline (${renewDeadline} s) must be longer than 1.2 times retryPeriod (${retryPeriod} s).`,
       fix: fix.safe(t`Use a renew deadline of ${longerDeadline} seconds`, ...edits),
     },
@@ -277,9 +277,9 @@ function checkTimingType(values: JsonObject, path: Path): readonly RawFinding[] 
 /** Reads the timings. Like the control plane, it reads null as 0. */
 function readTimings(values: JsonObject): Timings {
   return {
-    leaseDuration: read.number(values, paths.leaseDuration) ?? 0,
-    renewDeadline: read.number(values, paths.renewDeadline) ?? 0,
-    retryPeriod: read.number(values, paths.retryPeriod) ?? 0,
+    leaseDuration: read.number(values, valuePaths.leaseDuration) ?? 0,
+    renewDeadline: read.number(values, valuePaths.renewDeadline) ?? 0,
+    retryPeriod: read.number(values, valuePaths.retryPeriod) ?? 0,
   }
 }
 
@@ -298,9 +298,9 @@ function suggestLeaseDuration(renewDeadline: number): number {
 function buildTimingsFix({ leaseDuration, renewDeadline, retryPeriod }: Timings): Fix {
   return fix.safe(
     t`Use ${leaseDuration} / ${renewDeadline} / ${retryPeriod} seconds`,
-    editValue.set(paths.leaseDuration, leaseDuration),
-    editValue.set(paths.renewDeadline, renewDeadline),
-    editValue.set(paths.retryPeriod, retryPeriod),
+    editValue.set(valuePaths.leaseDuration, leaseDuration),
+    editValue.set(valuePaths.renewDeadline, renewDeadline),
+    editValue.set(valuePaths.retryPeriod, retryPeriod),
   )
 }
 

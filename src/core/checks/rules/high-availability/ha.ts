@@ -1,5 +1,5 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
@@ -12,7 +12,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 const roleEnabledPath = splitDottedPath('rbac.role.enabled')
 const overwriteRulesPath = splitDottedPath('rbac.role.overwriteRules')
-const probesPath = [...paths.controlPlaneStatefulSet, 'probes']
+const probesPath = [...valuePaths.controlPlaneStatefulSet, 'probes']
 const probeNames = ['livenessProbe', 'readinessProbe', 'startupProbe']
 
 const recommendedReplicas = 3
@@ -41,7 +41,7 @@ export const haReplicaRules: readonly Rule[] = [
       const hasSeveralEtcdMembers = topology.store === 'deployed-etcd' && topology.etcdReplicas > 1
       if (!hasSeveralEtcdMembers || topology.controlPlaneReplicas !== 1) return []
       const finding = {
-        paths: [paths.etcdReplicas, paths.controlPlaneReplicas],
+        paths: [valuePaths.etcdReplicas, valuePaths.controlPlaneReplicas],
         message: t`${topology.etcdReplicas} etcd members serve one control-plane pod.`,
       }
       if (hasSingleDataVolume(topology)) return [finding]
@@ -65,7 +65,7 @@ export const haReplicaRules: readonly Rule[] = [
       const isEvenCount = controlPlaneReplicas >= 2 && controlPlaneReplicas % 2 === 0
       if (isStoreInControlPlanePods || !isEvenCount) return []
       const message = t`With ${storeDisplayNames[store]}, ${controlPlaneReplicas} replicas need no quorum.`
-      return [{ paths: [paths.controlPlaneReplicas], message }]
+      return [{ paths: [valuePaths.controlPlaneReplicas], message }]
     },
     examples: { bad: [etcdExample({ replicas: 2 })], good: [etcdExample({ replicas: 3 })] },
   },
@@ -78,7 +78,7 @@ export const haReplicaRules: readonly Rule[] = [
     check({ topology }) {
       if (topology.store === 'sqlite' || topology.controlPlaneReplicas <= 1) return []
       const message = t`All ${topology.controlPlaneReplicas} replicas stop if the host cluster fails.`
-      return [{ paths: [paths.controlPlaneReplicas], message }]
+      return [{ paths: [valuePaths.controlPlaneReplicas], message }]
     },
     examples: {
       bad: [etcdExample({ replicas: 3 }), etcdExample({ replicas: 2 })],
@@ -92,14 +92,16 @@ export const haReplicaRules: readonly Rule[] = [
     why: 'It must be a whole number, 0 or more.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],
     check({ values, topology }) {
-      const value = getAtPath(values, paths.controlPlaneReplicas)
+      const value = getAtPath(values, valuePaths.controlPlaneReplicas)
       if (value === undefined || value === null) return []
       const isValidCount = typeof value === 'number' && Number.isInteger(value) && value >= 0
       if (isValidCount) return []
       const valueText = JSON.stringify(value).slice(0, maxShownValueLength)
       const message = t`${valueText} is not a valid number of replicas.`
       const suggestedCount = topology.store === 'sqlite' ? 1 : guessIntendedReplicas(value)
-      return [{ paths: [paths.controlPlaneReplicas], message, fix: buildReplicaCountFix(suggestedCount) }]
+      return [
+        { paths: [valuePaths.controlPlaneReplicas], message, fix: buildReplicaCountFix(suggestedCount) },
+      ]
     },
     examples: {
       bad: [
@@ -120,7 +122,7 @@ export const haReplicaRules: readonly Rule[] = [
       if (topology.controlPlaneReplicas <= maxUsefulReplicas) return []
       const message = t`Only one of the ${topology.controlPlaneReplicas} replicas runs the controllers.`
       return [
-        { paths: [paths.controlPlaneReplicas], message, fix: buildReplicaCountFix(recommendedReplicas) },
+        { paths: [valuePaths.controlPlaneReplicas], message, fix: buildReplicaCountFix(recommendedReplicas) },
       ]
     },
     examples: {
@@ -234,7 +236,7 @@ function checkSingleReplica(context: RuleContext): readonly RawFinding[] {
   if (isInWebPage && hasSingleEtcdMember) return [reportSingleReplicaAndMember(context)]
 
   const finding = {
-    paths: [paths.controlPlaneReplicas],
+    paths: [valuePaths.controlPlaneReplicas],
     message: t`If the only control-plane pod fails, no other pod can take over.`,
   }
   const canReplicasShareStore = topology.store !== 'sqlite' && !hasSingleDataVolume(topology)
@@ -245,7 +247,7 @@ function checkSingleReplica(context: RuleContext): readonly RawFinding[] {
 
 function reportSingleReplicaAndMember({ topology, runningCluster }: RuleContext): RawFinding {
   const finding = {
-    paths: [paths.controlPlaneReplicas, paths.etcdReplicas],
+    paths: [valuePaths.controlPlaneReplicas, valuePaths.etcdReplicas],
     title: t`No failover`,
     message: t`The API stops if the only control-plane pod or the only etcd member fails.`,
   }
@@ -253,8 +255,8 @@ function reportSingleReplicaAndMember({ topology, runningCluster }: RuleContext)
   if (!canScaleBoth) return finding
   const scaleBothFix = fix.toConfirm(
     t`Survive one failed node`,
-    editValue.set(paths.controlPlaneReplicas, recommendedReplicas),
-    editValue.set(paths.etcdReplicas, recommendedReplicas),
+    editValue.set(valuePaths.controlPlaneReplicas, recommendedReplicas),
+    editValue.set(valuePaths.etcdReplicas, recommendedReplicas),
   )
   return { ...finding, fix: scaleBothFix }
 }
@@ -297,7 +299,7 @@ function guessIntendedReplicas(invalidValue: Json): number {
 function buildReplicaCountFix(replicas: number): Fix {
   return fix.safe(
     t`Use ${replicas} replica${pluralSuffix(replicas)}`,
-    editValue.set(paths.controlPlaneReplicas, replicas),
+    editValue.set(valuePaths.controlPlaneReplicas, replicas),
   )
 }
 

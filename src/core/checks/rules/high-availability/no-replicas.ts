@@ -1,5 +1,5 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -7,7 +7,7 @@ import { read } from '../../../text/values/tree.ts'
 import { corednsExample } from '../dns/coredns.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
+import { tryBuildScaleUpEdits } from '../scheduling/keep-apart.ts'
 import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules report the control plane, etcd or CoreDNS when it is scaled to zero. That is a way to pause it,
@@ -19,7 +19,7 @@ interface ExampleCounts {
   readonly dnsReplicas?: number
 }
 
-export const zeroReplicaRules: readonly Rule[] = [
+export const noReplicasRules: readonly Rule[] = [
   {
     id: 'coredns-replicas-zero',
     severity: 'warning',
@@ -28,7 +28,7 @@ export const zeroReplicaRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx'],
     check: (context) =>
       findStoppedWorkloads(context, 'CoreDNS').map((workload) => ({
-        paths: [paths.corednsReplicas],
+        paths: [valuePaths.corednsReplicas],
         message: t`CoreDNS has ${workload.replicas} replicas, so Service names do not resolve.`,
         fix: buildScaleUpFix(context, workload, suggestDnsReplicas(context)),
       })),
@@ -49,7 +49,7 @@ export const zeroReplicaRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster pkg/etcd/util.go@v0.36.1'],
     check: (context) =>
       findStoppedWorkloads(context, 'etcd').map((workload) => ({
-        paths: [paths.etcdReplicas],
+        paths: [valuePaths.etcdReplicas],
         message: t`With ${workload.replicas} members, the control plane has no backing store, so the API is down.`,
         fix: buildScaleUpFix(context, workload, suggestEtcdMembers(context)),
       })),
@@ -70,7 +70,7 @@ export const zeroReplicaRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check: (context) =>
       findStoppedWorkloads(context, 'control plane').map((workload) => ({
-        paths: [paths.controlPlaneReplicas],
+        paths: [valuePaths.controlPlaneReplicas],
         message: t`With 0 replicas, the API is down and nothing is synced.`,
         fix: buildScaleUpFix(context, workload, suggestControlPlaneReplicas(context)),
       })),
@@ -109,7 +109,7 @@ function suggestControlPlaneReplicas(context: RuleContext): number {
   const hasSingleDataVolume = dataVolumeKind === 'volume'
   const hasSingleEtcdMember = hasEtcdStatefulSet && etcdReplicas <= 1
   if (store === 'sqlite' || hasSingleDataVolume || hasSingleEtcdMember) return 1
-  const hasDisruptionBudget = read.isTrue(context.values, [...paths.podDisruptionBudget, 'enabled'])
+  const hasDisruptionBudget = read.isTrue(context.values, [...valuePaths.podDisruptionBudget, 'enabled'])
   const hasReplicatedWorkload = listWorkloadsWithPaths(context).some(({ replicas }) => replicas > 1)
   return hasDisruptionBudget || hasReplicatedWorkload ? 3 : 1
 }
@@ -120,7 +120,7 @@ function suggestControlPlaneReplicas(context: RuleContext): number {
  */
 function buildScaleUpFix(context: RuleContext, workload: WorkloadWithPaths, replicas: number): Fix {
   if (replicas <= 1) return buildOneReplicaFix(workload)
-  const scaleUpEdits = buildScaleUpEdits(context, workload, replicas)
+  const scaleUpEdits = tryBuildScaleUpEdits(context, workload, replicas)
   const hasTooFewNodes = scaleUpEdits === null
   if (hasTooFewNodes) return buildOneReplicaFix(workload)
 
@@ -140,7 +140,7 @@ function buildOneReplicaFix(workload: WorkloadWithPaths): Fix {
 function buildSecondDnsPodEdits(context: RuleContext): readonly Edit[] {
   const coredns = listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
   if (coredns?.replicas !== 1) return []
-  return buildScaleUpEdits(context, coredns, 2) ?? []
+  return tryBuildScaleUpEdits(context, coredns, 2) ?? []
 }
 
 function formatFixTitle({ name }: WorkloadWithPaths, replicas: number): string {

@@ -1,12 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import {
   type ContainerWithResources,
   listContainersWithResources,
   readResourceAmount,
   computeResourceNames,
 } from '../../../cluster/topology/resources.ts'
-import { controlPlaneMemory } from '../../../chart/facts/control-plane-memory.ts'
+import { recommendedMemoryRequest } from '../../../chart/facts/control-plane-memory.ts'
 import type { Edit } from '../../../config.ts'
 import { bytesPerGibibyte, bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Path } from '../../../text/json.ts'
@@ -14,13 +14,13 @@ import { read, getAtPath } from '../../../text/values/tree.ts'
 import { starvesControlPlane, recommendedLimits } from '../isolation/limit-checks.ts'
 import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
-import { formatComponentName, joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts'
+import { formatComponentName, joinNamesWithAnd, toShortText } from '../../engine/wording.ts'
 
 // These functions check whether the CPU and memory requests and limits of the control plane and etcd have
 // sensible sizes. Each exported function is the check of one rule in `resources.ts`.
 
-const memoryLimitPath = [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
-const envPath = [...paths.controlPlaneStatefulSet, 'env']
+const memoryLimitPath = [...valuePaths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
+const envPath = [...valuePaths.controlPlaneStatefulSet, 'env']
 
 /** The limits that the vendor recommends for production, in cores and bytes. */
 const productionLimits = { cpu: 4, memory: 8 * bytesPerGibibyte }
@@ -39,7 +39,7 @@ export function checkRequestsBelowDefault(context: RuleContext): readonly RawFin
     const defaultRequest = getAtPath(context.catalog.defaults, path)
     const defaultAmount = quantityToNumber(defaultRequest) ?? 0
     if (amount === null || amount >= defaultAmount) continue
-    const message = t`The control plane requests ${formatValueForMessage(rawValue)} of ${resource} instead of ${formatValueForMessage(defaultRequest)}.`
+    const message = t`The control plane requests ${toShortText(rawValue)} of ${resource} instead of ${toShortText(defaultRequest)}.`
     findings.push({ paths: [path], message, fix: fix.toConfirm(t`Use the default`, editValue.unset(path)) })
   }
   return findings
@@ -56,7 +56,7 @@ export function checkLowControlPlaneLimits(context: RuleContext): readonly RawFi
     if (!hasLimit || !starvesControlPlane(resource, amount)) continue
     const finding = {
       paths: [path],
-      message: describeLowLimit(resource, formatValueForMessage(rawValue)),
+      message: describeLowLimit(resource, toShortText(rawValue)),
       fix: buildRecommendedLimitFix(path, recommendedLimit),
     }
     const isRestartUnlikely = resource === 'cpu' && amount > maxCoresWithRestarts
@@ -89,7 +89,7 @@ export function checkGoMemoryLimit(context: RuleContext): readonly RawFinding[] 
   return [
     {
       paths: [memoryLimitPath, envPath],
-      message: t`The memory limit is ${formatValueForMessage(memoryLimit)}, but GOMEMLIMIT is not set.`,
+      message: t`The memory limit is ${toShortText(memoryLimit)}, but GOMEMLIMIT is not set.`,
       fix: fix.safe(t`Set GOMEMLIMIT to ${goLimit}`, addVariableEdit),
     },
   ]
@@ -107,15 +107,15 @@ export function checkDefaultMemoryRequest(context: RuleContext): readonly RawFin
 
   const finding = {
     paths: [request.path],
-    message: t`The control plane uses more memory than the ${formatValueForMessage(request.rawValue)} that it requests.`,
+    message: t`The control plane uses more memory than the ${toShortText(request.rawValue)} that it requests.`,
   }
-  const recommendedRequestBytes = quantityToNumber(controlPlaneMemory) ?? 0
+  const recommendedRequestBytes = quantityToNumber(recommendedMemoryRequest) ?? 0
   const limitBytes = readResourceAmount(context, controlPlane, 'limits', 'memory').amount
   const wouldExceedLimit = limitBytes !== null && limitBytes < recommendedRequestBytes
   if (wouldExceedLimit) return [finding]
   const raiseRequestFix = fix.safe(
-    t`Request ${controlPlaneMemory}`,
-    editValue.set(request.path, controlPlaneMemory),
+    t`Request ${recommendedMemoryRequest}`,
+    editValue.set(request.path, recommendedMemoryRequest),
   )
   return [{ ...finding, fix: raiseRequestFix }]
 }
@@ -182,7 +182,7 @@ export function checkProductionLimits(context: RuleContext): readonly RawFinding
   for (const [resource, productionAmount] of Object.entries(productionLimits)) {
     const { path, rawValue, amount } = readResourceAmount(context, controlPlane, 'limits', resource)
     const isLow = amount !== null && amount < productionAmount
-    if (isLow) lowLimits.push({ path, text: `${formatValueForMessage(rawValue)} ${resource}` })
+    if (isLow) lowLimits.push({ path, text: `${toShortText(rawValue)} ${resource}` })
   }
   if (lowLimits.length === 0) return []
   const limitsText = joinNamesWithAnd(lowLimits.map(({ text }) => text))
@@ -204,10 +204,10 @@ function checkRequestAboveLimit(
   const request = readResourceAmount(context, container, 'requests', resource)
   const limit = readResourceAmount(context, container, 'limits', resource)
   if (request.amount === null || limit.amount === null || request.amount <= limit.amount) return []
-  const requestText = formatValueForMessage(request.rawValue)
+  const requestText = toShortText(request.rawValue)
   const finding = {
     paths: [limit.path, request.path],
-    message: t`The ${resource} request of ${formatComponentName(container)} (${requestText}) is above its limit (${formatValueForMessage(limit.rawValue)}).`,
+    message: t`The ${resource} request of ${formatComponentName(container)} (${requestText}) is above its limit (${toShortText(limit.rawValue)}).`,
   }
 
   const isRequestTooLowAsLimit =

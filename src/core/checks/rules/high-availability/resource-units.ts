@@ -11,7 +11,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { Edit } from '../../../config.ts'
 import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
+import { formatComponentName, toShortText } from '../../engine/wording.ts'
 
 // These rules check the format and the units of the CPU and memory quantities in requests and limits.
 
@@ -125,7 +125,7 @@ function readQuantity(
   { container, kind, resource }: Pick<Quantity, 'container' | 'kind' | 'resource'>,
 ): Quantity {
   const { path, rawValue, amount } = readResourceAmount(context, container, kind, resource)
-  return { container, kind, resource, path, text: formatValueForMessage(rawValue), amount }
+  return { container, kind, resource, path, text: toShortText(rawValue), amount }
 }
 
 function isInvalid({ amount }: Quantity): boolean {

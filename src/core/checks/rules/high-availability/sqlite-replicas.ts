@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeEnabledPaths } from '../../../cluster/topology/stores.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
@@ -41,7 +41,7 @@ export const sqliteReplicasRule: Rule = {
     if (hasLegacyExternalStore(context)) return [reportLegacyExternalStore(controlPlaneReplicas)]
     if (deploymentMode) return [reportReplicasWithoutPods(controlPlaneReplicas)]
     const message = describeSqliteReplicas(context)
-    return [{ paths: [paths.controlPlaneReplicas], message, ...buildStoreOrReplicaFixes(context) }]
+    return [{ paths: [valuePaths.controlPlaneReplicas], message, ...buildStoreOrReplicaFixes(context) }]
   },
   examples: {
     bad: [
@@ -90,7 +90,7 @@ function hasLegacyExternalStore(context: RuleContext): boolean {
 
 function reportLegacyExternalStore(replicas: number): RawFinding {
   return {
-    paths: [paths.controlPlaneReplicas],
+    paths: [valuePaths.controlPlaneReplicas],
     message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
   }
 }
@@ -98,9 +98,9 @@ function reportLegacyExternalStore(replicas: number): RawFinding {
 /** Reports replicas with Standalone or the Docker driver, where the control plane does not run as pods. */
 function reportReplicasWithoutPods(replicas: number): RawFinding {
   return {
-    paths: [paths.controlPlaneReplicas],
+    paths: [valuePaths.controlPlaneReplicas],
     message: t`With SQLite and ${replicas} replicas, the control plane exits at startup, although this number adds no machines.`,
-    fix: fix.toConfirm(t`Remove it`, editValue.unset(paths.controlPlaneReplicas)),
+    fix: fix.toConfirm(t`Remove it`, editValue.unset(valuePaths.controlPlaneReplicas)),
   }
 }
 
@@ -122,15 +122,15 @@ function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' 
   const deployedEtcdFix = fix.toConfirm(
     chooseDeployedEtcdFixTitle(context),
     ...disableStoreEdits,
-    editValue.set(paths.deployedEtcdEnabled, true),
-    editValue.set(paths.etcdReplicas, 3),
-    editValue.set(paths.controlPlaneReplicas, 3),
+    editValue.set(valuePaths.deployedEtcdEnabled, true),
+    editValue.set(valuePaths.etcdReplicas, 3),
+    editValue.set(valuePaths.controlPlaneReplicas, 3),
   )
   const embeddedEtcdFix = fix.toConfirm(
     t`Use embedded etcd with 3 replicas`,
     ...disableStoreEdits,
-    editValue.set(paths.embeddedEtcdEnabled, true),
-    editValue.set(paths.controlPlaneReplicas, 3),
+    editValue.set(valuePaths.embeddedEtcdEnabled, true),
+    editValue.set(valuePaths.controlPlaneReplicas, 3),
   )
   const oneReplicaFix = fix.toConfirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
 

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import { summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
-import { findValuesKubernetesRejects } from '../../language/rejected-values.ts'
+import { findKubernetesTypeProblems } from '../../language/rejected-values.ts'
 import { buildRuleInput } from '../../rule-input.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { runRules } from '../../engine/findings.ts'
 import type { RuleExample } from '../../engine/rule.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 
 function found(example: RuleExample, hasPlatform = false) {
   if (!version) throw new Error('no chart')
@@ -18,7 +18,7 @@ function found(example: RuleExample, hasPlatform = false) {
   const cluster = { ...config.cluster, ...(config.host && summariseHostCluster(config.host)) }
   return runRules(
     buildRuleInput({ ...config, cluster }, version, {
-      findKubernetesRejections: findValuesKubernetesRejects,
+      findKubernetesRejections: findKubernetesTypeProblems,
       hasVclusterPlatform: hasPlatform,
     }),
   )

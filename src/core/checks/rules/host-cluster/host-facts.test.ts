@@ -4,14 +4,14 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive, type LoadedChart } from '../../../derive.ts'
-import { type HostFacts, summariseHostCluster, readHost } from '../../../cluster/host/index.ts'
+import { type HostFacts, summariseHostCluster, parseKubectlOutput } from '../../../cluster/host/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import type { DerivedView } from '../../../derive-values.ts'
 import { splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
 
 async function loadChart(minor: string): Promise<LoadedChart> {
-  const version = await loadVersion(minor)
+  const version = await loadChartOfMinor(minor)
   if (!version) throw new Error(`no chart ${minor}`)
   return version
 }
@@ -27,7 +27,7 @@ const texts = new Map(
 )
 
 function readFacts(id: string): HostFacts {
-  const read = readHost(texts.get(id) ?? '')
+  const read = parseKubectlOutput(texts.get(id) ?? '')
   if (!read.ok) throw new Error(read.message)
   return read.facts
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
-import { hasNodesOnDemand, summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning, summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import { findFittingNodes, hasContradictoryNodeRules, type NodeFit } from '../../../cluster/needs/node-fit.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
@@ -56,7 +56,7 @@ export const noNodeFitsRules: readonly Rule[] = [
 ]
 
 function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
-  const fit = matchHostNodes(context, workload)
+  const fit = computeHostNodeFit(context, workload)
   if (!fit || fit.fitting.length > 0 || workload.replicas === 0) return []
   // Another rule reports settings that no node could ever satisfy.
   if (hasContradictoryNodeRules(workload)) return []
@@ -97,9 +97,9 @@ export function runsOnHost({ values }: RuleContext, { name }: WorkloadWithPaths)
  * null if the nodes were not read or are created on demand, if the user stated a different node count, or if
  * the workload does not run on the host cluster.
  */
-export function matchHostNodes(context: RuleContext, workload: WorkloadWithPaths): NodeFit | null {
+export function computeHostNodeFit(context: RuleContext, workload: WorkloadWithPaths): NodeFit | null {
   const { host } = context
-  if (!host?.nodes || hasNodesOnDemand(host)) return null
+  if (!host?.nodes || hasAutomaticNodeProvisioning(host)) return null
   const statedNodeCount = context.cluster.nodes
   const contradictsStatedCount =
     statedNodeCount !== null && statedNodeCount !== summariseHostCluster(host).nodes
@@ -112,7 +112,7 @@ export function listFittingZones(
   context: RuleContext,
   workload: WorkloadWithPaths,
 ): readonly string[] | null {
-  const fit = matchHostNodes(context, workload)
+  const fit = computeHostNodeFit(context, workload)
   if (!fit) return null
   const zones = new Set<string>()
   for (const { zone } of fit.fitting) {
@@ -140,7 +140,7 @@ export function formatNodeNames(nodes: readonly HostNode[]): string {
 }
 
 /** Builds one node in each zone, for the examples of rules. */
-export function buildZonalExampleNodes(...zones: readonly string[]): readonly HostNode[] {
+export function buildExampleNodePerZone(...zones: readonly string[]): readonly HostNode[] {
   return zones.map((zone, index) => buildExampleNode({ name: `worker-${index + 1}`, zone }))
 }
 

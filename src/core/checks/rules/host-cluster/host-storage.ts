@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { StorageClassSetting } from '../../../cluster/topology/volumes.ts'
-import { cloudDiskDrivers, hyperdiskClassName, isDiskType } from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskTypeAndClassName, isDiskType } from '../../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import {
   getGoogleDiskType,
@@ -10,9 +10,9 @@ import {
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
-  formatStorageClassAdvice,
-  buildReplaceClassFix,
-  resolveStorageClasses,
+  formatUseOrCreateClassAdvice,
+  buildReplaceClassFixField,
+  resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
 
@@ -109,7 +109,7 @@ export const hostStorageRules: readonly Rule[] = [
         storageClassExample('premium-rwo', n4HostFacts),
         storageClassExample('fast', {
           nodes: [{ ...n4WorkerNode, machine: 'e2-standard-4' }],
-          storageClasses: [buildGoogleClass('fast', hyperdiskClassName)],
+          storageClasses: [buildGoogleClass('fast', hyperdiskTypeAndClassName)],
         }),
       ],
       good: [
@@ -127,7 +127,7 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
   const hostClasses = context.host?.storageClasses ?? []
   const hasDefaultClass = hostClasses.some(({ isDefault }) => isDefault)
   const findings: RawFinding[] = []
-  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
     const getsDefaultClass = claimClass.className === '' && hasDefaultClass
     if (hostClass || getsDefaultClass) continue
     findings.push(reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)))
@@ -144,7 +144,8 @@ function describeMissingClass(
     return t`The host cluster has no default storage class for ${formatComponentName(claimSettings)}.`
   }
   // Hyperdisk is the exception, because its storage class usually has the name of the disk type.
-  const isMistakenDiskType = isDiskType(className, cluster.platform) && className !== hyperdiskClassName
+  const isMistakenDiskType =
+    isDiskType(className, cluster.platform) && className !== hyperdiskTypeAndClassName
   if (isMistakenDiskType) return t`${className} is a disk type, not a storage class.`
   return t`The host cluster has no storage class ${className}.`
 }
@@ -154,7 +155,7 @@ function checkDriversInstalled(context: RuleContext): readonly RawFinding[] {
   if (!host) return []
   const isEksAutoMode = host.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode)
   const findings: RawFinding[] = []
-  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
     const missingDriver = hostClass ? findMissingCsiDriver(hostClass, host) : null
     if (!missingDriver) continue
     const explanation = isEksAutoMode
@@ -169,10 +170,11 @@ function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClai
   const { host } = context
   if (!host) return []
   const claims: IncompatibleClaim[] = []
-  for (const { hostClass, claimClass } of resolveStorageClasses(context)) {
+  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
     if (!hostClass) continue
-    const { machines, isAll } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
-    if (machines.length > 0) claims.push({ claimClass, machineTypes: machines, affectsAllNodes: isAll })
+    const { machines, affectsAllNodes } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
+    if (machines.length > 0)
+      claims.push({ claimClass, machineTypes: machines, affectsAllNodes: affectsAllNodes })
   }
   return claims
 }
@@ -186,8 +188,8 @@ function reportUnusableClass(
   claimClass: StorageClassSetting,
   explanation: string,
 ): RawFinding {
-  const advice = formatStorageClassAdvice(context, claimClass.className)
-  const fixField = buildReplaceClassFix(claimClass, context)
+  const advice = formatUseOrCreateClassAdvice(context, claimClass.className)
+  const fixField = buildReplaceClassFixField(claimClass, context)
   return { paths: [claimClass.path], message: `${explanation} ${advice}`, ...fixField }
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../../derive.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import type { RuleExample, Finding } from '../../engine/rule.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
 
 function finding(rule: string, example: RuleExample): Finding {

@@ -115,7 +115,7 @@ function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly R
  * the platform may have it.
  */
 function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
-  const builtInClass = getPlatformFacts(platform).ingressClass
+  const builtInClass = getPlatformFacts(platform).builtInIngressClass
   const hasNoController = builtInClass === null
   if (hasNoController) return t`This platform includes no Ingress controller: install one first.`
   const isBuiltInClassKnown = builtInClass !== undefined
@@ -123,7 +123,7 @@ function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): st
     return t`This platform includes the Ingress class ${builtInClass}, but not ingress-nginx.`
 
   const hasDroppedNginx = platform === 'rke2' || platform === 'aks'
-  const firstVersionWithoutNginx = firstKubernetesVersions.withoutNginx
+  const firstVersionWithoutNginx = firstKubernetesVersions.withoutIngressNginx
   if (!hasDroppedNginx || isOlderKubernetesVersion(kubeVersion, firstVersionWithoutNginx)) return null
   const platformName = platform === 'rke2' ? 'RKE2' : 'AKS Automatic'
   return t`Since ${firstVersionWithoutNginx}, new clusters of ${platformName} no longer include ingress-nginx.`
@@ -134,7 +134,7 @@ function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): st
  * taken. Returns null if neither is expected.
  */
 function explainMissingAddress({ values, cluster }: RuleContext): string | null {
-  if (getPlatformFacts(cluster.platform).hasLoadBalancer === false) {
+  if (getPlatformFacts(cluster.platform).hasBuiltInLoadBalancer === false) {
     return t`This platform includes no load balancer: install one first, such as MetalLB.`
   }
   const customPorts = read.list(values, servicePortsPath).map((port) => read.number(port, ['port']))

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import { nonRootUserId, buildRestrictedSecurityContexts } from '../../../chart/facts/restricted-contexts.ts'
@@ -48,8 +48,9 @@ export function buildRestrictedLevelFix(context: RuleContext): Fix | null {
   const faults = findWorkloadsRejectedByLevel(context, 'restricted').flatMap((workload) => workload.faults)
   if (!faults.every(isFixedBySecurityContexts)) return null
 
-  const edits = buildWorkloadEdits(context, paths.controlPlaneStatefulSet)
-  if (context.topology.hasEtcdStatefulSet) edits.push(...buildWorkloadEdits(context, paths.etcdStatefulSet))
+  const edits = buildWorkloadEdits(context, valuePaths.controlPlaneStatefulSet)
+  if (context.topology.hasEtcdStatefulSet)
+    edits.push(...buildWorkloadEdits(context, valuePaths.etcdStatefulSet))
   if (edits.length === 0) return null
   return fix.toConfirm(t`Run without root and privileges`, ...edits)
 }
@@ -66,7 +67,7 @@ function buildWorkloadEdits(context: RuleContext, workloadPath: Path): Edit[] {
     ...buildSecurityEdits(values, podSecurityPath, podSecurityContext),
     ...buildSecurityEdits(values, containerSecurityPath, containerSecurityContext),
   ]
-  const hasInitContainer = workloadPath === paths.controlPlaneStatefulSet
+  const hasInitContainer = workloadPath === valuePaths.controlPlaneStatefulSet
   if (hasInitContainer) {
     edits.push(...buildSecurityEdits(values, findInitSecurityContextPath(values), containerSecurityContext))
   }

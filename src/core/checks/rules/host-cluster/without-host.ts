@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import {
-  dockerSection,
+  dockerSectionPath,
   listHostOnlySettings,
   standaloneEnabledPath,
   type DeploymentMode,
@@ -19,7 +19,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 const endpointPath = splitDottedPath('controlPlane.endpoint')
 const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
-const workersPath = [...dockerSection, 'nodes']
+const workersPath = [...dockerSectionPath, 'nodes']
 /** These settings give the API an address. */
 const exposureSettings = ['controlPlane.service', 'controlPlane.ingress', 'controlPlane.tlsRoute']
 
@@ -74,7 +74,7 @@ const installationRules: readonly Rule[] = [
     check({ deploymentMode }) {
       if (deploymentMode !== 'docker') return []
       const message = t`Install it with "vcluster create NAME --driver=docker --values=FILE", and keep the file for every upgrade.`
-      return [{ paths: [dockerSection], message }]
+      return [{ paths: [dockerSectionPath], message }]
     },
     examples: {
       bad: [dockerExample({ name: 'a' })],
@@ -91,8 +91,8 @@ const installationRules: readonly Rule[] = [
     why: 'Only "vcluster create --driver=docker" reads them.',
     docs: [dockerDriverSource],
     check({ overrides }) {
-      if (getAtPath(overrides, dockerSection) === undefined) return []
-      return [{ paths: [dockerSection], message: t`Helm ignores experimental.docker.` }]
+      if (getAtPath(overrides, dockerSectionPath) === undefined) return []
+      return [{ paths: [dockerSectionPath], message: t`Helm ignores experimental.docker.` }]
     },
     examples: {
       bad: [installWithFlux(dockerExample({ name: 'a' }))],
@@ -140,11 +140,11 @@ const storeRule: Rule = {
     if (!deploymentMode) return []
     if (topology.store === 'deployed-etcd') {
       const message = t`${formatModeName(deploymentMode)} does not support deployed etcd.`
-      return [reportUnsupportedStore(context, paths.deployedEtcdEnabled, message)]
+      return [reportUnsupportedStore(context, valuePaths.deployedEtcdEnabled, message)]
     }
     if (topology.store === 'external-database') {
       const message = t`One page of vCluster's manual allows an external database for Standalone, and another does not. Try it before you rely on it.`
-      return [reportUnsupportedStore(context, paths.externalDatabaseEnabled, message)]
+      return [reportUnsupportedStore(context, valuePaths.externalDatabaseEnabled, message)]
     }
     return []
   },
@@ -211,7 +211,7 @@ const workerNameRule: Rule = {
   },
 }
 
-export const hostlessRules: readonly Rule[] = [
+export const withoutHostRules: readonly Rule[] = [
   ...installationRules,
   noEffectRule,
   storeRule,
@@ -230,21 +230,21 @@ function expectsAddressOrReplicas(overrides: JsonObject): boolean {
   const expectsAddress = listHostOnlySettings(overrides).some((path) =>
     exposureSettings.includes(formatPath(path)),
   )
-  return expectsAddress || getAtPath(overrides, paths.controlPlaneReplicas) !== undefined
+  return expectsAddress || getAtPath(overrides, valuePaths.controlPlaneReplicas) !== undefined
 }
 
 function reportUnsupportedStore(context: RuleContext, storePath: Path, message: string): RawFinding {
   const finding = { paths: [storePath, standaloneEnabledPath], message }
   // Embedded etcd needs a licence.
   if (context.cluster.licence === 'none') return { ...finding, fix: buildSqliteFix(context, storePath) }
-  const edits = [editValue.unset(storePath), editValue.set(paths.embeddedEtcdEnabled, true)]
+  const edits = [editValue.unset(storePath), editValue.set(valuePaths.embeddedEtcdEnabled, true)]
   return { ...finding, fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }
 }
 
 /** Builds a fix that replaces the store at `storePath` by SQLite, which allows only one replica. */
 export function buildSqliteFix({ topology }: RuleContext, storePath: Path): Fix {
   const edits = [editValue.unset(storePath)]
-  if (topology.controlPlaneReplicas > 1) edits.push(editValue.unset(paths.controlPlaneReplicas))
+  if (topology.controlPlaneReplicas > 1) edits.push(editValue.unset(valuePaths.controlPlaneReplicas))
   return fix.toConfirm(t`Use SQLite`, ...edits)
 }
 

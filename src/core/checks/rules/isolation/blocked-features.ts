@@ -6,7 +6,7 @@ import { listEgressDestinations } from '../../../cluster/topology/destinations.t
 import {
   dnsPortNumbers,
   findEgressRulesPath,
-  hasOnlyChartPolicies,
+  areOnlyChartPoliciesActive,
   type PolicySide,
   publicEgressReaches,
   readEgressRules,
@@ -40,7 +40,7 @@ const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
  * Reports synced routes, or else Services replicated to the host cluster, that cannot reach the workloads.
  */
 export function checkIngressToWorkloads(context: RuleContext): readonly RawFinding[] {
-  if (!hasOnlyChartPolicies(context)) return []
+  if (!areOnlyChartPoliciesActive(context)) return []
   const hasIngressRules = read.list(context.values, workloadIngressPath).length > 0
   if (hasIngressRules) return []
 
@@ -70,7 +70,7 @@ function findRouteSyncPaths(values: JsonObject): readonly Path[] {
 
 /** Reports each namespace of the host cluster that has a replicated Service which workloads cannot reach. */
 export function checkEgressToHostServices(context: RuleContext): readonly RawFinding[] {
-  if (!hasOnlyChartPolicies(context)) return []
+  if (!areOnlyChartPoliciesActive(context)) return []
   const mayReachHostPods = privateRanges.some((range) => publicEgressReaches(context, range))
   if (mayReachHostPods) return []
 
@@ -94,8 +94,8 @@ function pickHostServicePerNamespace(
   const servicesByNamespace = new Map<string, { path: Path; virtualName: string }>()
   for (const replication of listServiceReplications(context, 'fromHost')) {
     // The source has the form `namespace/name`.
-    const [namespace = ''] = replication.source.split('/')
-    servicesByNamespace.set(namespace, { path: replication.path, virtualName: replication.to })
+    const [namespace = ''] = replication.namespacedSource.split('/')
+    servicesByNamespace.set(namespace, { path: replication.path, virtualName: replication.target })
   }
   return servicesByNamespace
 }
@@ -103,7 +103,7 @@ function pickHostServicePerNamespace(
 export function checkEgressToMetricsServer(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const featurePath = [...metricsServerPath, 'enabled']
-  if (!hasOnlyChartPolicies(context) || !read.isTrue(values, featurePath)) return []
+  if (!areOnlyChartPoliciesActive(context) || !read.isTrue(values, featurePath)) return []
 
   const namespace =
     read.string(values, [...metricsServerPath, 'apiService', 'service', 'namespace']) || 'kube-system'
@@ -120,7 +120,7 @@ export function checkEgressToMetricsServer(context: RuleContext): readonly RawFi
 /** Lists the ports of servers, such as a database, for which the control plane needs an extra egress rule. */
 function listPortsNeedingEgressRules({ values, release, cluster }: RuleContext): readonly number[] {
   return listEgressDestinations(values, { release, platform: cluster.platform })
-    .filter((destination) => destination.egress !== null)
+    .filter((destination) => destination.requiredEgressRule !== null)
     .map((destination) => destination.port)
 }
 

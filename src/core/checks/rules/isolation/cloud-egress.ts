@@ -1,11 +1,11 @@
-import { podIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
+import { eksPodIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
 import type { Platform } from '../../../chart/facts/platform.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { hasOnlyChartPolicies, linkLocalCidr } from './egress.ts'
+import { areOnlyChartPoliciesActive, linkLocalCidr } from './egress.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import { checkNodeDnsReachable } from './node-dns.ts'
-import { reportBlockedDestination } from './unreachable.ts'
+import { reportBlockedControlPlaneEgress } from './unreachable.ts'
 import { checkWorkloadsReachIdentityAgent } from './workload-identity.ts'
 
 // In the clouds, DNS and cloud credentials may be served by an address on the node. These rules warn if the
@@ -81,8 +81,8 @@ export const cloudEgressRules: readonly Rule[] = [
       'https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity',
     ],
     check(context) {
-      if (!hasOnlyChartPolicies(context)) return []
-      const controlPlaneFindings = reportBlockedDestination(context, 'identity')
+      if (!areOnlyChartPoliciesActive(context)) return []
+      const controlPlaneFindings = reportBlockedControlPlaneEgress(context, 'identity')
       const workloadFindings = checkWorkloadsReachIdentityAgent(context)
       return [...controlPlaneFindings, ...workloadFindings]
     },
@@ -110,7 +110,7 @@ export const cloudEgressRules: readonly Rule[] = [
           otherOverrides: buildS3SnapshotOverrides({ credential: { secretName: 'aws' } }),
         }),
         recentChartExample('eks', {
-          policy: { controlPlane: { egress: [podIdentityEgress] } },
+          policy: { controlPlane: { egress: [eksPodIdentityEgress] } },
           otherOverrides: buildS3SnapshotOverrides({}),
         }),
         // By default, public egress includes the link-local range.

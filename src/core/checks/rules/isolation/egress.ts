@@ -34,7 +34,7 @@ export const firstMinorWithPolicySections = 31
  * Checks whether the chart's network policies are enabled, and no other policy comes with them. A
  * NetworkPolicy among the host manifests (extra objects that the chart creates) might allow anything.
  */
-export function hasOnlyChartPolicies({ values }: RuleContext): boolean {
+export function areOnlyChartPoliciesActive({ values }: RuleContext): boolean {
   if (!read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled'))) return false
   return listHostManifestObjects(values, 'NetworkPolicy').length === 0
 }

@@ -10,7 +10,7 @@ import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { readQuotaInUserFile } from './quota-overhead.ts'
 import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These functions find keys of the chart's ResourceQuota that have no effect, because nothing counts against
 // them or because another key runs out first. The rules that call them are in `quota-keys.ts`.
@@ -127,8 +127,8 @@ export function checkEquivalentQuotaKeys(context: RuleContext): readonly RawFind
 
 function reportLowerEquivalentKey(context: RuleContext, { shortKey, longKey }: EquivalentKeys): RawFinding {
   const quota = readEnabledQuota(context)
-  const higherText = formatValueForMessage(quota[shortKey])
-  const lowerText = formatValueForMessage(quota[longKey])
+  const higherText = toShortText(quota[shortKey])
+  const lowerText = toShortText(quota[longKey])
   const pathsAndFix = {
     paths: [toKeyPath(shortKey), toKeyPath(longKey)],
     fix: buildRenameKeyFix(quota, { oldKey: shortKey, newKey: longKey }),
@@ -164,8 +164,8 @@ export function checkRequestQuotasAboveLimits(context: RuleContext): readonly Ra
 
 function reportCappedRequests(context: RuleContext, requestKey: string, limitKey: string): RawFinding {
   const quota = readEnabledQuota(context)
-  const requestText = formatValueForMessage(quota[requestKey])
-  const limitText = formatValueForMessage(quota[limitKey])
+  const requestText = toShortText(quota[requestKey])
+  const limitText = toShortText(quota[limitKey])
   const raiseLimitEdit = editValue.set(toKeyPath(limitKey), quota[requestKey] ?? null)
   const pathsAndFix = {
     paths: [toKeyPath(requestKey), toKeyPath(limitKey)],

@@ -11,7 +11,7 @@ import type { Json } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
+import { formatComponentName, toShortText } from '../../engine/wording.ts'
 
 // The chart's LimitRange and ResourceQuota are meant for tenants, but also apply to the containers of the
 // virtual cluster itself. These functions report containers that they would starve or reject. The rules that
@@ -77,11 +77,11 @@ function checkDefaultCoversRequest(
   if (hasOwnLimit || request.amount === null || defaultAmount === null) return []
   if (request.amount <= defaultAmount) return []
 
-  const requestText = formatValueForMessage(request.rawValue)
+  const requestText = toShortText(request.rawValue)
   return [
     {
       paths: [limit.path, request.path],
-      message: t`The LimitRange limits ${formatComponentName(container)} to ${formatValueForMessage(defaultLimit)} ${resource}, below its request of ${requestText}.`,
+      message: t`The LimitRange limits ${formatComponentName(container)} to ${toShortText(defaultLimit)} ${resource}, below its request of ${requestText}.`,
       fix: fix.safe(t`Set the limit to ${requestText}`, editValue.set(limit.path, request.rawValue ?? '')),
     },
   ]
@@ -116,8 +116,8 @@ function checkDefaultIsEnough(
   let finding: RawFinding = {
     paths: [limit.path, policyEnabledPaths.limitRange],
     message: isEtcd
-      ? t`etcd gets the default limit of ${formatValueForMessage(defaultLimit)} ${resource}.`
-      : t`The control plane gets the default limit of ${formatValueForMessage(defaultLimit)} ${resource}.`,
+      ? t`etcd gets the default limit of ${toShortText(defaultLimit)} ${resource}.`
+      : t`The control plane gets the default limit of ${toShortText(defaultLimit)} ${resource}.`,
   }
   if (!isEtcd && starvesControlPlane(resource, defaultAmount)) finding = { ...finding, severity: 'warning' }
 
@@ -189,8 +189,8 @@ function findRequestBelowMin(
   if (!isBelowMin) return null
   return {
     paths: [request.path, [...limitRangePath, 'min', resource]],
-    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} requests less ${resource} than ${formatValueForMessage(min)}.`,
-    fix: fix.toConfirm(t`Request ${formatValueForMessage(min)}`, editValue.set(request.path, min ?? '')),
+    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} requests less ${resource} than ${toShortText(min)}.`,
+    fix: fix.toConfirm(t`Request ${toShortText(min)}`, editValue.set(request.path, min ?? '')),
   }
 }
 
@@ -206,7 +206,7 @@ function findLimitAboveMax(
   if (!isAboveMax) return null
   return {
     paths: [limit.path, [...limitRangePath, 'max', resource]],
-    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} has a higher ${resource} limit than ${formatValueForMessage(max)}.`,
+    message: t`The LimitRange rejects the pod: ${formatComponentName(container)} has a higher ${resource} limit than ${toShortText(max)}.`,
   }
 }
 

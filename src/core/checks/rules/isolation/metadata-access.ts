@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { hasGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
+import { doesAccountHaveGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { linkLocalCidr, metadataServiceCidr, publicEgressReaches, readPublicEgress } from './egress.ts'
@@ -49,7 +49,7 @@ function isPlatformUnknown({ cluster }: RuleContext): boolean {
  * Checks whether the user has stated GKE or, with an unknown platform, binds workloads to a Google account.
  */
 function isGke(context: RuleContext): boolean {
-  if (isPlatformUnknown(context)) return hasGkeIdentity(context.values, 'workloadServiceAccount')
+  if (isPlatformUnknown(context)) return doesAccountHaveGkeIdentity(context.values, 'workloadServiceAccount')
   return context.cluster.platform === 'gke'
 }
 

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { dnsEgress } from '../../../chart/facts/cloud-networks.ts'
+import { dnsEgressByPlatform } from '../../../chart/facts/cloud-networks.ts'
 import { defects, hasDefect } from '../../../chart/facts/defects.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -14,7 +14,7 @@ import {
   readPublicEgress,
 } from './egress.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { appendFixedReleases } from '../../engine/wording.ts'
+import { appendVersionsWithFix } from '../../engine/wording.ts'
 
 // These rules report traffic that the network policies of the chart block: to the API, to the DNS of
 // OpenShift, and to private networks.
@@ -26,7 +26,7 @@ const privateNodesEnabledPath = ['privateNodes', 'enabled']
 
 const apiPort = 8443
 const openshiftDnsPort = 5353
-const openshiftDnsEgress = dnsEgress.openshift ?? {}
+const openshiftDnsEgress = dnsEgressByPlatform.openshift ?? {}
 /** Matches ranges that start in 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16. */
 const privateRangePattern = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./
 
@@ -155,7 +155,7 @@ function checkIngressToApi(context: RuleContext): readonly RawFinding[] {
   return [
     {
       paths: [networkPolicyEnabledPath, controlPlaneIngressPath],
-      message: appendFixedReleases(
+      message: appendVersionsWithFix(
         t`The network policy blocks port 8443 from outside.`,
         ...versionsWithoutDefect,
       ),

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { dnsEgress } from '../../../chart/facts/cloud-networks.ts'
+import { dnsEgressByPlatform } from '../../../chart/facts/cloud-networks.ts'
 import type { Platform } from '../../../chart/facts/platform.ts'
 import type { Json } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -7,7 +7,7 @@ import {
   allowsPort,
   buildAllowEgressFix,
   readEgressRules,
-  hasOnlyChartPolicies,
+  areOnlyChartPoliciesActive,
   allowsEgressToRange,
   type PolicySide,
   publicEgressReaches,
@@ -34,8 +34,8 @@ const nodeDnsExplanations: Readonly<Partial<Record<Platform, () => string>>> = {
 export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding[] {
   const platform = context.cluster.platform ?? 'other'
   const explainNodeDns = nodeDnsExplanations[platform]
-  const requiredEgressRule = dnsEgress[platform]
-  if (!explainNodeDns || !requiredEgressRule || !hasOnlyChartPolicies(context)) return []
+  const requiredEgressRule = dnsEgressByPlatform[platform]
+  if (!explainNodeDns || !requiredEgressRule || !areOnlyChartPoliciesActive(context)) return []
   const blockedSides = findSidesWithoutDns(context, readPeerRanges(requiredEgressRule))
   if (blockedSides.length === 0) return []
 

@@ -3,7 +3,7 @@ import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { isFeatureEnabled, hasVirtualScheduler } from '../workloads/host-sync.ts'
+import { isSectionSwitchedOn, hasVirtualScheduler } from '../workloads/host-sync.ts'
 import {
   checkEquivalentQuotaKeys,
   checkRequestQuotasAboveLimits,
@@ -125,7 +125,7 @@ export const quotaKeyRules: readonly Rule[] = [
 
 /** Checks whether the virtual cluster shows all nodes of the host cluster. */
 function seesAllNodes(values: JsonObject): boolean {
-  if (!isFeatureEnabled(values, 'sync.fromHost.nodes')) return false
+  if (!isSectionSwitchedOn(values, 'sync.fromHost.nodes')) return false
   if (read.isTrue(values, [...nodeSelectorPath, 'all'])) return true
   // A scheduler in the virtual cluster implies `selector.all`, unless labels select the nodes.
   const hasSelectorLabels = Object.keys(read.object(values, [...nodeSelectorPath, 'labels'])).length > 0

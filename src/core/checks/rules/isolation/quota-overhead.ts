@@ -9,7 +9,7 @@ import { bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quanti
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { installerTraitsById } from '../../../tool-names.ts'
-import { listRenderedObjects } from '../manifests/rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders } from '../manifests/rendered-objects.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 
 // A ResourceQuota also counts the virtual cluster itself: the pods, Secrets and other objects of the control
@@ -39,7 +39,7 @@ const roundingTolerance = 1e-9
  */
 export function computeQuotaOverhead(context: RuleContext, quotaKey: string): number | null {
   const key = normaliseQuotaKey(quotaKey)
-  const objects = listRenderedObjects(context)
+  const objects = listObjectsRenderedWithoutPlaceholders(context)
   if (objects.length === 0) return null
   if (isPodOrClaimKey(key)) {
     const overheadByKey = computeQuotaUsage(objects, context.values, context.release.namespace)
@@ -65,7 +65,7 @@ function countOverheadObjects(context: RuleContext): ReadonlyMap<string, number>
   const add = (resource: string, count: number): void => {
     countsByResource.set(resource, (countsByResource.get(resource) ?? 0) + count)
   }
-  for (const object of listRenderedObjects(context)) {
+  for (const object of listObjectsRenderedWithoutPlaceholders(context)) {
     const kind = read.string(object, ['kind'])
     if (kindsCreatedBeforeQuota.includes(kind) || !isInReleaseNamespace(object, context.release.namespace))
       continue

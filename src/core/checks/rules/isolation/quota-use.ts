@@ -7,7 +7,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 import { computeQuotaOverhead, countFittingTenantPods, formatQuotaAmount } from './quota-overhead.ts'
 
 // The chart's ResourceQuota also counts the virtual cluster itself: the pods, Secrets and other objects of
@@ -121,7 +121,7 @@ function checkOverheadFits(context: RuleContext, key: string, quantity: Json): r
   if (allowedAmount === null) return []
   const overhead = computeQuotaOverhead(context, key)
   if (overhead === null || overhead <= allowedAmount) return []
-  const message = t`The quota allows ${formatValueForMessage(quantity)} of ${key}; the virtual cluster itself needs ${formatQuotaAmount(key, overhead)}.`
+  const message = t`The quota allows ${toShortText(quantity)} of ${key}; the virtual cluster itself needs ${formatQuotaAmount(key, overhead)}.`
   return [{ paths: [[...quotaPath, key]], message }]
 }
 
@@ -142,7 +142,7 @@ function checkTenantPodFits(context: RuleContext, key: string, quantity: Json): 
   return [
     {
       paths,
-      message: t`The virtual cluster itself takes ${formatQuotaAmount(key, overhead)} of ${formatValueForMessage(quantity)} ${key}, so no pod of a tenant fits into the quota.`,
+      message: t`The virtual cluster itself takes ${formatQuotaAmount(key, overhead)} of ${toShortText(quantity)} ${key}, so no pod of a tenant fits into the quota.`,
       fix: fix.toConfirm(t`Set ${key} to ${largerQuantity}`, editValue.set(keyPath, largerQuantity)),
     },
   ]

@@ -1,9 +1,9 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import {
-  listApiNodePorts,
-  countApiNodePorts,
-  hasLoadBalancer,
-  countNeededNodePorts,
+  listFixedNodePortsOrZero,
+  countControlPlaneNodePorts,
+  hasLoadBalancerService,
+  suggestNodePortQuota,
 } from '../../../cluster/topology/cloud-use.ts'
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
@@ -42,7 +42,7 @@ export function checkQuotaAllowsApiLoadBalancer(context: RuleContext): readonly 
 }
 
 export function checkQuotaAllowsApiNodePorts(context: RuleContext): readonly RawFinding[] {
-  const apiPorts = countApiNodePorts(context.values)
+  const apiPorts = countControlPlaneNodePorts(context.values)
   const allowedPorts = readAllowedCount(context, nodePortsPath)
   if (allowedPorts === null || allowedPorts >= apiPorts) return []
 
@@ -63,7 +63,7 @@ export function checkQuotaAllowsApiNodePorts(context: RuleContext): readonly Raw
 
 function canApiWorkWithoutNodePorts(context: RuleContext): boolean {
   if (read.string(context.values, serviceTypePath) !== 'LoadBalancer') return false
-  const hasFixedNodePort = listApiNodePorts(context.values).some((port) => port !== unsetNodePort)
+  const hasFixedNodePort = listFixedNodePortsOrZero(context.values).some((port) => port !== unsetNodePort)
   if (hasFixedNodePort) return false
   const platform = detectLoadBalancerPlatform(context)
   return platform !== 'eks' && platform !== 'aks'
@@ -79,8 +79,8 @@ export function checkNodePortsForTenantBalancers(context: RuleContext): readonly
   const allowedPorts = readAllowedCount(context, nodePortsPath)
   if (allowedBalancers === null || allowedPorts === null) return []
 
-  const tenantPorts = allowedPorts - countApiNodePorts(values)
-  const tenantBalancers = hasLoadBalancer(values) ? allowedBalancers - 1 : allowedBalancers
+  const tenantPorts = allowedPorts - countControlPlaneNodePorts(values)
+  const tenantBalancers = hasLoadBalancerService(values) ? allowedBalancers - 1 : allowedBalancers
   // The rule `quota-nodeports` reports a quota that is too small for the API itself.
   const isTooSmallForApi = tenantPorts < 0
   if (isTooSmallForApi || tenantPorts >= tenantBalancers) return []
@@ -97,7 +97,7 @@ export function checkNodePortsForTenantBalancers(context: RuleContext): readonly
 
 /** Builds a fix that allows enough node ports for the API and for this number of load balancers. */
 function buildRaiseNodePortsFix({ values }: RuleContext, allowedBalancers: number): Fix {
-  const totalPorts = countNeededNodePorts(values, allowedBalancers)
+  const totalPorts = suggestNodePortQuota(values, allowedBalancers)
   return fix.toConfirm(t`Set services.nodeports to ${totalPorts}`, editValue.set(nodePortsPath, totalPorts))
 }
 

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { gkeIdentityEgress, podIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
+import { gkeIdentityEgress, eksPodIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
 import { type Destination, listEgressDestinations } from '../../../cluster/topology/destinations.ts'
 import { looksLikeIpAddress } from '../../../text/formats/host-name.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
@@ -10,7 +10,7 @@ import {
   buildAllowEgressFix,
   readEgressRules,
   findEgressRulesPath,
-  hasOnlyChartPolicies,
+  areOnlyChartPoliciesActive,
   allowsOnlyDns,
   allowsEgressToRange,
   linkLocalCidr,
@@ -41,7 +41,7 @@ export const unreachableRules: readonly Rule[] = [
     title: 'Network policy blocks the snapshot storage',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. It uploads scheduled snapshots itself.',
     docs: [networkPolicyTemplateSource, 'loft-sh/vcluster-docs manage/backup-restore/backup.mdx'],
-    check: (context) => reportBlockedDestination(context, 'bucket'),
+    check: (context) => reportBlockedControlPlaneEgress(context, 'bucket'),
     examples: {
       bad: [
         snapshotStorageExample({
@@ -64,7 +64,7 @@ export const unreachableRules: readonly Rule[] = [
     title: 'Network policy blocks the store',
     why: 'By default, the control plane may connect only to certain ports. It will not start if it cannot reach its external database or etcd.',
     docs: [networkPolicyTemplateSource, 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.24.2'],
-    check: (context) => reportBlockedDestination(context, 'external-etcd', 'database'),
+    check: (context) => reportBlockedControlPlaneEgress(context, 'external-etcd', 'database'),
     examples: {
       bad: [
         storeExample(postgresStore),
@@ -103,7 +103,7 @@ export const unreachableRules: readonly Rule[] = [
     title: 'Network policy blocks the OIDC issuer',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without the keys of the issuer, the API server rejects all of its tokens.',
     docs: [networkPolicyTemplateSource],
-    check: (context) => reportBlockedDestination(context, 'issuer'),
+    check: (context) => reportBlockedControlPlaneEgress(context, 'issuer'),
     examples: {
       bad: [oidcIssuerExample('https://dex.example.com:5556/dex')],
       good: [
@@ -118,12 +118,12 @@ export const unreachableRules: readonly Rule[] = [
     title: 'Network policy blocks the HTTP proxy',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without its proxy, it reaches nothing outside the host cluster.',
     docs: [networkPolicyTemplateSource],
-    check: (context) => reportBlockedDestination(context, 'proxy'),
+    check: (context) => reportBlockedControlPlaneEgress(context, 'proxy'),
     examples: {
       bad: [
         proxyExample('http://proxy.example.com:3128'),
         proxyExample('http://proxy.example.com'),
-        proxyExample('http://proxy.example.com', { controlPlane: { egress: [podIdentityEgress] } }),
+        proxyExample('http://proxy.example.com', { controlPlane: { egress: [eksPodIdentityEgress] } }),
         proxyExample('http://10.1.1.1:3128', {
           controlPlane: { egress: [{ to: [{ ipBlock: { cidr: '10.2.0.0/16' } }] }] },
         }),
@@ -140,16 +140,16 @@ export const unreachableRules: readonly Rule[] = [
 ]
 
 /** Reports the first destination of these kinds that the network policy blocks, with a fix that allows it. */
-export function reportBlockedDestination(
+export function reportBlockedControlPlaneEgress(
   context: RuleContext,
   ...kinds: readonly Destination['kind'][]
 ): readonly RawFinding[] {
-  if (!hasOnlyChartPolicies(context)) return []
+  if (!areOnlyChartPoliciesActive(context)) return []
   const { values, release, cluster } = context
   const userEgressRules = readEgressRules(context, 'controlPlane')
   for (const destination of listEgressDestinations(values, { release, platform: cluster.platform })) {
     // A destination that the chart's policy allows anyway requires no egress rule.
-    const requiredEgressRule = destination.egress
+    const requiredEgressRule = destination.requiredEgressRule
     if (!kinds.includes(destination.kind) || !requiredEgressRule) continue
     if (userEgressRules.some((egressRule) => mayReach(egressRule, destination))) continue
 
@@ -179,7 +179,7 @@ function mayReach(egressRule: Json, destination: Destination): boolean {
  * The agent that hands out cloud credentials has fixed addresses and ports, which its required egress rule
  * lists.
  */
-function mayReachIdentityAgent(egressRule: Json, { egress: requiredEgressRule }: Destination): boolean {
+function mayReachIdentityAgent(egressRule: Json, { requiredEgressRule }: Destination): boolean {
   const agentAddresses = readPeerRanges(requiredEgressRule)
   const agentPorts = read
     .list(requiredEgressRule, ['ports'])
@@ -236,7 +236,7 @@ function describeBlockage(destination: Destination): BlockageTexts {
 }
 
 function describeBlockedIdentityAgent(destination: Destination): BlockageTexts {
-  const isGkeMetadataServer = destination.egress === gkeIdentityEgress
+  const isGkeMetadataServer = destination.requiredEgressRule === gkeIdentityEgress
   if (isGkeMetadataServer) {
     return {
       message: t`The control plane cannot reach the GKE metadata server, so it gets no Google Cloud token.`,

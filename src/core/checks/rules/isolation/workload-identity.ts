@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { gkeIdentityEgress, podIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
-import { hasGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
+import { gkeIdentityEgress, eksPodIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
+import { doesAccountHaveGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
@@ -45,7 +45,7 @@ const eksPodIdentityAgent: IdentityAgent = {
   address: eksAgentAddress,
   listeningRange: eksAgentAddress,
   ports: [80],
-  egressRule: podIdentityEgress,
+  egressRule: eksPodIdentityEgress,
   describeBlockage: () =>
     t`Workloads cannot reach 169.254.170.23, which EKS Pod Identity needs. IAM roles for service accounts do not use it.`,
   formatFixTitle: () => t`Allow egress to the Pod Identity agent`,
@@ -77,7 +77,7 @@ function findIdentityAgent({ values, cluster }: RuleContext): IdentityAgent | nu
 
 /** Checks whether the values bind the service account of workloads to one of Google Cloud. */
 function areWorkloadsBoundToGke(values: JsonObject): boolean {
-  return hasGkeIdentity(values, 'workloadServiceAccount')
+  return doesAccountHaveGkeIdentity(values, 'workloadServiceAccount')
 }
 
 function canWorkloadsReachAgent(context: RuleContext, agent: IdentityAgent): boolean {

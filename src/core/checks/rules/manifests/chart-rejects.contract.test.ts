@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 
 function view(overrides: JsonObject) {
   if (!version) throw new Error('no chart 0.36')
@@ -42,7 +42,7 @@ test.each<{ name: string; overrides: JsonObject; path: string }>([
   const [error] = errors
   expect(error?.paths.map((at) => at.join('.'))).toEqual([path])
   expect(error?.message).not.toContain('\n')
-  const cured = apply(config, error?.fix?.patch ?? {})
+  const cured = applyPatch(config, error?.fix?.patch ?? {})
   expect(derive(cured, loaded).helmRejections).toEqual([])
 })
 

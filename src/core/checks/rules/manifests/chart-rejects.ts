@@ -1,14 +1,14 @@
 import { t } from '../../../../i18n/index.ts'
 import { explainTemplateError } from '../../../chart/catalog/template-errors.ts'
 import { formatPath, getAtPath } from '../../../text/values/tree.ts'
-import { listRenderedObjects } from './rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // This rule reports that a template of the chart fails with the user's values. Rules that explain a
 // particular error better hide its finding.
 
-export const chartRejectsRule: Rule = {
+export const templateErrorRule: Rule = {
   id: 'chart-refuses',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
@@ -37,7 +37,7 @@ export const chartRejectsRule: Rule = {
  */
 function isCausedByPlaceholder(context: RuleContext): boolean {
   if (context.placeholderPaths.length === 0) return false
-  const objectsWithoutPlaceholders = listRenderedObjects(context)
+  const objectsWithoutPlaceholders = listObjectsRenderedWithoutPlaceholders(context)
   return objectsWithoutPlaceholders.length > 0
 }
 

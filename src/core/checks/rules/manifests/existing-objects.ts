@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { listRenderedObjects } from './rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
@@ -15,7 +15,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 const serviceAccountPaths = ['serviceAccount', 'workloadServiceAccount'].map((key) =>
   splitDottedPath(`controlPlane.advanced.${key}`),
 )
-const hostManifestPaths = [paths.hostManifests, paths.hostManifestsTemplate]
+const hostManifestPaths = [valuePaths.hostManifests, valuePaths.hostManifestsTemplate]
 
 export const existingObjectRules: readonly Rule[] = [
   {
@@ -113,7 +113,7 @@ function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
   const { values } = context
   const hasAccountName = serviceAccountPaths.some((path) => read.string(values, [...path, 'name']) !== '')
   const hasHostManifests = listUsedManifestPaths(values).length > 0
-  return hasAccountName || hasHostManifests ? listRenderedObjects(context) : []
+  return hasAccountName || hasHostManifests ? listObjectsRenderedWithoutPlaceholders(context) : []
 }
 
 /**

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { read, formatPath } from '../../../text/values/tree.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
@@ -36,10 +36,10 @@ export const hostManifestsRule: Rule = {
 }
 
 function checkHostManifests({ values }: RuleContext): readonly RawFinding[] {
-  const pathsToCheck = [paths.hostManifests]
+  const pathsToCheck = [valuePaths.hostManifests]
   // A template with actions becomes YAML only when it is rendered.
-  const hasTemplateActions = read.string(values, paths.hostManifestsTemplate).includes('{{')
-  if (!hasTemplateActions) pathsToCheck.push(paths.hostManifestsTemplate)
+  const hasTemplateActions = read.string(values, valuePaths.hostManifestsTemplate).includes('{{')
+  if (!hasTemplateActions) pathsToCheck.push(valuePaths.hostManifestsTemplate)
 
   const findings: RawFinding[] = []
   for (const path of pathsToCheck) {

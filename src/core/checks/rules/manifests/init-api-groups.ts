@@ -2,7 +2,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { parseCustomResourceGroup } from '../../startup-validation/index.ts'
 import { type InitObject, listInitObjects } from './parse-init-manifests.ts'
-import { isFeatureEnabled } from '../workloads/host-sync.ts'
+import { isSectionSwitchedOn } from '../workloads/host-sync.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster. These
 // functions find out which API groups exist by then: those of Kubernetes, of vCluster, and of the manifests
@@ -108,7 +108,7 @@ function listGroupsDefinedByVcluster(values: JsonObject): readonly string[] {
     }
   }
   for (const [group, features] of Object.entries(featuresByGroup)) {
-    if (features.some((feature) => isFeatureEnabled(values, feature))) groups.push(group)
+    if (features.some((feature) => isSectionSwitchedOn(values, feature))) groups.push(group)
   }
   return groups
 }

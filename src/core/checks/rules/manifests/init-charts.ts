@@ -12,7 +12,7 @@ import { isSyncedFromHost } from '../workloads/host-sync.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // The values can list "init charts": Helm charts that the control plane installs in the virtual cluster at
 // startup. These rules check them, and report classes that such charts or manifests create and vCluster then
@@ -197,7 +197,7 @@ function rateRepeatedNames(context: RuleContext): 'warning' | 'info' {
 function reportRepeatedName({ name, repo, buildPath }: InitChart): RawFinding {
   const repoPath = buildPath('chart.repo')
   const repoWithoutName = repo.slice(0, repo.lastIndexOf(`/${name}`))
-  const shownName = formatValueForMessage(name)
+  const shownName = toShortText(name)
   return {
     paths: [repoPath, buildPath('chart.name')],
     message: t`The control plane will pull …/${shownName}/${shownName}, which usually does not exist.`,

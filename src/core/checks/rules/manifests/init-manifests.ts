@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { findManifestsTemplateFault } from '../../startup-validation/index.ts'
+import { findManifestsTemplateParseError } from '../../startup-validation/index.ts'
 import {
   buildInitManifestExample,
   listInitManifests,
@@ -68,7 +68,7 @@ const templateInManifestsRule: Rule = {
     'loft-sh/vcluster chart/templates/manifests.yaml@v0.36.1',
   ],
   check: (context) =>
-    [initManifestPaths.manifests, paths.hostManifests].flatMap((path) =>
+    [initManifestPaths.manifests, valuePaths.hostManifests].flatMap((path) =>
       checkUnrenderedActions(context, path),
     ),
   examples: {
@@ -101,7 +101,7 @@ const helmFunctionsRule: Rule = {
   check(context) {
     const template = read.string(context.values, initManifestPaths.template)
     if (!template.includes('{{') || isRenderedByAnotherTool(context, template)) return []
-    const message = findManifestsTemplateFault(template)
+    const message = findManifestsTemplateParseError(template)
     return message === null ? [] : [{ paths: [initManifestPaths.template], message }]
   },
   examples: {

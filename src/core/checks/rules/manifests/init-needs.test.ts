@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import { buildRuleInput } from '../../rule-input.ts'
 import { buildInitManifestExample } from './parse-init-manifests.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { runRules } from '../../engine/findings.ts'
-import { initNeedRules } from './init-needs.ts'
+import { initManifestDependencyRules } from './init-needs.ts'
 import { initObjectRejectedRule } from './init-objects.ts'
 import type { RuleExample } from '../../engine/rule.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 
 function found(example: RuleExample): string {
   if (!version) throw new Error('no chart')
   const input = buildRuleInput(buildExampleConfig({ versions: { to: '0.36' } }, example), version, {})
-  return runRules(input, [...initNeedRules, initObjectRejectedRule])
+  return runRules(input, [...initManifestDependencyRules, initObjectRejectedRule])
     .map(({ severity, rule }) => `${severity} ${rule}`)
     .join(', ')
 }

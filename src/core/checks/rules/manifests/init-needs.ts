@@ -19,7 +19,7 @@ import {
 } from './parse-init-manifests.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster, and then
 // installs the charts that the values list. These rules check that the namespaces and
@@ -79,7 +79,7 @@ const exampleIssuer = exampleManifest('cert-manager.io/v1', 'ClusterIssuer')
 const exampleIssuerDefinition = `${exampleManifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:\n  group: cert-manager.io\n`
 const exampleCharts = [{ chart: { name: 'cert-manager', repo: 'https://charts.jetstack.io' } }]
 
-export const initNeedRules: readonly Rule[] = [
+export const initManifestDependencyRules: readonly Rule[] = [
   {
     id: 'manifests-before-charts',
     alsoInDeploymentModes: ['standalone', 'docker'],
@@ -92,7 +92,7 @@ export const initNeedRules: readonly Rule[] = [
       if (!hasInitCharts(values)) return []
       const object = findInitObjectWithUndefinedKind(values)
       if (!object) return []
-      const message = t`A new virtual cluster will fail at startup, because the kind ${formatValueForMessage(object.kind)} at line ${object.line} of this text does not exist yet. Move the object to a chart at the end of the list.`
+      const message = t`A new virtual cluster will fail at startup, because the kind ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet. Move the object to a chart at the end of the list.`
       return [{ paths: [object.path], message }]
     },
     examples: {
@@ -133,7 +133,7 @@ export const initNeedRules: readonly Rule[] = [
       if (!object) return []
       const group = readInitObjectApiGroup(object)
       if (distroGroupPattern.test(group)) return []
-      const message = t`A new virtual cluster will fail at startup unless something defines ${formatValueForMessage(object.kind)} of ${formatValueForMessage(group)} (line ${object.line} of this text). Add its definition, or apply the object later.`
+      const message = t`A new virtual cluster will fail at startup unless something defines ${toShortText(object.kind)} of ${toShortText(group)} (line ${object.line} of this text). Add its definition, or apply the object later.`
       return [{ paths: [object.path], message }]
     },
     examples: {
@@ -185,7 +185,7 @@ export const initNeedRules: readonly Rule[] = [
       const [objectBeforeItsNamespace] = findEarlyObjects(values).whoseNamespaceComesLater
       const object = objectBeforeItsNamespace ?? findInitObjectWithOwnDefinition(values)
       if (!object) return []
-      const message = t`A new control plane usually exits once, because the namespace or definition for the ${formatValueForMessage(object.kind)} at line ${object.line} of this text does not exist yet.`
+      const message = t`A new control plane usually exits once, because the namespace or definition for the ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet.`
       return [{ paths: [object.path], message }]
     },
     examples: {

@@ -4,7 +4,7 @@ import { resolveTenantKubernetesVersion } from '../../../cluster/topology/kubern
 import type { JsonObject } from '../../../text/json.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
 import { formatPath, getAtPath } from '../../../text/values/tree.ts'
-import { isKindServed } from '../../kubernetes/kinds.ts'
+import { isKindPossiblyServed } from '../../kubernetes/kinds.ts'
 import { newestKnownKubeMinor, type ApiServerRejection, validateObjects } from '../../kubernetes/validate.ts'
 import {
   buildInitManifestExample,
@@ -13,7 +13,7 @@ import {
   containsTextFilledLater,
 } from './parse-init-manifests.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster. This rule
 // reports objects in them that its API server rejects, because of a removed API version or an invalid field.
@@ -28,7 +28,7 @@ interface RemovedApi {
 const flowControlKinds = ['FlowSchema', 'PriorityLevelConfiguration']
 
 /**
- * The removed beta versions in the API groups that `isKindServed` does not cover.
+ * The removed beta versions in the API groups that `isKindPossiblyServed` does not cover.
  * Source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
  * @checked 2026-12-26
  */
@@ -93,7 +93,7 @@ export const initObjectRejectedRule: Rule = {
 function checkInitObjects(context: RuleContext): readonly RawFinding[] {
   const initObjects = listInitObjects(context.values)
   if (initObjects.length === 0) return []
-  const configuredKubeMinor = resolveTenantKubernetesVersion(context).minor
+  const configuredKubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
   const isVersionGuessed = configuredKubeMinor === null
   const kubeMinor = configuredKubeMinor ?? newestKnownKubeMinor
 
@@ -111,7 +111,7 @@ function isApiServed({ apiVersion, kind }: InitObject, kubeMinor: number): boole
   const isRemoved = removedApiVersions.some(
     (api) => api.apiVersion === apiVersion && api.kinds.includes(kind) && kubeMinor >= api.removedInKubeMinor,
   )
-  return !isRemoved && isKindServed(apiVersion, kind, kubeMinor)
+  return !isRemoved && isKindPossiblyServed(apiVersion, kind, kubeMinor)
 }
 
 function reportMissingApi(
@@ -122,7 +122,7 @@ function reportMissingApi(
   const mayWork = isVersionGuessed || canBeEnabledByFlag || mayBeChangedByTemplate
   return {
     paths: [path],
-    message: t`Kubernetes 1.${kubeMinor} has no ${formatValueForMessage(kind)} in ${formatValueForMessage(apiVersion)}. Correct apiVersion or kind in the manifest at line ${line} of this text.`,
+    message: t`Kubernetes 1.${kubeMinor} has no ${toShortText(kind)} in ${toShortText(apiVersion)}. Correct apiVersion or kind in the manifest at line ${line} of this text.`,
     severity: mayWork ? 'warning' : 'error',
   }
 }
@@ -138,7 +138,7 @@ function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: nu
   const mayWork = mayBeValidPatch || initObject.mayBeChangedByTemplate
   return {
     paths: [initObject.path],
-    message: t`The ${formatValueForMessage(initObject.kind)} at line ${initObject.line} of this text has an invalid ${formatPath(rejection.path)}: ${rejection.reason}.`,
+    message: t`The ${toShortText(initObject.kind)} at line ${initObject.line} of this text has an invalid ${formatPath(rejection.path)}: ${rejection.reason}.`,
     severity: mayWork ? 'warning' : 'error',
   }
 }

@@ -82,7 +82,7 @@ function suggestFix(overrides: JsonObject, rejection: KubernetesProblem): Fix | 
   const value = getAtPath(overrides, path)
   if (value === undefined) return null
   if (kind === 'wrong-type') {
-    const convertedValue = convertToExpectedType(value, rejection.expectedForm)
+    const convertedValue = convertToExpectedType(value, rejection.expectedValueKind)
     if (convertedValue === undefined) return null
     return fix.safe(t`Use ${JSON.stringify(convertedValue)}`, editValue.set(path, convertedValue))
   }
@@ -103,7 +103,7 @@ function suggestFix(overrides: JsonObject, rejection: KubernetesProblem): Fix | 
  */
 function convertToExpectedType(
   value: Json,
-  expectedType: KubernetesProblem['expectedForm'],
+  expectedType: KubernetesProblem['expectedValueKind'],
 ): Json | undefined {
   if (typeof value === 'number' || typeof value === 'boolean') {
     return expectedType === 'string' ? String(value) : undefined

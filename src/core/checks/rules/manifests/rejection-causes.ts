@@ -4,12 +4,12 @@ import { newestKnownKubeMinor, type ApiServerRejection, validateObjects } from '
 import { groupItems } from '../../../text/values/group-by.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
 import { getAtPath, splitDottedPath, unsetAtPath } from '../../../text/values/tree.ts'
-import { listRenderedObjects } from './rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 import {
-  identifyFault,
+  formatRejectionId,
   listNestedSettings,
-  type SettingProbe,
+  type SettingTrialRunner,
   type TrialOutcome,
   findCausingSetting,
 } from '../../engine/find-causing-setting.ts'
@@ -43,12 +43,12 @@ export const findRejectionsWithCauses = memoizePerObject(traceRejections)
 function traceRejections(context: RuleContext): readonly RejectionWithCause[] {
   const { renderedChart, overrides, release } = context
   if (!renderedChart) return []
-  const rejections = findRejections(context, listRenderedObjects(context))
+  const rejections = findRejections(context, listObjectsRenderedWithoutPlaceholders(context))
   if (rejections.length === 0) return []
 
   const allSettings = listNestedSettings(overrides)
   const runTrial = createTrialRunner(context, computeTrialLimit(allSettings.length))
-  const rejectionsById = groupItems(rejections, identifyFault)
+  const rejectionsById = groupItems(rejections, formatRejectionId)
   const searchInput = { overrides, allSettings, releaseName: release.name, rejectionsById, runTrial }
   const causes: RejectionWithCause[] = []
   for (const rejection of rejections) {
@@ -64,13 +64,13 @@ function traceRejections(context: RuleContext): readonly RejectionWithCause[] {
 function isExplainedByKnownCause(
   rejection: ApiServerRejection,
   knownCauses: readonly RejectionWithCause[],
-  runTrial: SettingProbe,
+  runTrial: SettingTrialRunner,
 ): boolean {
-  const rejectionId = identifyFault(rejection)
+  const rejectionId = formatRejectionId(rejection)
   return knownCauses.some(({ settingPath }) => {
     if (!settingPath) return false
     const outcome = runTrial(settingPath)
-    return outcome === null || !outcome.faults.has(rejectionId)
+    return outcome === null || !outcome.rejectionsById.has(rejectionId)
   })
 }
 
@@ -81,9 +81,9 @@ function computeTrialLimit(settingCount: number): number {
 
 /**
  * Creates a function that runs the trial for a setting, at most once. It returns null if the chart does not
- * render, or if no trials are left. Its method `isSpent` tells which.
+ * render, or if no trials are left. Its method `isLimitReached` tells which.
  */
-function createTrialRunner(context: RuleContext, trialLimit: number): SettingProbe {
+function createTrialRunner(context: RuleContext, trialLimit: number): SettingTrialRunner {
   const outcomesByPath = new Map<string, TrialOutcome | null>()
   const isLimitReached = (): boolean => outcomesByPath.size >= trialLimit
 
@@ -97,14 +97,14 @@ function createTrialRunner(context: RuleContext, trialLimit: number): SettingPro
     return outcome
   }
 
-  return Object.assign(runTrial, { isSpent: isLimitReached })
+  return Object.assign(runTrial, { isLimitReached: isLimitReached })
 }
 
 function renderWithoutSetting(context: RuleContext, settingPath: Path): TrialOutcome | null {
   const objects = context.renderObjectsForOverrides?.(unsetAtPath(context.overrides, settingPath)) ?? []
   if (objects.length === 0) return null
-  const rejectionsById = groupItems(findRejections(context, objects), identifyFault)
-  return { objects, faults: rejectionsById }
+  const rejectionsById = groupItems(findRejections(context, objects), formatRejectionId)
+  return { objects, rejectionsById }
 }
 
 function findRejections(context: RuleContext, objects: readonly JsonObject[]): readonly ApiServerRejection[] {

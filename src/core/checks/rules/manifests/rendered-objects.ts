@@ -5,7 +5,7 @@ import type { RuleContext } from '../../engine/rule.ts'
  * Returns the Kubernetes objects that the chart creates, or an empty list if it does not render. Placeholders
  * that another tool fills in before Helm runs, such as `${REPLICAS}`, are left out of the values for this.
  */
-export function listRenderedObjects(context: RuleContext): readonly JsonObject[] {
+export function listObjectsRenderedWithoutPlaceholders(context: RuleContext): readonly JsonObject[] {
   const { renderedChart, placeholderPaths, renderObjectsForOverrides } = context
   const hasPlaceholders = placeholderPaths.length > 0
   if (renderedChart && !hasPlaceholders) return renderedChart.objects

@@ -2,15 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Config } from '../../../config.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { fixesOf, quickFindings } from '../examples.fixture.ts'
-import { buildZonalExampleNodes } from '../host-cluster/host-nodes.ts'
+import { buildExampleNodePerZone } from '../host-cluster/host-nodes.ts'
 import { rules } from '../index.ts'
 
 /**
@@ -32,31 +32,31 @@ interface Expected {
   readonly fixes?: readonly JsonObject[]
 }
 
-const scheduling = [...paths.controlPlaneStatefulSet, 'scheduling']
+const scheduling = [...valuePaths.controlPlaneStatefulSet, 'scheduling']
 const apart = [...scheduling, 'affinity', 'podAntiAffinity']
 const shortNames: Readonly<Record<string, Path>> = {
-  ...paths,
-  controlPlane: paths.controlPlaneStatefulSet,
-  etcd: paths.etcdStatefulSet,
-  replicas: paths.controlPlaneReplicas,
-  dataSource: paths.externalDataSource,
-  k8s: paths.k8sDistro,
-  etcdClaim: paths.etcdVolumeClaim,
-  etcdClaimEnabled: paths.etcdVolumeClaimEnabled,
-  etcdClaimTemplates: paths.etcdVolumeClaimTemplates,
-  dnsReplicas: paths.corednsReplicas,
+  ...valuePaths,
+  controlPlane: valuePaths.controlPlaneStatefulSet,
+  etcd: valuePaths.etcdStatefulSet,
+  replicas: valuePaths.controlPlaneReplicas,
+  dataSource: valuePaths.externalDataSource,
+  k8s: valuePaths.k8sDistro,
+  etcdClaim: valuePaths.etcdVolumeClaim,
+  etcdClaimEnabled: valuePaths.etcdVolumeClaimEnabled,
+  etcdClaimTemplates: valuePaths.etcdVolumeClaimTemplates,
+  dnsReplicas: valuePaths.corednsReplicas,
   distro: ['controlPlane', 'distro'],
-  tag: [...paths.k8sDistro, 'image', 'tag'],
-  sqlite: [...paths.embeddedDatabase, 'enabled'],
-  deployed: paths.deployedEtcdEnabled,
-  embedded: paths.embeddedEtcdEnabled,
-  external: paths.externalEtcdEnabled,
-  database: paths.externalDatabaseEnabled,
-  db: paths.externalDatabase,
-  members: paths.etcdReplicas,
-  budget: paths.podDisruptionBudget,
-  claim: paths.volumeClaim,
-  dns: [...paths.coredns, 'deployment'],
+  tag: [...valuePaths.k8sDistro, 'image', 'tag'],
+  sqlite: [...valuePaths.embeddedDatabase, 'enabled'],
+  deployed: valuePaths.deployedEtcdEnabled,
+  embedded: valuePaths.embeddedEtcdEnabled,
+  external: valuePaths.externalEtcdEnabled,
+  database: valuePaths.externalDatabaseEnabled,
+  db: valuePaths.externalDatabase,
+  members: valuePaths.etcdReplicas,
+  budget: valuePaths.podDisruptionBudget,
+  claim: valuePaths.volumeClaim,
+  dns: [...valuePaths.coredns, 'deployment'],
   scheduling,
   required: [...apart, 'requiredDuringSchedulingIgnoredDuringExecution'],
   preferred: [...apart, 'preferredDuringSchedulingIgnoredDuringExecution'],
@@ -97,7 +97,7 @@ function configOf({
     confirmed: ['purpose'],
     ...Object.fromEntries(Object.entries(given).filter(isFact)),
   }
-  const facts = pasted ? { nodes: buildZonalExampleNodes(...(pasted as string[])) } : host
+  const facts = pasted ? { nodes: buildExampleNodePerZone(...(pasted as string[])) } : host
   return buildExampleConfig({}, {
     chart,
     overrides,
@@ -133,7 +133,7 @@ test.each(tables)('%s has the expected outcomes', (id, rows) => {
       asks: finding.missingFact,
       fixes: fixesOf(finding).map(({ kind, patch }) => ({
         safe: kind === 'safe',
-        ...resultOf(apply(config, patch)),
+        ...resultOf(applyPatch(config, patch)),
       })),
     }))
     const wanted = expected.map(({ at, says = '', fixes, ...rest }, index) => ({

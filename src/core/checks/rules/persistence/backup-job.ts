@@ -5,32 +5,32 @@ import {
   backupSettingPatterns,
   buildBackupJobManifest,
   defaultBackupJob,
-  type BackupSetting,
+  type BackupSettingName,
 } from '../../../chart/generators/backup-job.ts'
 import {
-  findBackupJob,
-  findMissingBackupBucket,
+  readBackupJobSettings,
+  listMissingBackupBucketPaths,
   listHostManifestTexts,
-  readKnownBackupSetting,
+  readLiteralBackupSetting,
 } from '../../../cluster/topology/host-manifests.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { listImagePrograms } from '../../../chart/facts/image-programs.ts'
 import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
-import { isOldBackupJob, isUneditedManifest } from '../../../chart/generators/unedited.ts'
+import { isBackupJobWithTrialRestore, isUneditedManifest } from '../../../chart/generators/unedited.ts'
 import {
-  isOldFolderLine,
-  isSubstitutedFolderLine,
-  downgradeToOldFolderLine,
-  updateFolderLine,
+  isFaultyS3ScriptLine,
+  isSubstitutedS3ScriptLine,
+  revertToFaultyS3Script,
+  repairS3Script,
 } from '../../../chart/generators/old-s3-script.ts'
 import {
   isBackupJob,
   findCustomSnapshotImage,
-  setBackupScratchSpace,
+  adaptBackupScratchSpace,
 } from '../../../chart/generators/backup-settings.ts'
 
 // This tool can add a CronJob that backs up etcd to the "host manifests", the extra objects that the chart
@@ -47,7 +47,7 @@ interface ConfiguredJob {
 /** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. Their etcdctl can do the work of etcdutl. */
 const etcd34Or35ImagePattern = /:v?3\.[45]\b/
 
-const manifestsPath = paths.hostManifestsTemplate
+const manifestsPath = valuePaths.hostManifestsTemplate
 
 export const backupJobBrokenRule: Rule = {
   id: 'backup-job-broken',
@@ -66,7 +66,7 @@ export const backupJobBrokenRule: Rule = {
       backupJobExample(
         { storage: 's3', bucket: 's3://backups' },
         {
-          editManifest: (manifest) => downgradeToOldFolderLine(manifest).replaceAll(/\$\{[^}]*\}/g, ''),
+          editManifest: (manifest) => revertToFaultyS3Script(manifest).replaceAll(/\$\{[^}]*\}/g, ''),
         },
       ),
     ],
@@ -76,16 +76,17 @@ export const backupJobBrokenRule: Rule = {
 
 function checkBackupJob(context: RuleContext): readonly RawFinding[] {
   const { values } = context
-  const settings = findBackupJob(values)
+  const settings = readBackupJobSettings(values)
   if (!settings) return []
   const hasDeployedEtcd =
-    read.isTrue(values, paths.deployedEtcdEnabled) || read.isTrue(values, paths.migrateFromDeployedEtcd)
+    read.isTrue(values, valuePaths.deployedEtcdEnabled) ||
+    read.isTrue(values, valuePaths.migrateFromDeployedEtcd)
   if (!hasDeployedEtcd) {
     const message = t`The CronJob backs up deployed etcd, but this virtual cluster has another store.`
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
-  const callsEtcdutl = isOldBackupJob(job.manifest)
+  const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
   return [
     ...checkBucket(values),
     ...checkFluxSubstitution(context, job),
@@ -96,21 +97,21 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
 }
 
 function checkBucket(values: JsonObject): readonly RawFinding[] {
-  return findMissingBackupBucket(values).map((path) => ({
+  return listMissingBackupBucketPaths(values).map((path) => ({
     paths: [path],
     message: t`No backup will be stored until the bucket is set.`,
   }))
 }
 
 function checkSchedule(values: JsonObject): readonly RawFinding[] {
-  const schedule = readKnownBackupSetting(values, 'schedule')
+  const schedule = readLiteralBackupSetting(values, 'schedule')
   if (schedule === null) return []
   const message = explainInvalidCron(schedule)
   return message === null ? [] : [{ paths: [manifestsPath], message }]
 }
 
 function checkKeepCount(values: JsonObject): readonly RawFinding[] {
-  const keepCount = readKnownBackupSetting(values, 'keep')
+  const keepCount = readLiteralBackupSetting(values, 'keep')
   if (keepCount === null || backupSettingPatterns.keep.test(keepCount)) return []
   return [{ paths: [manifestsPath], message: t`KEEP must be a number from 1 to 9999.` }]
 }
@@ -121,8 +122,8 @@ function checkKeepCount(values: JsonObject): readonly RawFinding[] {
  */
 function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
   const lines = job.manifest.split('\n')
-  const isSubstituted = lines.some(isSubstitutedFolderLine)
-  const mayBeSubstituted = canInstallerSubstituteVariables(context) && lines.some(isOldFolderLine)
+  const isSubstituted = lines.some(isSubstitutedS3ScriptLine)
+  const mayBeSubstituted = canInstallerSubstituteVariables(context) && lines.some(isFaultyS3ScriptLine)
   if (!isSubstituted && !mayBeSubstituted) return []
   if (!isInManifestsTemplate(context.values, job)) return []
 
@@ -197,15 +198,15 @@ function findEtcdutlJobFailure({ settings }: ConfiguredJob, image: string): RawF
 
 /** The job takes its snapshots with the image of etcd, unless the user has chosen another. */
 function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): string {
-  const repository = read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', 'repository'])
-  const tag = read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', 'tag'])
+  const repository = read.scalarAsString(values, [...valuePaths.etcdStatefulSet, 'image', 'repository'])
+  const tag = read.scalarAsString(values, [...valuePaths.etcdStatefulSet, 'image', 'tag'])
   return findCustomSnapshotImage(manifest) ?? `${repository}:${tag}`
 }
 
 function buildUpdateScriptFix(context: RuleContext, job: ConfiguredJob): Fix | null {
-  const callsEtcdutl = isOldBackupJob(job.manifest)
+  const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
   if (callsEtcdutl) return buildReplaceJobFix(context, job)
-  const edit = buildManifestReplacementEdit(context.values, job.manifest, updateFolderLine(job.manifest))
+  const edit = buildManifestReplacementEdit(context.values, job.manifest, repairS3Script(job.manifest))
   return fix.safe(t`Update the backup script`, edit)
 }
 
@@ -215,17 +216,17 @@ function buildUpdateScriptFix(context: RuleContext, job: ConfiguredJob): Fix | n
  */
 function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob): Fix | null {
   if (!canReadJobSettings(values) || !isInManifestsTemplate(values, job)) return null
-  const newManifest = setBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
+  const newManifest = adaptBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
   const edit = buildManifestReplacementEdit(values, job.manifest, newManifest)
   const buildFix = isUneditedManifest(`${job.manifest.trim()}\n`) ? fix.safe : fix.toConfirm
   return buildFix(t`Replace the backup job`, edit)
 }
 
 function canReadJobSettings(values: JsonObject): boolean {
-  const settingNames = Object.keys(backupSettingPatterns) as BackupSetting[]
+  const settingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
   // The size of the backup volume is optional, because it can be computed.
   const requiredNames = settingNames.filter((name) => name !== 'size')
-  return requiredNames.every((name) => readKnownBackupSetting(values, name) !== null)
+  return requiredNames.every((name) => readLiteralBackupSetting(values, name) !== null)
 }
 
 /** The fixes edit only the setting `manifestsTemplate`, so they need the text of the job to be there. */

@@ -7,7 +7,7 @@ import { ruleExample } from '../../engine/example.ts'
 import { repairByteQuantity } from '../high-availability/resource-units.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
+import { formatComponentName, toShortText } from '../../engine/wording.ts'
 
 // These rules check the sizes of the volume claims of the control plane and of etcd.
 
@@ -192,7 +192,7 @@ function listClaimSizes(context: RuleContext): readonly ClaimSize[] {
       claim,
       path,
       value,
-      text: formatValueForMessage(value),
+      text: toShortText(value),
       bytes: quantityToNumber(value) ?? 0,
     })
   }

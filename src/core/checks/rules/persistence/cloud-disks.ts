@@ -3,11 +3,11 @@ import { listStorageClassSettings, type StorageClassSetting } from '../../../clu
 import type { StatedClusterFacts } from '../../../config.ts'
 import {
   cloudDiskDrivers,
-  hyperdiskClassName,
+  hyperdiskTypeAndClassName,
   isDiskType,
   guessDiskType,
 } from '../../../chart/facts/disks.ts'
-import { findVersionRequiredForClass } from '../../../chart/facts/platform.ts'
+import { findUnmetKubeVersionForClass } from '../../../chart/facts/platform.ts'
 import {
   recommendStorageClass,
   detectEbsDriver,
@@ -18,9 +18,9 @@ import { getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
-  formatStorageClassAdvice,
-  buildReplaceClassFix,
-  resolveStorageClasses,
+  formatUseOrCreateClassAdvice,
+  buildReplaceClassFixField,
+  resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 
 // These rules give advice about the disks of AKS, EKS and GKE. They mostly judge a storage class by its name,
@@ -68,11 +68,11 @@ export const cloudDiskRules: readonly Rule[] = [
       bad: [
         storageClassExample('pd-ssd', gke),
         storageClassExample('pd-standard', gkeWithoutDynamicClass),
-        storageClassExample(hyperdiskClassName, gke),
+        storageClassExample(hyperdiskTypeAndClassName, gke),
       ],
       good: [
         storageClassExample('dynamic-rwo', gke),
-        storageClassExample(hyperdiskClassName, gkeWithoutDynamicClass),
+        storageClassExample(hyperdiskTypeAndClassName, gkeWithoutDynamicClass),
         storageClassExample('pd-ssd', { platform: 'eks' }),
       ],
     },
@@ -143,22 +143,26 @@ function checkDiskTypeAsClass(context: RuleContext, setting: StorageClassSetting
   // Where the dynamic class is not available, newer machines need a Hyperdisk class that the user creates, so
   // that name is probably intended.
   const canUseDynamicClass = recommendStorageClass(context, className) === gkeDynamicClassName
-  if (className === hyperdiskClassName && !canUseDynamicClass) return []
+  if (className === hyperdiskTypeAndClassName && !canUseDynamicClass) return []
   return [reportUnusableClass(context, setting, t`${className} is a disk type, not a storage class.`)]
 }
 
 /** Reports a class that the platform includes only in later versions of Kubernetes. */
 function checkClassIsIncluded(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
   const { platform, kubeVersion } = context.cluster
-  const requiredVersion = findVersionRequiredForClass(setting.className, platform, kubeVersion)
+  const requiredVersion = findUnmetKubeVersionForClass(setting.className, platform, kubeVersion)
   if (requiredVersion === null) return []
   const reason = t`${setting.className} is included only since Kubernetes ${requiredVersion}.`
   return [reportUnusableClass(context, setting, reason)]
 }
 
 function reportUnusableClass(context: RuleContext, setting: StorageClassSetting, reason: string): RawFinding {
-  const advice = formatStorageClassAdvice(context, setting.className)
-  return { paths: [setting.path], message: `${reason} ${advice}`, ...buildReplaceClassFix(setting, context) }
+  const advice = formatUseOrCreateClassAdvice(context, setting.className)
+  return {
+    paths: [setting.path],
+    message: `${reason} ${advice}`,
+    ...buildReplaceClassFixField(setting, context),
+  }
 }
 
 /** EKS gets its volumes from one of two drivers: that of Auto Mode, or the EBS add-on. */
@@ -183,7 +187,7 @@ function describeEbsDriverNeeds(driver: string | null): string {
 /** Reports classes that use Google's Persistent Disks, whose types start with `pd-`. */
 function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
   if (isSettledByHostFacts(context)) return []
-  return resolveStorageClasses(context)
+  return resolveEffectiveStorageClasses(context)
     .map(({ claimClass }) => claimClass)
     .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
     .map((setting) => reportPersistentDisk(context, setting))
@@ -203,11 +207,15 @@ function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting
   const reason = t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${setting.className}.`
   const recommendedClass = recommendStorageClass(context, setting.className)
   if (recommendedClass !== gkeDynamicClassName) {
-    const advice = t`For those, create a storage class with the disk type ${hyperdiskClassName}.`
+    const advice = t`For those, create a storage class with the disk type ${hyperdiskTypeAndClassName}.`
     return { paths: [setting.path], message: `${reason} ${advice}` }
   }
   const advice = t`Use ${recommendedClass}`
-  return { paths: [setting.path], message: `${reason} ${advice}.`, ...buildReplaceClassFix(setting, context) }
+  return {
+    paths: [setting.path],
+    message: `${reason} ${advice}.`,
+    ...buildReplaceClassFixField(setting, context),
+  }
 }
 
 function storageClassExample(storageClass: string, cluster: Partial<StatedClusterFacts>): RuleExample {

@@ -3,11 +3,11 @@ import { competesForVolume } from '../../../cluster/topology/availability.ts'
 import {
   type DataLocation,
   findDataLocation,
-  isInControlPlane,
+  isStoreInsideControlPlane,
 } from '../../../cluster/topology/data-location.ts'
 import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import { findUnnamedClaimPaths } from '../../../cluster/topology/missing-values.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -21,8 +21,8 @@ const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
 
 const switchToChartClaimEdits = [
-  editValue.unset(paths.dataVolume),
-  editValue.set(paths.volumeClaimEnabled, 'auto'),
+  editValue.unset(valuePaths.dataVolume),
+  editValue.set(valuePaths.volumeClaimEnabled, 'auto'),
 ]
 
 // The examples of the rules use these settings.
@@ -111,7 +111,7 @@ export const dataVolumeRules: readonly Rule[] = [
         .map(readClaimName)
         .filter((name) => name !== '')
         .map((name) => ({
-          paths: [paths.dataVolume],
+          paths: [valuePaths.dataVolume],
           message: t`Create the PersistentVolumeClaim ${name} in ${context.release.namespace} before the installation.`,
         })),
     examples: {
@@ -131,7 +131,7 @@ export const dataVolumeRules: readonly Rule[] = [
       if (!isVolumeSharedByReplicas(topology) || topology.store === 'embedded-etcd') return []
       return [
         {
-          paths: [paths.dataVolume, paths.controlPlaneReplicas],
+          paths: [valuePaths.dataVolume, valuePaths.controlPlaneReplicas],
           message: t`All ${topology.controlPlaneReplicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`,
           fix: buildSingleReplicaFix(values),
           alternatives: [fix.toConfirm(t`Remove dataVolume`, ...switchToChartClaimEdits)],
@@ -162,7 +162,7 @@ export const dataVolumeRules: readonly Rule[] = [
       const doOldAndNewPodShareVolume = competesForVolume(controlPlane, context.topology.store)
       if (!doOldAndNewPodShareVolume) return []
       const message = t`An upgrade starts the new pod while the old one still uses the volume.`
-      return [{ paths: [paths.dataVolume], message }]
+      return [{ paths: [valuePaths.dataVolume], message }]
     },
     examples: {
       bad: [
@@ -185,15 +185,15 @@ export const dataVolumeRules: readonly Rule[] = [
     why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
     docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
     check(context) {
-      const isStoreOnVolume = isInControlPlane(context.topology.store)
+      const isStoreOnVolume = isStoreInsideControlPlane(context.topology.store)
       const hasSingleNode = context.cluster.nodes === 1
       if (!isStoreOnVolume || hasSingleNode) return []
       const location = findControlPlaneDataLocation(context)
       if (location?.kind !== 'hostPath') return []
-      const isPodTiedToNode = location.node !== null
+      const isPodTiedToNode = location.pinnedNodeName !== null
       if (isPodTiedToNode) return []
       const message = t`The data is in a hostPath, but the pod is not tied to one node. Select that node with kubernetes.io/hostname in the node selector.`
-      return [{ paths: [paths.dataVolume], message }]
+      return [{ paths: [valuePaths.dataVolume], message }]
     },
     examples: {
       bad: [dataVolumeExample(hostPathVolume), dataVolumeExample(hostPathVolume, { store: embeddedEtcd })],
@@ -214,7 +214,7 @@ export const dataVolumeRules: readonly Rule[] = [
       if (!isVolumeSharedByReplicas(topology) || topology.store !== 'embedded-etcd') return []
       return [
         {
-          paths: [paths.dataVolume, paths.controlPlaneReplicas],
+          paths: [valuePaths.dataVolume, valuePaths.controlPlaneReplicas],
           message: t`${topology.controlPlaneReplicas} etcd members would write to one volume.`,
           fix: fix.toConfirm(t`Use one volume per member`, ...switchToChartClaimEdits),
           alternatives: [buildSingleReplicaFix(values)],
@@ -260,13 +260,16 @@ function checkIgnoredVolume(context: RuleContext): readonly RawFinding[] {
     claimName === ''
       ? t`dataVolume is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
       : t`${claimName} is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
-  const hasClaimTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-  const disableChartClaimEdits = [editValue.set(paths.volumeClaimEnabled, false)]
-  if (hasClaimTemplates) disableChartClaimEdits.push(editValue.unset(paths.volumeClaimTemplates))
-  const removeVolumeEdit = editValue.unset(paths.dataVolume)
+  const hasClaimTemplates = read.list(values, valuePaths.volumeClaimTemplates).length > 0
+  const disableChartClaimEdits = [editValue.set(valuePaths.volumeClaimEnabled, false)]
+  if (hasClaimTemplates) disableChartClaimEdits.push(editValue.unset(valuePaths.volumeClaimTemplates))
+  const removeVolumeEdit = editValue.unset(valuePaths.dataVolume)
   return [
     {
-      paths: [paths.dataVolume, hasClaimTemplates ? paths.volumeClaimTemplates : paths.volumeClaimEnabled],
+      paths: [
+        valuePaths.dataVolume,
+        hasClaimTemplates ? valuePaths.volumeClaimTemplates : valuePaths.volumeClaimEnabled,
+      ],
       message,
       fix: fix.toConfirm(t`Use dataVolume instead`, ...disableChartClaimEdits),
       alternatives: [
@@ -282,7 +285,7 @@ function checkMisspeltClaimKeys(context: RuleContext): readonly RawFinding[] {
     if (!isObject(volume) || !Object.hasOwn(volume, 'persistenceVolumeClaim')) continue
     const { persistenceVolumeClaim: misspeltClaim = null, ...otherFields } = volume
     const persistentVolumeClaim = otherFields['persistentVolumeClaim'] ?? misspeltClaim
-    const itemPath = [...paths.dataVolume, String(index)]
+    const itemPath = [...valuePaths.dataVolume, String(index)]
     const edit = editList.replace(context, itemPath, { ...otherFields, persistentVolumeClaim })
     findings.push({
       paths: [[...itemPath, 'persistenceVolumeClaim']],
@@ -296,10 +299,13 @@ function checkMisspeltClaimKeys(context: RuleContext): readonly RawFinding[] {
 function checkVolumeName(context: RuleContext): readonly RawFinding[] {
   const volumes = readDataVolumes(context)
   if (volumes.length === 0 || volumes.some(isNamedData)) return []
-  const finding = { paths: [paths.dataVolume], message: t`No volume in dataVolume is called "data".` }
+  const finding = { paths: [valuePaths.dataVolume], message: t`No volume in dataVolume is called "data".` }
   const [firstVolume] = volumes
   if (!isObject(firstVolume)) return [finding]
-  const renameEdit = editList.replace(context, [...paths.dataVolume, '0'], { ...firstVolume, name: 'data' })
+  const renameEdit = editList.replace(context, [...valuePaths.dataVolume, '0'], {
+    ...firstVolume,
+    name: 'data',
+  })
   return [{ ...finding, fix: fix.safe(t`Rename it to "data"`, renameEdit) }]
 }
 
@@ -316,7 +322,7 @@ function buildSingleReplicaFix(values: JsonObject): Fix {
 }
 
 function readDataVolumes({ values }: RuleContext): JsonArray {
-  return read.list(values, paths.dataVolume)
+  return read.list(values, valuePaths.dataVolume)
 }
 
 function readClaimName(volume: Json | undefined): string {

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
 import type { JsonObject, Json, Path } from '../../../text/json.ts'
 import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
@@ -14,7 +14,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 const persistenceSource = 'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1'
 
 /** With `auto`, the chart creates a volume claim exactly if the backing store needs one. */
-const automaticClaimEdit = editValue.set(paths.volumeClaimEnabled, 'auto')
+const automaticClaimEdit = editValue.set(valuePaths.volumeClaimEnabled, 'auto')
 
 export const persistenceRules: readonly Rule[] = [
   {
@@ -98,12 +98,14 @@ export const persistenceRules: readonly Rule[] = [
     why: 'With any value except "true" and "auto", the data is stored in the pod and lost with it.',
     docs: [persistenceSource],
     check({ values }) {
-      const switchValue = getAtPath(values, paths.volumeClaimEnabled)
+      const switchValue = getAtPath(values, valuePaths.volumeClaimEnabled)
       const isUnknownWord =
         typeof switchValue === 'string' && !['true', 'false', 'auto', ''].includes(switchValue)
       if (!isUnknownWord) return []
       const message = t`"${switchValue}" is treated as false: only true and auto create a volume.`
-      return [{ paths: [paths.volumeClaimEnabled], message, fix: fix.safe(t`Use auto`, automaticClaimEdit) }]
+      return [
+        { paths: [valuePaths.volumeClaimEnabled], message, fix: fix.safe(t`Use auto`, automaticClaimEdit) },
+      ]
     },
     examples: {
       bad: [claimExample({ enabled: 'yes' }), claimExample({ enabled: 'on-demand' })],
@@ -125,7 +127,7 @@ function checkEmbeddedEtcdVolume(context: RuleContext): readonly RawFinding[] {
   const claimFix = hasUserVolume(context)
     ? buildReplaceUserVolumeFix()
     : fix.safe(t`Use a persistent volume`, automaticClaimEdit)
-  return [{ paths: [paths.volumeClaimEnabled], message, fix: claimFix }]
+  return [{ paths: [valuePaths.volumeClaimEnabled], message, fix: claimFix }]
 }
 
 function checkSqliteVolume(context: RuleContext): readonly RawFinding[] {
@@ -136,12 +138,12 @@ function checkSqliteVolume(context: RuleContext): readonly RawFinding[] {
   const claimFix = hasUserVolume(context)
     ? buildReplaceUserVolumeFix()
     : fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit)
-  return [{ paths: [paths.volumeClaimEnabled], message, fix: claimFix }]
+  return [{ paths: [valuePaths.volumeClaimEnabled], message, fix: claimFix }]
 }
 
 /** This fix needs confirmation, because it discards the volume that the user provides. */
 function buildReplaceUserVolumeFix(): Fix {
-  return fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit, editValue.unset(paths.dataVolume))
+  return fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit, editValue.unset(valuePaths.dataVolume))
 }
 
 function checkUnneededVolume({ topology, values, runningCluster }: RuleContext): readonly RawFinding[] {
@@ -149,9 +151,9 @@ function checkUnneededVolume({ topology, values, runningCluster }: RuleContext):
   const needsVolume = store === 'sqlite' || store === 'embedded-etcd'
   if (needsVolume) return []
   const causePaths: Path[] = []
-  if (read.switchAsString(values, paths.volumeClaimEnabled) === 'true')
-    causePaths.push(paths.volumeClaimEnabled)
-  if (hasClaimTemplates(values)) causePaths.push(paths.volumeClaimTemplates)
+  if (read.switchAsString(values, valuePaths.volumeClaimEnabled) === 'true')
+    causePaths.push(valuePaths.volumeClaimEnabled)
+  if (hasClaimTemplates(values)) causePaths.push(valuePaths.volumeClaimTemplates)
   if (causePaths.length === 0) return []
 
   const message =
@@ -165,9 +167,9 @@ function checkUnneededVolume({ topology, values, runningCluster }: RuleContext):
 function buildRemoveVolumeFix(values: JsonObject): Fix {
   const edits = [automaticClaimEdit]
   for (const key of ['size', 'storageClass', 'retentionPolicy']) {
-    edits.push(editValue.unset([...paths.volumeClaim, key]))
+    edits.push(editValue.unset([...valuePaths.volumeClaim, key]))
   }
-  if (hasClaimTemplates(values)) edits.push(editValue.unset(paths.volumeClaimTemplates))
+  if (hasClaimTemplates(values)) edits.push(editValue.unset(valuePaths.volumeClaimTemplates))
   return fix.toConfirm(t`Use no volume`, ...edits)
 }
 
@@ -196,7 +198,7 @@ function isDataInEmptyDir(context: RuleContext): boolean {
 }
 
 function hasClaimTemplates(values: JsonObject): boolean {
-  return read.list(values, paths.volumeClaimTemplates).length > 0
+  return read.list(values, valuePaths.volumeClaimTemplates).length > 0
 }
 
 /** Builds an example that sets `volumeClaim.enabled`. Without `etcd`, its backing store is SQLite. */

@@ -1,5 +1,5 @@
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { RuleContext } from '../../engine/rule.ts'
@@ -45,9 +45,9 @@ export function listChartMountPaths({ values, chartMinor }: RuleContext): readon
 function buildControlPlaneLayout(context: RuleContext): PodVolumeLayout {
   return {
     componentName: 'control plane',
-    addVolumesPath: paths.addVolumes,
-    addMountsPath: paths.addVolumeMounts,
-    claimTemplatesPath: paths.volumeClaimTemplates,
+    addVolumesPath: valuePaths.addVolumes,
+    addMountsPath: valuePaths.addVolumeMounts,
+    claimTemplatesPath: valuePaths.volumeClaimTemplates,
     chartVolumeNames: listControlPlaneVolumeNames(context),
     chartMountFolders: listChartMountPaths(context),
     isDataVolumeAClaim: context.topology.dataVolumeKind === 'claim',
@@ -57,7 +57,7 @@ function buildControlPlaneLayout(context: RuleContext): PodVolumeLayout {
 function listControlPlaneVolumeNames({ values, chartMinor }: RuleContext): readonly string[] {
   const volumeNames = ['data', 'binaries', 'certs', 'tmp', 'helm-cache', 'vcluster-config']
   if (needsPluginVolume(values)) volumeNames.push('plugins')
-  const isCorednsEnabled = read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false'
+  const isCorednsEnabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) !== 'false'
   if (chartMinor <= lastMinorWithOldLayout && isCorednsEnabled) volumeNames.push('coredns')
   const distro = resolveDistro(values, chartMinor)
   if (distro === 'k3s') volumeNames.push('k3s-config')
@@ -81,12 +81,12 @@ function hasImage(plugin: Json): boolean {
 }
 
 function buildEtcdLayout(values: JsonObject): PodVolumeLayout {
-  const persistencePath = [...paths.etcdStatefulSet, 'persistence']
+  const persistencePath = [...valuePaths.etcdStatefulSet, 'persistence']
   return {
     componentName: 'etcd',
     addVolumesPath: [...persistencePath, 'addVolumes'],
     addMountsPath: [...persistencePath, 'addVolumeMounts'],
-    claimTemplatesPath: paths.etcdVolumeClaimTemplates,
+    claimTemplatesPath: valuePaths.etcdVolumeClaimTemplates,
     chartVolumeNames: ['data', 'certs'],
     chartMountFolders: ['/var/lib/etcd', '/run/config/pki'],
     isDataVolumeAClaim:

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { Json } from '../../../text/json.ts'
@@ -7,15 +7,15 @@ import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These rules check the retention policy of the volume claims. It decides whether the volumes remain (Retain)
 // or not (Delete) when their StatefulSet is deleted.
 
 const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const etcdStatefulSetSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
-const controlPlanePolicyPath = [...paths.volumeClaim, 'retentionPolicy']
-const etcdPolicyPath = [...paths.etcdVolumeClaim, 'retentionPolicy']
+const controlPlanePolicyPath = [...valuePaths.volumeClaim, 'retentionPolicy']
+const etcdPolicyPath = [...valuePaths.etcdVolumeClaim, 'retentionPolicy']
 const firstKubeMinorWithRetention = 27
 
 /** Examples without these facts have the purpose development. */
@@ -66,7 +66,7 @@ export const retentionRules: readonly Rule[] = [
     check({ topology, values }) {
       const policy = getAtPath(values, controlPlanePolicyPath)
       if (topology.controlPlaneKind !== 'StatefulSet' || isValidPolicy(policy)) return []
-      const message = t`"${formatValueForMessage(policy)}" is not a valid retention policy: use Retain or Delete.`
+      const message = t`"${toShortText(policy)}" is not a valid retention policy: use Retain or Delete.`
       return [
         {
           paths: [controlPlanePolicyPath],
@@ -157,7 +157,7 @@ function checkEtcdPolicySpelling({ topology, values }: RuleContext): readonly Ra
   return [
     {
       paths: [etcdPolicyPath],
-      message: t`"${formatValueForMessage(policy)}" is treated as Retain.`,
+      message: t`"${toShortText(policy)}" is treated as Retain.`,
       fix: buildFix(t`Use ${intendedPolicy}`, editValue.set(etcdPolicyPath, intendedPolicy)),
     },
   ]

@@ -1,8 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { isEphemeralVolume } from '../../../cluster/topology/workloads.ts'
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
-import { findMissingSnapshotTarget, snapshotTargets } from '../../../cluster/topology/snapshots.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
+import {
+  listMissingSnapshotLocationPaths,
+  snapshotLocationKeysByStorageType,
+} from '../../../cluster/topology/snapshots.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { formatPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -77,7 +80,7 @@ function checkTypeIsSupported(
 
 /** Reports that the chosen type has no location, whereas another type has one. */
 function checkLocationMatchesType(context: RuleContext, storage: SnapshotStorage): RawFinding | null {
-  const isLocationMissing = findMissingSnapshotTarget(context.values).length > 0
+  const isLocationMissing = listMissingSnapshotLocationPaths(context.values).length > 0
   const typeWithLocation = findTypeWithLocation(context, storage)
   if (!isLocationMissing || !typeWithLocation) return null
   return {
@@ -106,7 +109,7 @@ function checkRequiredSettings(
  * volume.
  */
 function findEmptyRequiredPath(values: JsonObject, storage: SnapshotStorage): Path | undefined {
-  const [missingLocationPath] = findMissingSnapshotTarget(values)
+  const [missingLocationPath] = listMissingSnapshotLocationPaths(values)
   if (missingLocationPath) return missingLocationPath
   if (storage.type !== 'container') return undefined
   const directorySettingPaths = [
@@ -152,7 +155,7 @@ function buildStorageTypeFix({ typePath }: SnapshotStorage, type: string): Fix {
 }
 
 function listSupportedTypes({ catalog }: RuleContext): readonly string[] {
-  const allTypes = [...snapshotTargets.keys()]
+  const allTypes = [...snapshotLocationKeysByStorageType.keys()]
   const supportsAzure = supportsSetting(catalog, splitDottedPath('snapshots.auto.storage.azure'))
   return supportsAzure ? allTypes : allTypes.filter((type) => type !== 'azure')
 }
@@ -165,7 +168,7 @@ function findTypeWithLocation(context: RuleContext, storage: SnapshotStorage): s
 
 /** Returns the path of the setting that says where the snapshots of a type go, such as `….storage.s3.url`. */
 function buildLocationPath(storage: SnapshotStorage, type: string): Path {
-  const locationKey = snapshotTargets.get(type) ?? ''
+  const locationKey = snapshotLocationKeysByStorageType.get(type) ?? ''
   return [...storage.path, type, ...splitDottedPath(locationKey)]
 }
 
@@ -197,7 +200,7 @@ export function checkSnapshotDirectory(context: RuleContext, sectionPath: Path):
 }
 
 function listControlPlaneMounts(values: JsonObject): readonly VolumeMount[] {
-  const userMounts = read.objectList(values, paths.addVolumeMounts).map((mount) => ({
+  const userMounts = read.objectList(values, valuePaths.addVolumeMounts).map((mount) => ({
     volumeName: read.string(mount, ['name']),
     directory: read.string(mount, ['mountPath']),
   }))
@@ -231,8 +234,8 @@ function isPersistentVolume({ values, topology }: RuleContext, volumeName: strin
   const isChartClaim = volumeName === 'data' && topology.dataVolumeKind === 'claim'
   if (isChartClaim) return true
   const userVolumes = [
-    ...read.objectList(values, paths.dataVolume),
-    ...read.objectList(values, paths.addVolumes),
+    ...read.objectList(values, valuePaths.dataVolume),
+    ...read.objectList(values, valuePaths.addVolumes),
   ]
   const userVolume = userVolumes.find((volume) => volume['name'] === volumeName)
   if (userVolume) return !isEphemeralVolume(userVolume)

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { chooseBackupMethod } from '../../../cluster/topology/backup-method.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
-import { findSnapshotSection } from '../../../cluster/topology/snapshots.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { findSnapshotSectionPath } from '../../../cluster/topology/snapshots.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -165,7 +165,7 @@ export const snapshotRules: readonly Rule[] = [
 
 /** Runs a check only if snapshots are configured in the section that this chart version reads. */
 function checkIfConfigured(context: RuleContext, checkSection: SectionCheck): readonly RawFinding[] {
-  const sectionPath = findSnapshotSection(context.values)
+  const sectionPath = findSnapshotSectionPath(context.values)
   if (!sectionPath) return []
   const [rootKey] = sectionPath
   const expectedRootKey = context.chartMinor < firstMinorWithSnapshotsKey ? 'external' : 'snapshots'
@@ -182,15 +182,15 @@ function checkStore({ topology, values, chartMinor }: RuleContext, sectionPath: 
 function reportUnsupportedStore(store: RuleContext['topology']['store']): RawFinding {
   if (store === 'deployed-etcd') {
     const message = t`Snapshots of deployed etcd may seem to work, but are not supported. Back it up with etcdctl, or use embedded etcd.`
-    return { paths: [paths.deployedEtcdEnabled], message }
+    return { paths: [valuePaths.deployedEtcdEnabled], message }
   }
   if (store === 'external-database') {
     const message = t`Snapshots are not meant for an external database. Back it up with its own tools.`
-    return { paths: [paths.externalDatabaseEnabled], message }
+    return { paths: [valuePaths.externalDatabaseEnabled], message }
   }
   if (store === 'external-etcd') {
     const message = t`The manual does not cover snapshots of an external etcd. Back it up with its own tools as well.`
-    return { paths: [paths.externalEtcdEnabled], severity: 'info', message }
+    return { paths: [valuePaths.externalEtcdEnabled], severity: 'info', message }
   }
   // SQLite and embedded etcd suit snapshots, so the obstacle is the chart version or the distribution.
   const message = t`Restoring a snapshot needs vCluster 0.24 or later, with k8s or k3s. Back up the volume instead.`

@@ -5,9 +5,9 @@ import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { findSsdAlternative, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import { ruleExample } from '../../engine/example.ts'
 import {
-  formatBetterClassHint,
-  buildReplaceClassFix,
-  resolveStorageClasses,
+  formatUseHostClassSuffix,
+  buildReplaceClassFixField,
+  resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -17,7 +17,7 @@ import { formatComponentName } from '../../engine/wording.ts'
 // provided the real classes of the host cluster, they go by the name of the class and the platform.
 
 /** The storage class that a claim gets, with the kind of storage behind it. */
-type ResolvedClass = ReturnType<typeof resolveStorageClasses>[number]
+type ResolvedClass = ReturnType<typeof resolveEffectiveStorageClasses>[number]
 
 const etcdDocs = [
   'etcd-io/website content/en/docs/v3.6/op-guide/hardware.md',
@@ -56,7 +56,7 @@ export const storageClassRules: readonly Rule[] = [
       return findClassesOfKind(context, 'ssd-burst').map(({ claimClass: setting }) => ({
         paths: [setting.path],
         message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(setting)} once its burst credits are used up.`,
-        ...buildReplaceClassFix(setting, context),
+        ...buildReplaceClassFixField(setting, context),
       }))
     },
     examples: {
@@ -212,12 +212,12 @@ export const storageClassRules: readonly Rule[] = [
 ]
 
 function findClassesOfKind(context: RuleContext, ...kinds: readonly StorageKind[]): readonly ResolvedClass[] {
-  return resolveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
+  return resolveEffectiveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
 }
 
 function findHardDiskClasses(context: RuleContext): readonly ResolvedClass[] {
   const hardDiskClasses: ResolvedClass[] = []
-  for (const resolvedClass of resolveStorageClasses(context)) {
+  for (const resolvedClass of resolveEffectiveStorageClasses(context)) {
     if (resolvedClass.kind === 'hdd') {
       hardDiskClasses.push(resolvedClass)
     } else if (mayBeStandardHardDisk(context, resolvedClass)) {
@@ -248,7 +248,7 @@ function reportHardDisk(context: RuleContext, resolvedClass: ResolvedClass): Raw
   const owner = formatClaimOwner(setting)
   const message = isKindCertain
     ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.` +
-      formatBetterClassHint(context, className)
+      formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
   const finding = { paths: [setting.path], message, ...suggestFasterClass(context, setting) }
   return holdsEtcdData(context, setting)
@@ -261,14 +261,14 @@ function suggestFasterClass(context: RuleContext, setting: StorageClassSetting):
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
-  if (areAvailableClassesKnown) return buildReplaceClassFix(setting, context)
+  if (areAvailableClassesKnown) return buildReplaceClassFixField(setting, context)
 
   // The name of the current class may still tell which cloud it is.
   const ssdClassName = findSsdAlternative(setting.className)
   if (ssdClassName !== undefined) {
     return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(setting.path, ssdClassName)) }
   }
-  if (platform === 'other') return buildReplaceClassFix(setting, context)
+  if (platform === 'other') return buildReplaceClassFixField(setting, context)
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(setting.path)) }
 }
 
@@ -278,9 +278,9 @@ function reportFileStorage(context: RuleContext, resolvedClass: ResolvedClass): 
   const owner = formatClaimOwner(setting)
   const message = isKindCertain
     ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
-      formatBetterClassHint(context, className)
+      formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
-  return { paths: [setting.path], message, ...buildReplaceClassFix(setting, context) }
+  return { paths: [setting.path], message, ...buildReplaceClassFixField(setting, context) }
 }
 
 function reportLocalDisk({ claimClass: setting, isSure: isKindCertain }: ResolvedClass): RawFinding {
@@ -294,7 +294,7 @@ function reportLocalDisk({ claimClass: setting, isSure: isKindCertain }: Resolve
 /** Checks whether the platform has a default storage class, or the check of the host cluster covers it. */
 function canRelyOnDefaultClass({ cluster: { platform } }: RuleContext): boolean {
   if (platform === null || platform === 'bare-metal') return false
-  return getPlatformFacts(platform).defaultClass !== null
+  return getPlatformFacts(platform).defaultStorageClass !== null
 }
 
 function reportUnsetClass(context: RuleContext, setting: StorageClassSetting): RawFinding {
@@ -303,7 +303,7 @@ function reportUnsetClass(context: RuleContext, setting: StorageClassSetting): R
     message: t`Unless the host cluster has a default class, ${formatClaimOwner(setting)} will stay Pending.`,
   }
   if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
-  return { ...finding, ...buildReplaceClassFix(setting, context) }
+  return { ...finding, ...buildReplaceClassFixField(setting, context) }
 }
 
 /** Returns "etcd" or "the control plane". */

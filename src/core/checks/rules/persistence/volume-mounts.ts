@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Json, type JsonArray, type JsonObject, type Path, isObject } from '../../../text/json.ts'
 import { read, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -10,7 +10,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // The user can add volumes and mounts to the pods of the control plane and of etcd. These rules check that
 // they fit together, and do not clash with those that the chart adds itself.
 
-const persistencePath = [...paths.controlPlaneStatefulSet, 'persistence']
+const persistencePath = [...valuePaths.controlPlaneStatefulSet, 'persistence']
 const binariesVolumePath = [...persistencePath, 'binariesVolume']
 const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const etcdStatefulSetSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'

@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
-import { registryPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
+import { privateImageRegistryPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These rules report settings that need attention if the host cluster has no internet access ("air-gapped").
 
@@ -57,13 +57,13 @@ function checkRewriteHostsImage({ values, catalog }: RuleContext): readonly RawF
   const image = getAtPath(values, rewriteHostsImagePath) ?? null
   const defaultImage = getAtPath(catalog.defaults, rewriteHostsImagePath) ?? null
   if (!isSameJson(image, defaultImage)) return []
-  const message = t`Copy ${formatValueForMessage(formatImageName(image))} too: StatefulSet pods in the virtual cluster start with it.`
+  const message = t`Copy ${toShortText(formatImageName(image))} too: StatefulSet pods in the virtual cluster start with it.`
   return [{ paths: [rewriteHostsImagePath], message }]
 }
 
 /** A common registry for all images is the only sign in the values that a cluster has no internet access. */
 function isAirGapped(values: JsonObject): boolean {
-  return read.string(values, registryPath) !== ''
+  return read.string(values, privateImageRegistryPath) !== ''
 }
 
 /** Returns the full name of an image whose setting is either that name, or a map of its parts. */

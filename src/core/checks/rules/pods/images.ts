@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
-import { imagePaths, registryPath } from '../../../cluster/topology/images.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { imagePaths, privateImageRegistryPath } from '../../../cluster/topology/images.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -14,7 +14,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // These rules check the registries, repositories and tags of the images that the chart uses. Each image has
 // its own setting `registry`, but `defaultImageRegistry` replaces all of those if it is set.
 
-const controlPlaneImagePath = [...paths.controlPlaneStatefulSet, 'image']
+const controlPlaneImagePath = [...valuePaths.controlPlaneStatefulSet, 'image']
 const repositoryPath = [...controlPlaneImagePath, 'repository']
 const tagPath = [...controlPlaneImagePath, 'tag']
 const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
@@ -175,10 +175,10 @@ export const imageRules: readonly Rule[] = [
     why: 'Names that end in .example are reserved for documentation and never exist (RFC 2606).',
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
     check({ values }) {
-      const registry = read.string(values, registryPath)
+      const registry = read.string(values, privateImageRegistryPath)
       if (!exampleRegistryPattern.test(registry)) return []
       const message = t`No image can be pulled from ${registry}: enter the address of your own registry.`
-      return [{ paths: [registryPath], message }]
+      return [{ paths: [privateImageRegistryPath], message }]
     },
     examples: {
       bad: [ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'registry.internal.example' } })],
@@ -195,9 +195,14 @@ export const imageRules: readonly Rule[] = [
       'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/air-gapped.mdx',
     ],
     check({ values }) {
-      const registry = read.string(values, registryPath)
+      const registry = read.string(values, privateImageRegistryPath)
       if (registry === '') return []
-      return [{ paths: [registryPath], message: t`etcd, for example, is pulled from ${registry}/etcd.` }]
+      return [
+        {
+          paths: [privateImageRegistryPath],
+          message: t`etcd, for example, is pulled from ${registry}/etcd.`,
+        },
+      ]
     },
     examples: {
       bad: [mirrorRegistryExample()],
@@ -212,7 +217,10 @@ export const imageRules: readonly Rule[] = [
     why: 'A registry is a lowercase host with an optional port and path, without https:// and without a trailing slash.',
     docs: [chartHelpersSource],
     check({ values }) {
-      const allRegistryPaths = [registryPath, ...imagePaths.map((imagePath) => [...imagePath, 'registry'])]
+      const allRegistryPaths = [
+        privateImageRegistryPath,
+        ...imagePaths.map((imagePath) => [...imagePath, 'registry']),
+      ]
       return allRegistryPaths.flatMap((path) => checkRegistryFormat(values, path))
     },
     examples: {
@@ -248,8 +256,8 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   const [firstPart = '', ...otherParts] = repository.split('/')
   const hasDotOrPort = /[.:]/.test(firstPart)
   const startsWithRegistry = otherParts.length > 0 && hasDotOrPort
-  const hasDefaultRegistry = read.string(values, registryPath) !== ''
-  const usedRegistryPath = hasDefaultRegistry ? registryPath : [...imagePath, 'registry']
+  const hasDefaultRegistry = read.string(values, privateImageRegistryPath) !== ''
+  const usedRegistryPath = hasDefaultRegistry ? privateImageRegistryPath : [...imagePath, 'registry']
   const usedRegistry = read.string(values, usedRegistryPath)
   if (!startsWithRegistry || usedRegistry === '') return []
 
@@ -293,7 +301,7 @@ function isPublishedPatchOfChart(version: string, catalog: RuleContext['catalog'
 }
 
 function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding[] {
-  const defaultRegistry = read.string(values, registryPath)
+  const defaultRegistry = read.string(values, privateImageRegistryPath)
   const pullSecretPaths = ['serviceAccount', 'workloadServiceAccount'].map((accountKey) =>
     splitDottedPath(`controlPlane.advanced.${accountKey}.imagePullSecrets`),
   )
@@ -302,7 +310,7 @@ function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding
   const edits = pullSecretPaths.map((path) => editValue.set(path, [{ name: `${release.name}-registry` }]))
   return [
     {
-      paths: [registryPath, ...pullSecretPaths],
+      paths: [privateImageRegistryPath, ...pullSecretPaths],
       message: t`No pull secret is set: if ${defaultRegistry} requires a login, no image can be pulled.`,
       fix: fix.toConfirm(t`Use the Secret ${release.name}-registry`, ...edits),
     },

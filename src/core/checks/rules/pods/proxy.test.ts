@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import { defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
 
-const chart = await loadVersion('0.36')
+const chart = await loadChartOfMinor('0.36')
 const release = { ...defaultConfig.release, name: 'shop', namespace: 'team' }
 
 function severityOf(controlPlane: JsonObject): string | undefined {

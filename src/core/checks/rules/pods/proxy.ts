@@ -2,16 +2,16 @@ import { t } from '../../../../i18n/index.ts'
 import {
   type Destination,
   listEgressDestinations,
-  listNoProxyEntries,
+  listRequiredNoProxyEntries,
 } from '../../../cluster/topology/destinations.ts'
-import { isExemptFromProxy, isLoopback, mayExemptHostApi } from '../../../cluster/topology/no-proxy.ts'
+import { isExemptFromProxy, isLoopback, couldEntryMatchHostApi } from '../../../cluster/topology/no-proxy.ts'
 import {
   type EnvVariable,
-  listControlPlaneVariables,
-  splitNoProxyEntries,
+  listControlPlaneEnvVariables,
+  splitCommaSeparatedList,
   findProxyVariable,
 } from '../../../cluster/topology/proxy.ts'
-import { extractHost } from '../../../text/formats/host-name.ts'
+import { extractUncheckedHost } from '../../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -98,7 +98,11 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
   const isNoProxyUnknown = noProxy?.value === null || hasPlaceholderInEnv
   if (!hasProxy || isNoProxyUnknown) return []
 
-  const connections = findProxiedConnections(context, variables, splitNoProxyEntries(noProxy?.value ?? ''))
+  const connections = findProxiedConnections(
+    context,
+    variables,
+    splitCommaSeparatedList(noProxy?.value ?? ''),
+  )
   const proxyVariable = connections[0]?.proxyVariable
   if (!proxyVariable) return []
   const destinations = connections.map(({ destination }) => destination)
@@ -121,7 +125,7 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
  */
 function expandVariables({ values, release }: RuleContext): readonly EnvVariable[] {
   const earlierValuesByName = new Map<string, string | null>([[releaseNameVariable, release.name]])
-  return listControlPlaneVariables(values).map((variable) => {
+  return listControlPlaneEnvVariables(values).map((variable) => {
     const value = expandValue(variable.value, earlierValuesByName)
     earlierValuesByName.set(variable.name, value)
     return { ...variable, value }
@@ -156,14 +160,14 @@ function findProxiedConnections(
   const newEntries = listEgressDestinations(values, {
     release: getReleaseForNewEntries(context),
     platform,
-  }).map(({ entry }) => entry)
+  }).map(({ noProxyEntry }) => noProxyEntry)
 
   const connections: ProxiedConnection[] = []
   for (const [index, destination] of destinations.entries()) {
     const missingEntry = newEntries[index] ?? null
     const canUseProxy = missingEntry === null
     if (canUseProxy || !lacksNoProxyEntry(context, destination, existingEntries)) continue
-    const proxyVariable = destination.variable && findProxyVariable(variables, destination.variable)
+    const proxyVariable = destination.proxyVariable && findProxyVariable(variables, destination.proxyVariable)
     if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry })
   }
   return connections
@@ -177,7 +181,7 @@ function lacksNoProxyEntry(
 ): boolean {
   if (kind === 'host-api') {
     // We do not know the address of that API, so any entry that could match it counts.
-    return !existingEntries.some((entry) => mayExemptHostApi(entry, context.cluster.platform))
+    return !existingEntries.some((entry) => couldEntryMatchHostApi(entry, context.cluster.platform))
   }
   if (isExemptFromProxy(existingEntries, host, port)) return false
   const isOnlyEtcdMember = kind === 'embedded-etcd' && context.topology.controlPlaneReplicas === 1
@@ -207,7 +211,7 @@ function buildExtendNoProxyEdit(
 /** Adds a complete NO_PROXY to the list that has the proxy variable. */
 function buildAddNoProxyEdit(context: RuleContext, proxyVariable: EnvVariable): Edit {
   const envListPath = proxyVariable.path.slice(0, -1)
-  const entries = listNoProxyEntries(context.values, getReleaseForNewEntries(context))
+  const entries = listRequiredNoProxyEntries(context.values, getReleaseForNewEntries(context))
   return editList.append(context, envListPath, { name: 'NO_PROXY', value: entries.join(',') })
 }
 
@@ -217,7 +221,7 @@ function describeConsequence(
   missingEntriesText: string,
 ): Pick<RawFinding, 'severity' | 'message'> {
   const destinationNames = describeDestinations(destinations)
-  const proxyHost = extractHost(proxyVariable.value ?? '') ?? ''
+  const proxyHost = extractUncheckedHost(proxyVariable.value ?? '') ?? ''
   // Only a proxy next to the control plane can resolve the short name of deployed etcd. Other addresses may
   // be within the reach of any proxy.
   const isCertainToFail = destinations.some(({ kind }) => kind === 'deployed-etcd') && !isLoopback(proxyHost)

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import type { Edit } from '../../../config.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -7,7 +7,7 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
-import { joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts'
+import { joinNamesWithAnd, toShortText } from '../../engine/wording.ts'
 
 // These rules check the security contexts of the control plane and etcd: which user they run as, and whether
 // each field is set at the right level (pod or container).
@@ -28,12 +28,12 @@ interface RootContainers {
 }
 
 const controlPlaneSecurity: SecurityPaths = {
-  pod: [...paths.controlPlaneStatefulSet, 'security', 'podSecurityContext'],
-  container: [...paths.controlPlaneStatefulSet, 'security', 'containerSecurityContext'],
+  pod: [...valuePaths.controlPlaneStatefulSet, 'security', 'podSecurityContext'],
+  container: [...valuePaths.controlPlaneStatefulSet, 'security', 'containerSecurityContext'],
 }
 const etcdSecurity: SecurityPaths = {
-  pod: [...paths.etcdStatefulSet, 'security', 'podSecurityContext'],
-  container: [...paths.etcdStatefulSet, 'security', 'containerSecurityContext'],
+  pod: [...valuePaths.etcdStatefulSet, 'security', 'podSecurityContext'],
+  container: [...valuePaths.etcdStatefulSet, 'security', 'containerSecurityContext'],
 }
 const containerUserPath = [...controlPlaneSecurity.container, 'runAsUser']
 const podSecurityStandardPath = splitDottedPath('policies.podSecurityStandard')
@@ -231,7 +231,7 @@ function checkPodSecurityStandard({ values }: RuleContext): readonly RawFinding[
   return [
     {
       paths: [podSecurityStandardPath],
-      message: t`The control plane exits with "${formatValueForMessage(standard)}": use privileged, baseline or restricted.`,
+      message: t`The control plane exits with "${toShortText(standard)}": use privileged, baseline or restricted.`,
       fix: fix.toConfirm(t`Use baseline`, editValue.set(podSecurityStandardPath, 'baseline')),
     },
   ]

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json } from '../../../text/json.ts'
@@ -8,7 +8,7 @@ import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // Before the control plane starts, an init container copies the programs of Kubernetes into its pod. This
 // rule reports a CPU limit that slows the copy down.
@@ -36,10 +36,10 @@ function checkInitContainerCpu(context: RuleContext): readonly RawFinding[] {
   const limitPath = splitDottedPath(`controlPlane.distro.${distro}.resources.limits.cpu`)
   const limit = getAtPath(context.values, limitPath)
   if (!isSlowLimit(limit)) return []
-  const message = t`The init container that copies Kubernetes is limited to ${formatValueForMessage(limit)} CPU, which delays every start of the pod.`
+  const message = t`The init container that copies Kubernetes is limited to ${toShortText(limit)} CPU, which delays every start of the pod.`
   const suggestedLimit = suggestCpuLimit(context)
   if (isSlowLimit(suggestedLimit)) return [{ paths: [limitPath], message }]
-  const title = t`Raise the limit to ${formatValueForMessage(suggestedLimit)}`
+  const title = t`Raise the limit to ${toShortText(suggestedLimit)}`
   return [
     { paths: [limitPath], message, fix: fix.toConfirm(title, editValue.set(limitPath, suggestedLimit)) },
   ]
@@ -64,7 +64,12 @@ function suggestCpuLimit(context: RuleContext): Json {
 
 /** A container without a limit of its own gets the default of the chart's LimitRange, if there is one. */
 function findMainContainerCpuLimit(context: RuleContext): Json | undefined {
-  const ownLimit = getAtPath(context.values, [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'cpu'])
+  const ownLimit = getAtPath(context.values, [
+    ...valuePaths.controlPlaneStatefulSet,
+    'resources',
+    'limits',
+    'cpu',
+  ])
   if (!isPolicyRendered(context, policyEnabledPaths.limitRange)) return ownLimit
   return ownLimit ?? getAtPath(context.values, splitDottedPath('policies.limitRange.default.cpu'))
 }

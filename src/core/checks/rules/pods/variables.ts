@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import {
   type EnvVariable,
-  listControlPlaneVariables,
+  listControlPlaneEnvVariables,
   findProxyVariable,
 } from '../../../cluster/topology/proxy.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -39,7 +39,7 @@ const escapedHashPattern = /\$\$(?:\d\w?|apr1|argon2\w*)\$\$/
 
 const exampleLoginVariable = { name: 'LOGIN', valueFrom: { secretKeyRef: { name: 'proxy', key: 'login' } } }
 
-export const variableRules: readonly Rule[] = [
+export const environmentVariableRules: readonly Rule[] = [
   {
     id: 'variable-used-before-definition',
     severity: 'warning',
@@ -105,7 +105,7 @@ export const variableRules: readonly Rule[] = [
  * them too.
  */
 function checkReferenceOrder({ values }: RuleContext): readonly RawFinding[] {
-  const reference = findFirstForwardReference(listControlPlaneVariables(values))
+  const reference = findFirstForwardReference(listControlPlaneEnvVariables(values))
   if (!reference) return []
   const { variable, laterVariable } = reference
   const finding = {
@@ -152,7 +152,7 @@ function buildMoveFix(values: JsonObject, variable: EnvVariable, laterVariable: 
 
 function checkDollarSigns({ values }: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
-  for (const { name, value, path } of listControlPlaneVariables(values)) {
+  for (const { name, value, path } of listControlPlaneEnvVariables(values)) {
     if (value === null) continue
     const escapedValue = value.replaceAll(accidentalEscapePattern, (dollarSigns) => dollarSigns.repeat(2))
     if (escapedValue === value || !isCredential(name, value)) continue
@@ -176,7 +176,7 @@ function isCredential(name: string, value: string): boolean {
 }
 
 function checkProxyLogins({ values }: RuleContext): readonly RawFinding[] {
-  const variables = listControlPlaneVariables(values)
+  const variables = listControlPlaneEnvVariables(values)
   const proxyVariables = [
     findProxyVariable(variables, 'HTTPS_PROXY'),
     findProxyVariable(variables, 'HTTP_PROXY'),

@@ -1,5 +1,5 @@
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
-import type { EffectName } from '../../../cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../../cluster/changes/effect-kinds.ts'
 import {
   findValueCorrection,
   buildEtcdMigration,
@@ -20,7 +20,7 @@ import { describeEffect } from '../../../cluster/changes/changed-settings.ts'
 /** Reports each effect of the change that has one of these names. */
 export function reportChangeEffects(
   context: RuleContext,
-  effectNames: readonly EffectName[],
+  effectNames: readonly EffectId[],
 ): readonly RawFinding[] {
   const { changes } = context
   if (!changes) return []
@@ -31,7 +31,7 @@ export function reportChangeEffects(
 }
 
 /** Returns the highest severity among the effects of the change that have one of these names. */
-export function rateChangeEffects({ changes }: RuleContext, effectNames: readonly EffectName[]): Severity {
+export function rateChangeEffects({ changes }: RuleContext, effectNames: readonly EffectId[]): Severity {
   if (!changes) return 'info'
   const [worstEffect] = selectEffects(changes, effectNames).toSorted(compareSeverity)
   return worstEffect?.severity ?? 'info'
@@ -39,7 +39,7 @@ export function rateChangeEffects({ changes }: RuleContext, effectNames: readonl
 
 function selectEffects(
   { effects }: ChangeAnalysis,
-  effectNames: readonly EffectName[],
+  effectNames: readonly EffectId[],
 ): readonly ChangeEffect[] {
   return effects.filter(({ name }) => effectNames.includes(name))
 }

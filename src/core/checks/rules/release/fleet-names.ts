@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { getActiveFleet, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
+import { getFleetIfSupported, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
 import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
 import { isEnabledWithExampleHostname } from '../../../cluster/topology/missing-values.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../config.ts'
-import { extractHost, isHostName } from '../../../text/formats/host-name.ts'
+import { extractUncheckedHost, isHostName } from '../../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
 import { listScalars } from '../../../text/values/leaves.ts'
@@ -76,7 +76,7 @@ export function checkSharedAddresses(context: RuleContext): readonly RawFinding[
   const { values } = context
   // Settings with the same host name share one finding, but each store gets its own.
   const pathGroups = groupItems(findSharedAddressPaths(values), (path) =>
-    isStoreSetting(path) ? path.join('.') : (extractHost(read.string(values, path)) ?? ''),
+    isStoreSetting(path) ? path.join('.') : (extractUncheckedHost(read.string(values, path)) ?? ''),
   )
   return [...pathGroups.values()].map((addressPaths) => reportSharedAddress(context, addressPaths))
 }
@@ -86,7 +86,7 @@ function reportSharedAddress(context: RuleContext, addressPaths: readonly Path[]
   const message = isStoreSetting(mainPath)
     ? t`All virtual clusters would overwrite each other in this store. Put ${namePlaceholder} into its address: each gets its own name there.`
     : t`All virtual clusters would have this address. Put ${namePlaceholder} into it: each gets its own name there.`
-  const isDataSource = isPathPrefix(paths.externalDataSource, mainPath)
+  const isDataSource = isPathPrefix(valuePaths.externalDataSource, mainPath)
   const edits = isDataSource ? buildDatabaseNameEdits(context) : buildHostnameEdits(context, mainPath)
   if (edits.length === 0) return { paths: addressPaths, message }
   return { paths: addressPaths, message, fix: fix.toConfirm(t`Insert ${namePlaceholder}`, ...edits) }
@@ -128,8 +128,10 @@ function listApiAddressPaths(values: JsonObject): readonly Path[] {
 
 function listStoreAddressPaths(values: JsonObject): readonly Path[] {
   const addressPaths: Path[] = []
-  if (read.isTrue(values, paths.externalDatabaseEnabled)) addressPaths.push(paths.externalDataSource)
-  if (read.isTrue(values, paths.externalEtcdEnabled)) addressPaths.push([...paths.externalEtcd, 'endpoint'])
+  if (read.isTrue(values, valuePaths.externalDatabaseEnabled))
+    addressPaths.push(valuePaths.externalDataSource)
+  if (read.isTrue(values, valuePaths.externalEtcdEnabled))
+    addressPaths.push([...valuePaths.externalEtcd, 'endpoint'])
   return addressPaths
 }
 
@@ -137,23 +139,24 @@ function listStoreAddressPaths(values: JsonObject): readonly Path[] {
  * Inserts the placeholder into the database name: `postgres://db/kine` becomes `postgres://db/each-vcluster`.
  */
 function buildDatabaseNameEdits({ values, release }: RuleContext): readonly Edit[] {
-  const dataSource = read.string(values, paths.externalDataSource)
+  const dataSource = read.string(values, valuePaths.externalDataSource)
   const newDataSource = dataSource.replace(databaseNamePattern, (databaseName) =>
     containsWord(databaseName, release.name)
       ? replaceName(databaseName, release.name, namePlaceholder)
       : namePlaceholder,
   )
-  return newDataSource === dataSource ? [] : [editValue.set(paths.externalDataSource, newDataSource)]
+  return newDataSource === dataSource ? [] : [editValue.set(valuePaths.externalDataSource, newDataSource)]
 }
 
 /** Inserts the placeholder into the host name of an address, in all settings that repeat this host name. */
 function buildHostnameEdits({ values, overrides, release }: RuleContext, addressPath: Path): readonly Edit[] {
-  const hostname = extractHost(read.string(values, addressPath)) ?? ''
+  const hostname = extractUncheckedHost(read.string(values, addressPath)) ?? ''
   if (!isHostName(hostname)) return []
   const newHostname = insertPlaceholderIntoHostname(hostname, release.name)
   const edits: Edit[] = []
   for (const { path, text } of listStringSettings(overrides)) {
-    const isSameAddress = addressSettingPattern.test(path.join('.')) && extractHost(text) === hostname
+    const isSameAddress =
+      addressSettingPattern.test(path.join('.')) && extractUncheckedHost(text) === hostname
     // The extracted host name is in lowercase, so it cannot be replaced in a text that has it in capitals.
     if (isSameAddress && text.includes(hostname))
       edits.push(editValue.set(path, text.replace(hostname, newHostname)))
@@ -186,8 +189,8 @@ function insertPlaceholderIntoHostname(hostname: string, releaseName: string): s
 }
 
 /** Reports names that the user may expect to be replaced, but that stay as they are. */
-export function checkNamePlaceholder(context: RuleContext): readonly RawFinding[] {
-  return getActiveFleet(context.cluster)
+export function checkUnreplacedNames(context: RuleContext): readonly RawFinding[] {
+  return getFleetIfSupported(context.cluster)
     ? checkReleaseNameInFleet(context)
     : checkPlaceholderWithoutFleet(context)
 }
@@ -199,10 +202,10 @@ export function checkNamePlaceholder(context: RuleContext): readonly RawFinding[
 function checkReleaseNameInFleet({ values, overrides, release }: RuleContext): readonly RawFinding[] {
   // `checkSharedAddresses` already reports these.
   const reportedHostnames = new Set(
-    findSharedAddressPaths(values).map((path) => extractHost(read.string(values, path))),
+    findSharedAddressPaths(values).map((path) => extractUncheckedHost(read.string(values, path))),
   )
   return listStringSettings(overrides)
-    .filter(({ text }) => looksLikeAddress(text) && !reportedHostnames.has(extractHost(text)))
+    .filter(({ text }) => looksLikeAddress(text) && !reportedHostnames.has(extractUncheckedHost(text)))
     .filter(({ text }) => containsWord(text, release.name) && !hasNamePlaceholder(text))
     .map((setting) => ({
       paths: [setting.path],

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
-import { getActiveFleet } from '../../../cluster/assumptions/fleet.ts'
+import { getFleetIfSupported } from '../../../cluster/assumptions/fleet.ts'
 import { computeFootprint } from '../../../cluster/footprint/footprint.ts'
-import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import type { Fleet } from '../../../config.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
@@ -9,8 +9,8 @@ import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { checkNamePlaceholder, checkSharedAddresses, checkSharedSecrets } from './fleet-names.ts'
-import { buildZonalExampleNodes } from '../host-cluster/host-nodes.ts'
+import { checkUnreplacedNames, checkSharedAddresses, checkSharedSecrets } from './fleet-names.ts'
+import { buildExampleNodePerZone } from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // A "fleet" is a group of virtual clusters that share one values file, in which the placeholder
@@ -51,7 +51,7 @@ export const fleetRules: readonly Rule[] = [
     title: 'This name is not replaced',
     why: 'Typed values stay as they are. Only the word each-vcluster is replaced, and only in the files for several virtual clusters.',
     docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
-    check: checkNamePlaceholder,
+    check: checkUnreplacedNames,
     examples: {
       bad: [
         fleetExample({ proxy: { extraSANs: ['shop.example.com'] } }),
@@ -82,7 +82,7 @@ export const fleetRules: readonly Rule[] = [
 ]
 
 function checkUnshareableSettings(context: RuleContext): readonly RawFinding[] {
-  if (!getActiveFleet(context.cluster)) return []
+  if (!getFleetIfSupported(context.cluster)) return []
   return [
     ...checkServiceSettings(context.values),
     ...checkSharedAddresses(context),
@@ -122,11 +122,11 @@ function isChosenByUser(value: Json | undefined): boolean {
 }
 
 function checkFleetFitsNodes({ cluster, host, renderedChart, values }: RuleContext): readonly RawFinding[] {
-  const fleet = getActiveFleet(cluster)
+  const fleet = getFleetIfSupported(cluster)
   // The other kind of fleet has one cluster for each pull request, so its size is unknown.
   const hasListedNames = fleet?.kind === 'several'
   if (!hasListedNames || !renderedChart) return []
-  if (!host?.nodes || hasNodesOnDemand(host)) return []
+  if (!host?.nodes || hasAutomaticNodeProvisioning(host)) return []
 
   const usableNodes = host.nodes.filter(({ ready, schedulable }) => ready && schedulable)
   // The footprint is computed from manifests. We leave their `source`, the name of the template file, empty.
@@ -171,7 +171,10 @@ function exportedSecretExample(secret: JsonObject): RuleExample {
 
 function singleNodeExample({ clusterCount }: { clusterCount: number }): RuleExample {
   const zone = 'a'
-  return { cluster: { fleet: exampleFleet({ clusterCount }) }, host: { nodes: buildZonalExampleNodes(zone) } }
+  return {
+    cluster: { fleet: exampleFleet({ clusterCount }) },
+    host: { nodes: buildExampleNodePerZone(zone) },
+  }
 }
 
 function exampleDatabase(databaseName: string): JsonObject {

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule } from '../../engine/rule.ts'
@@ -18,13 +18,13 @@ export const unusedMigrationFlagRule: Rule = {
   why: 'It tells embedded etcd to migrate the data of deployed etcd, but embedded etcd is disabled.',
   docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.24.2'],
   check({ values }) {
-    const isFlagSet = read.isTrue(values, paths.migrateFromDeployedEtcd)
-    if (!isFlagSet || read.isTrue(values, paths.embeddedEtcdEnabled)) return []
+    const isFlagSet = read.isTrue(values, valuePaths.migrateFromDeployedEtcd)
+    if (!isFlagSet || read.isTrue(values, valuePaths.embeddedEtcdEnabled)) return []
     return [
       {
-        paths: [paths.migrateFromDeployedEtcd, paths.embeddedEtcdEnabled],
+        paths: [valuePaths.migrateFromDeployedEtcd, valuePaths.embeddedEtcdEnabled],
         message: t`migrateFromDeployedEtcd has no effect: embedded etcd is disabled.`,
-        fix: fix.toConfirm(t`Remove the flag`, editValue.unset(paths.migrateFromDeployedEtcd)),
+        fix: fix.toConfirm(t`Remove the flag`, editValue.unset(valuePaths.migrateFromDeployedEtcd)),
       },
     ]
   },

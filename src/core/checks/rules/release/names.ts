@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { getMaxReleaseNameLength } from '../../../cluster/topology/topology.ts'
-import { nameLimits } from '../../../chart/facts/name-limits.ts'
+import { maxNameLengths } from '../../../chart/facts/name-limits.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Fix, Rule, RuleContext, RuleExample, RawFinding } from '../../engine/rule.ts'
@@ -10,13 +10,13 @@ import { toValidObjectName } from '../../engine/fixes.ts'
 // objects, so the limits of Kubernetes and of YAML apply to them.
 
 /** The ClusterRole is called `vc-RELEASE-v-NAMESPACE`, which leaves this many characters for both names. */
-const maxCombinedLength = nameLimits.clusterRole - 'vc--v-'.length
+const maxCombinedLength = maxNameLengths.clusterRole - 'vc--v-'.length
 const minShortenedNameLength = 8
 
 /**
  * A release with deployed etcd has the strictest limit, so a name of this length fits every configuration.
  */
-const alwaysValidNameLength = nameLimits.etcdStatefulSet
+const alwaysValidNameLength = maxNameLengths.releaseWithEtcdStatefulSet
 
 /** Since Kubernetes 1.36, the name of a Service can start with a digit. */
 const firstKubeMinorWithLeadingDigit = 36
@@ -237,7 +237,7 @@ function checkNamespaceSpelling({ release }: RuleContext): readonly RawFinding[]
     const message = t`YAML does not read "${namespace}" as a string, and the chart writes it without quotes.`
     return reportNamespace(message, buildSetNamespaceFix(`vcluster-${namespace.toLowerCase()}`))
   }
-  const isTooLong = namespace.length > nameLimits.namespace
+  const isTooLong = namespace.length > maxNameLengths.namespace
   if (dnsLabelPattern.test(namespace) && !isTooLong) return []
   const message = isTooLong
     ? t`The namespace has ${namespace.length} characters, but only 63 are possible.`
@@ -246,7 +246,7 @@ function checkNamespaceSpelling({ release }: RuleContext): readonly RawFinding[]
   const prefixIfNoLeadingLetter = 'vcluster-'
   const validNamespace = truncateName(
     toValidObjectName(namespace, prefixIfNoLeadingLetter),
-    nameLimits.namespace,
+    maxNameLengths.namespace,
   )
   return reportNamespace(message, buildSetNamespaceFix(validNamespace))
 }
@@ -288,7 +288,7 @@ function buildValidNameFix(invalidName: string, maxLength: number = alwaysValidN
 /** Suggests a namespace for this release alone, such as `vcluster-shop`. */
 function buildOwnNamespaceFix(releaseName: string): Fix {
   return buildSetNamespaceFix(
-    truncateName(toValidObjectName(`vcluster-${releaseName}`), nameLimits.namespace),
+    truncateName(toValidObjectName(`vcluster-${releaseName}`), maxNameLengths.namespace),
   )
 }
 

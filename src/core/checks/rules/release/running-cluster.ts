@@ -1,4 +1,4 @@
-import type { EffectName } from '../../../cluster/changes/effect-kinds.ts'
+import type { EffectId } from '../../../cluster/changes/effect-kinds.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { setAtPath } from '../../../text/values/tree.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
@@ -10,7 +10,7 @@ import { rateChangeEffects, reportChangeEffects } from './effect-findings.ts'
 
 /** The definition of a rule that reports certain effects of a change. */
 interface EffectRule extends Omit<Rule, 'severity' | 'check' | 'examples'> {
-  readonly effects: readonly EffectName[]
+  readonly effects: readonly EffectId[]
   readonly badExamples: readonly RuleExample[]
 }
 
@@ -356,7 +356,7 @@ export const runningClusterRules: readonly Rule[] = effectRules.map(
 )
 
 /** The findings of these rules take precedence over advice for new virtual clusters. */
-export const runningClusterRuleIds: ReadonlySet<string> = new Set(effectRules.map(({ id }) => id))
+export const changeEffectRuleIds: ReadonlySet<string> = new Set(effectRules.map(({ id }) => id))
 
 function upgradeExample(change: ExampleChange): RuleExample {
   const { before = {}, after = {}, runningChart = '0.36', newChart = runningChart } = change

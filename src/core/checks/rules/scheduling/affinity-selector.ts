@@ -5,14 +5,13 @@ import {
   listWorkloadsWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
-import { isObject } from '../../../text/json.ts'
+import { isObject, type Path } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
 import type { Rule, RuleContext, Fix, RawFinding } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { chooseFixSelector } from './keep-apart.ts'
+import { choosePodSelectorLabels } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import { survivesNodeFailure } from './worst-placement.ts'
-import type { Path } from '../../../text/json.ts'
 import {
   buildPreferredTerms,
   buildRequiredTerms,
@@ -107,7 +106,7 @@ function wouldLeavePodsPending({ cluster }: RuleContext, term: AffinityTerm): bo
 }
 
 function buildSelectOwnPodsFix(context: RuleContext, term: AffinityTerm): Fix {
-  const matchLabels = chooseFixSelector(context, term.workload)
+  const matchLabels = choosePodSelectorLabels(context, term.workload)
   const { path, listEntry } = term
   const changedEntry = isObject(listEntry)
     ? setAtPath(listEntry, getSelectorPathInEntry(term), { matchLabels })

@@ -5,13 +5,12 @@ import {
   listAffinityTerms,
   listWorkloadsWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
-import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
 import { getAtPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
-import type { Path } from '../../../text/json.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // This rule checks that the pod affinity terms of the control plane, etcd and CoreDNS have the structure that
 // Kubernetes requires. It also warns about a node affinity that compares a label with something other than a
@@ -82,7 +81,7 @@ function checkPodAffinityTerm(context: RuleContext, term: AffinityTerm): readonl
  */
 function listTermFaults(term: AffinityTerm): readonly string[] {
   const { listEntry } = term
-  if (!isObject(listEntry)) return [t`${formatValueForMessage(listEntry)} is not a valid affinity term`]
+  if (!isObject(listEntry)) return [t`${toShortText(listEntry)} is not a valid affinity term`]
   const faults: string[] = []
   const isWrapped = isObject(listEntry['podAffinityTerm'])
   if (term.isRequired) {
@@ -155,7 +154,7 @@ function checkNumericComparison(expression: Json, path: Path): readonly RawFindi
   const isComparison = operator === 'Gt' || operator === 'Lt'
   if (!isComparison || typeof value !== 'string') return []
   if (wholeNumberPattern.test(value)) return []
-  const message = t`No node matches: ${operator} needs a whole number, not ${formatValueForMessage(value)}.`
+  const message = t`No node matches: ${operator} needs a whole number, not ${toShortText(value)}.`
   return [{ paths: [path], message, severity: 'warning' }]
 }
 

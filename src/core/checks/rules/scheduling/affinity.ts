@@ -6,20 +6,20 @@ import {
   listAffinityTerms,
   type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
-import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import type { Edit } from '../../../config.ts'
 import { read } from '../../../text/values/tree.ts'
 import {
   formatNodeNames,
-  matchHostNodes,
-  buildZonalExampleNodes,
+  computeHostNodeFit,
+  buildExampleNodePerZone,
   describeUnfitNodes,
   listFittingZones,
 } from '../host-cluster/host-nodes.ts'
 import type { Rule, RuleContext, Fix, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { editList, fix, editValue } from '../../engine/fixes.ts'
 import { buildKeepApartFix } from './keep-apart.ts'
-import { countFittingNodes, ratePendingPods, countFittingZones } from './worst-placement.ts'
+import { countFittingNodes, getPendingPodsSeverity, countFittingZones } from './worst-placement.ts'
 import {
   buildPreferredTerms,
   buildRequiredTerms,
@@ -39,10 +39,10 @@ const zoneKey = 'topology.kubernetes.io/zone'
 const schedulingDocs = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
 const maxPreferenceWeight = 100
 
-export const affinityRules: readonly Rule[] = [
+export const antiAffinityNodeCountRules: readonly Rule[] = [
   {
     id: 'antiaffinity-needs-nodes',
-    severity: ratePendingPods,
+    severity: getPendingPodsSeverity,
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [schedulingDocs],
@@ -127,7 +127,7 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
   const { workload } = term
   const nodeCount = countFittingNodes(context, workload)
   const isCountUnknown = nodeCount === null
-  if (isCountUnknown && hasNodesOnDemand(context.host)) return []
+  if (isCountUnknown && hasAutomaticNodeProvisioning(context.host)) return []
   // If no node fits at all, another rule reports that.
   if (nodeCount === 0) return []
   const certainNodeCount = isCountUnknown ? 1 : nodeCount
@@ -155,7 +155,7 @@ function describeNodeShortage(
   const pinnedNode = findPinnedNodeName(workload)
   if (pinnedNode !== null)
     return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
-  const nodeFit = matchHostNodes(context, workload)
+  const nodeFit = computeHostNodeFit(context, workload)
   if (nodeFit && nodeFit.unfitNodesByReason.size > 0)
     return t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(nodeFit.fitting)} can run them (${describeUnfitNodes(nodeFit)}).`
   if (nodeCount === null)
@@ -188,7 +188,7 @@ function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm):
   const hasKnownZones = zoneCount > 0
   if (!hasKnownZones || zoneCount >= workload.replicas) return []
   // The term does not limit the pods on a node without a zone label.
-  const hasNodeWithoutZone = matchHostNodes(context, workload)?.fitting.some(({ zone }) => !zone)
+  const hasNodeWithoutZone = computeHostNodeFit(context, workload)?.fitting.some(({ zone }) => !zone)
   if (hasNodeWithoutZone) return []
 
   // The zones have names only if the nodes were read from the host cluster.
@@ -214,7 +214,7 @@ function checkUpdateOnSingleNode(context: RuleContext): readonly RawFinding[] {
 }
 
 function checkSpareNodes(context: RuleContext): readonly RawFinding[] {
-  if (hasNodesOnDemand(context.host)) return []
+  if (hasAutomaticNodeProvisioning(context.host)) return []
   return listRequiredAntiAffinity(context, hostnameKey)
     .filter(({ workload }) => hasExactlyOneNodePerReplica(context, workload))
     .map(({ workload, path }) => ({
@@ -226,7 +226,7 @@ function checkSpareNodes(context: RuleContext): readonly RawFinding[] {
 function hasExactlyOneNodePerReplica(context: RuleContext, workload: WorkloadWithPaths): boolean {
   if (workload.replicas <= 1) return false
   // Unlike `countFittingNodes`, this count is not lowered for pods that are pinned to one node.
-  const nodeCount = matchHostNodes(context, workload)?.fitting.length ?? context.cluster.nodes
+  const nodeCount = computeHostNodeFit(context, workload)?.fitting.length ?? context.cluster.nodes
   return workload.replicas === nodeCount
 }
 
@@ -264,7 +264,7 @@ function podPerNodeExample({ replicas }: { replicas: number }): RuleExample {
 function podPerZoneExample({ nodeZones }: { nodeZones: readonly string[] }): RuleExample {
   return {
     ...controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels, zoneKey)),
-    host: { nodes: buildZonalExampleNodes(...nodeZones) },
+    host: { nodes: buildExampleNodePerZone(...nodeZones) },
   }
 }
 

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { readPlacementRules } from '../../../cluster/topology/placement.ts'
 import { listWorkloadsWithPaths, type WorkloadWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -13,7 +13,7 @@ import { survivesNodeFailure, describeNodeSharing } from './worst-placement.ts'
 // node takes them down together.
 
 const hostnameKey = 'kubernetes.io/hostname'
-const etcdAffinityPath = [...paths.etcdStatefulSet, 'scheduling', 'affinity']
+const etcdAffinityPath = [...valuePaths.etcdStatefulSet, 'scheduling', 'affinity']
 const etcdTemplateSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
 // Data for the examples of the rules.
@@ -51,8 +51,8 @@ export const controlPlaneAntiAffinityRule: Rule = {
     if (!workload || survivesNodeFailure(context, workload)) return []
     return [
       {
-        paths: [[...workload.schedulingPath, 'affinity'], paths.controlPlaneReplicas],
-        ...chooseSharedNodeTitle(workload),
+        paths: [[...workload.schedulingPath, 'affinity'], valuePaths.controlPlaneReplicas],
+        ...chooseSharedNodeTitleField(workload),
         message: describeNodeSharing(context, workload),
         fix: buildKeepApartFix(context, workload),
       },
@@ -125,7 +125,7 @@ export const etcdAffinityRules: readonly Rule[] = [
       if (!etcd || !hasLostDefaultAntiAffinity(context, etcd)) return []
       return [
         {
-          paths: [etcdAffinityPath, paths.etcdReplicas],
+          paths: [etcdAffinityPath, valuePaths.etcdReplicas],
           message: `${describeNodeSharing(context, etcd)} ${t`Your affinity replaces the default anti-affinity.`}`,
           fix: buildKeepApartFix(context, etcd),
         },
@@ -178,7 +178,7 @@ export const etcdAffinityRules: readonly Rule[] = [
  * anti-affinity or spread constraints for nodes. Without those, the result is `{}`, and the default title
  * stays.
  */
-export function chooseSharedNodeTitle(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
+export function chooseSharedNodeTitleField(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
   const perNodePlacements = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'node')
   if (perNodePlacements.length === 0) return {}
   const isAnyRequired = perNodePlacements.some(({ isRequired }) => isRequired)

@@ -3,26 +3,25 @@ import { cloudDiskDrivers } from '../../../chart/facts/disks.ts'
 import { getPoolLabel } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { isTolerated } from '../../../cluster/needs/node-fit.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { getDnsLocation, tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
-import type { JsonObject } from '../../../text/json.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editList, editValue, fix } from '../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { corednsExample } from '../dns/coredns.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
-import { findConfiningSetting } from './node-pools.ts'
-import type { Path } from '../../../text/json.ts'
-import { listNodeRequirements } from '../../../cluster/needs/label-requirements.ts'
+import { findConfiningSettingPath } from './node-pools.ts'
+import { listNodeLabelAlternatives } from '../../../cluster/needs/label-requirements.ts'
 
 // EKS Auto Mode and GKE Autopilot create nodes themselves. These rules check what their node pools and
 // compute classes require of the pods that select them.
 
 const autoModePoolLabel = getPoolLabel('eks', { isAutoMode: true })
 const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
-const dnsSelectorPath = [...paths.coredns, 'deployment', 'nodeSelector']
+const dnsSelectorPath = [...valuePaths.coredns, 'deployment', 'nodeSelector']
 
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
 const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }
@@ -95,7 +94,7 @@ export const automaticPoolRules: readonly Rule[] = [systemPoolRule, computeClass
 /** Reports a workload that can run only in the pool `system`, but does not tolerate its taint. */
 function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
   // A node must meet all requirements of one alternative. There is always at least one alternative.
-  const alternatives = listNodeRequirements(workload.podSpec)
+  const alternatives = listNodeLabelAlternatives(workload.podSpec)
   const isConfinedToPool = alternatives.every((requirements) => requirements.some(requiresSystemPool))
   if (!isConfinedToPool) return []
   const tolerations = read.objectList(workload.podSpec, ['tolerations'])
@@ -103,7 +102,7 @@ function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): rea
 
   // CoreDNS also gets the node selector of the tenants' pods.
   const causePath =
-    findConfiningSetting(context.values, workload.schedulingPath, requiresSystemPool) ??
+    findConfiningSettingPath(context.values, workload.schedulingPath, requiresSystemPool) ??
     tenantNodeSelectorPath
   let finding: RawFinding = {
     paths: [causePath],
@@ -132,7 +131,7 @@ function checkCorednsComputeClass({ values }: RuleContext): readonly RawFinding[
   const labelPath: Path = isSelectedForTenants ? tenantLabelPath : corednsLabelPath
   const className = read.string(values, labelPath)
   if (className === '') return []
-  const hasCustomManifests = read.string(values, [...paths.coredns, 'overwriteManifests']) !== ''
+  const hasCustomManifests = read.string(values, [...valuePaths.coredns, 'overwriteManifests']) !== ''
   if (hasCustomManifests || getDnsLocation(values) !== 'pods') return []
 
   let finding: RawFinding = {

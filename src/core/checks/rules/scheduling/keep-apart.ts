@@ -1,8 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
-import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import { affinityListKeys, buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
-import { hasHostBudget, listHostBudgetNames } from '../../../cluster/topology/host-manifests.ts'
+import {
+  hasDisruptionBudgetForApp,
+  listHostDisruptionBudgetNames,
+} from '../../../cluster/topology/host-manifests.ts'
 import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/placement.ts'
 import {
   listAffinityTerms,
@@ -50,21 +53,21 @@ export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
  * Returns the edits that give a workload more replicas, keep them apart, and add a disruption budget for
  * etcd. Returns null if some replicas would find no node of their own.
  */
-export function buildScaleUpEdits(
+export function tryBuildScaleUpEdits(
   context: RuleContext,
   workload: WorkloadWithPaths,
   replicas: number,
 ): readonly Edit[] | null {
   const scaledWorkload = { ...workload, replicas }
   const statedNodeCount = context.cluster.nodes
-  const isNodeCountLimited = statedNodeCount !== null && !hasNodesOnDemand(context.host)
+  const isNodeCountLimited = statedNodeCount !== null && !hasAutomaticNodeProvisioning(context.host)
   if (isNodeCountLimited && statedNodeCount < replicas) return null
   const { runningPodCount } = findWorstPlacement(context, scaledWorkload)
   if (runningPodCount < replicas) return null
 
   const edits: Edit[] = [editValue.set(workload.replicasPath, replicas)]
   if (!survivesNodeFailure(context, scaledWorkload)) edits.push(...buildKeepApartEdits(context, workload))
-  if (workload.name === 'etcd') edits.push(...buildEtcdBudgetEdits(context))
+  if (workload.name === 'etcd') edits.push(...buildEtcdDisruptionBudgetEdits(context))
   return edits
 }
 
@@ -72,9 +75,9 @@ export function buildScaleUpEdits(
  * Returns the edit that adds a PodDisruptionBudget for etcd, unless the values already create one, or another
  * with the same name.
  */
-export function buildEtcdBudgetEdits({ values, release }: RuleContext): readonly Edit[] {
-  if (hasHostBudget(values, etcdAppLabel)) return []
-  const isNameTaken = listHostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
+export function buildEtcdDisruptionBudgetEdits({ values, release }: RuleContext): readonly Edit[] {
+  if (hasDisruptionBudgetForApp(values, etcdAppLabel)) return []
+  const isNameTaken = listHostDisruptionBudgetNames(values, release.name).includes(`${release.name}-etcd`)
   if (isNameTaken) return []
   return [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest(etcdAppLabel))]
 }
@@ -83,7 +86,7 @@ export function buildEtcdBudgetEdits({ values, release }: RuleContext): readonly
  * Returns the labels with which a fix selects a workload's pods. If the release name is unknown, `release` is
  * left out from 0.25 on: a namespace can then hold only one virtual cluster, so the other labels are enough.
  */
-export function chooseFixSelector(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
+export function choosePodSelectorLabels(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
   const { release: _, ...labelsWithoutRelease } = chartPodLabels
   const isAloneInNamespace = context.chartMinor >= firstMinorWithOneClusterPerNamespace
   const shouldOmitRelease = isAloneInNamespace && isNameUnknown(context)
@@ -91,7 +94,7 @@ export function chooseFixSelector(context: RuleContext, { chartPodLabels }: Work
 }
 
 function hasNodeForEachReplica(context: RuleContext, { replicas }: WorkloadWithPaths): boolean {
-  if (hasNodesOnDemand(context.host)) return true
+  if (hasAutomaticNodeProvisioning(context.host)) return true
   const statedNodeCount = context.cluster.nodes
   if (statedNodeCount !== null) return statedNodeCount >= replicas
   return countNodesAlreadyRequired(context) >= replicas
@@ -140,7 +143,7 @@ function buildKeepApartEdits(context: RuleContext, workload: WorkloadWithPaths):
 function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
   const antiAffinityPath = [...workload.schedulingPath, 'affinity', 'podAntiAffinity']
   const requiredPath = [...antiAffinityPath, affinityListKeys.required]
-  const newTerm = buildOnePodPerNodeTerm(chooseFixSelector(context, workload))
+  const newTerm = buildOnePodPerNodeTerm(choosePodSelectorLabels(context, workload))
   const addEdit = editValue.set(requiredPath, [...read.list(context.values, requiredPath), newTerm])
 
   const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
@@ -169,7 +172,7 @@ function buildEvenSpreadEdit(context: RuleContext, workload: WorkloadWithPaths):
     maxSkew: 1,
     topologyKey: hostnameKey,
     whenUnsatisfiable: 'DoNotSchedule',
-    labelSelector: { matchLabels: chooseFixSelector(context, workload) },
+    labelSelector: { matchLabels: choosePodSelectorLabels(context, workload) },
   }
   const constraintsPath = [...workload.schedulingPath, 'topologySpreadConstraints']
   return editValue.set(constraintsPath, [...keptConstraints, evenSpread])

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { canNamePool, spotLabels } from '../../../chart/facts/node-labels.ts'
+import { canBePoolLabel, spotLabels } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
 import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -14,7 +14,7 @@ import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   labelsToRequirements,
-  listNodeRequirements,
+  listNodeLabelAlternatives,
   isNodeAffinityTooLarge,
   formatLabelSelector,
 } from '../../../cluster/needs/label-requirements.ts'
@@ -22,8 +22,8 @@ import {
 // These rules check the node selector and the node affinity, which confine the control plane, etcd and
 // CoreDNS to certain pools of nodes.
 
-const controlPlaneSchedulingPath = [...paths.controlPlaneStatefulSet, 'scheduling']
-const etcdSchedulingPath = [...paths.etcdStatefulSet, 'scheduling']
+const controlPlaneSchedulingPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling']
+const etcdSchedulingPath = [...valuePaths.etcdStatefulSet, 'scheduling']
 
 // Data for the examples of the rules.
 const systemPoolScheduling = { nodeSelector: { pool: 'system' } }
@@ -111,7 +111,7 @@ export const nodePoolRules: readonly Rule[] = [
  * nodes. `isConfining` recognizes a requirement for those nodes. Returns null if the pods can also run
  * elsewhere.
  */
-export function findConfiningSetting(
+export function findConfiningSettingPath(
   values: JsonObject,
   schedulingPath: Path,
   isConfining: (requirement: LabelRequirement) => boolean,
@@ -123,16 +123,16 @@ export function findConfiningSetting(
   // A node needs to meet only one alternative, so each of them must confine the pods. Without an affinity,
   // there is one alternative that requires nothing.
   const affinityPath = [...schedulingPath, 'affinity']
-  const alternatives = listNodeRequirements({ affinity: read.object(values, affinityPath) })
+  const alternatives = listNodeLabelAlternatives({ affinity: read.object(values, affinityPath) })
   const isConfined = alternatives.every((requirements) => requirements.some(isConfining))
   return isConfined ? affinityPath : null
 }
 
 function checkEtcdOutsidePool({ values, topology }: RuleContext): readonly RawFinding[] {
   if (!topology.hasEtcdStatefulSet) return []
-  const controlPlanePoolPath = findConfiningSetting(values, controlPlaneSchedulingPath, requiresNodePool)
+  const controlPlanePoolPath = findConfiningSettingPath(values, controlPlaneSchedulingPath, requiresNodePool)
   if (!controlPlanePoolPath) return []
-  const isEtcdInPool = findConfiningSetting(values, etcdSchedulingPath, requiresNodePool) !== null
+  const isEtcdInPool = findConfiningSettingPath(values, etcdSchedulingPath, requiresNodePool) !== null
   if (isEtcdInPool) return []
   const message = t`The control plane runs on selected nodes, but etcd may run on other nodes or stay Pending. Give etcd a node selector and tolerations too.`
   return [{ paths: [[...etcdSchedulingPath, 'nodeSelector'], controlPlanePoolPath], message }]
@@ -140,7 +140,7 @@ function checkEtcdOutsidePool({ values, topology }: RuleContext): readonly RawFi
 
 function requiresNodePool({ key, operator }: LabelRequirement): boolean {
   const requiresLabel = operator === 'In' || operator === 'Exists'
-  return requiresLabel && canNamePool(key)
+  return requiresLabel && canBePoolLabel(key)
 }
 
 /**
@@ -218,7 +218,7 @@ function checkAffinitySize({
 function checkStoreOnSpotNodes({ values, topology, cluster }: RuleContext): readonly RawFinding[] {
   if (cluster.intent !== 'production' || topology.store.startsWith('external')) return []
   const storeSchedulingPath = topology.hasEtcdStatefulSet ? etcdSchedulingPath : controlPlaneSchedulingPath
-  const spotSettingPath = findConfiningSetting(values, storeSchedulingPath, requiresSpotNodes)
+  const spotSettingPath = findConfiningSettingPath(values, storeSchedulingPath, requiresSpotNodes)
   if (!spotSettingPath) return []
   const message = t`The API will be unavailable when these spot nodes are reclaimed. Use on-demand nodes in production.`
   return [{ paths: [spotSettingPath], message }]

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -10,8 +10,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // the other (OrderedReady). These rules check it for the control plane and for deployed etcd.
 
 const maxShownValueLength = 40
-const controlPlanePolicyPath = [...paths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
-const etcdPolicyPath = [...paths.etcdStatefulSet, 'scheduling', 'podManagementPolicy']
+const controlPlanePolicyPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
+const etcdPolicyPath = [...valuePaths.etcdStatefulSet, 'scheduling', 'podManagementPolicy']
 
 export const podManagementRules: readonly Rule[] = [
   {
@@ -91,7 +91,7 @@ function checkDeployedEtcdPolicy({ topology, values }: RuleContext): readonly Ra
   if (!hasSeveralMembers || read.string(values, etcdPolicyPath) !== 'OrderedReady') return []
   return [
     {
-      paths: [etcdPolicyPath, paths.etcdReplicas],
+      paths: [etcdPolicyPath, valuePaths.etcdReplicas],
       message: t`With OrderedReady, none of the ${topology.etcdReplicas} etcd members becomes ready.`,
       fix: buildUseParallelFix(etcdPolicyPath),
     },

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { type Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
@@ -69,7 +69,7 @@ function listPriorityClassUses(context: RuleContext): readonly PriorityClassUse[
   const uses: PriorityClassUse[] = []
   for (const workload of listWorkloadsWithPaths(context)) {
     // The class of CoreDNS is not next to its other scheduling settings.
-    const sectionPath = workload.name === 'CoreDNS' ? paths.coredns : workload.schedulingPath
+    const sectionPath = workload.name === 'CoreDNS' ? valuePaths.coredns : workload.schedulingPath
     const path = [...sectionPath, 'priorityClassName']
     const className = read.string(context.values, path)
     if (className !== '') uses.push({ path, className, podsDisplayName: workload.podsDisplayName })

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
@@ -17,7 +17,7 @@ interface LabelledWorkload {
   readonly podsDisplayName: string
 }
 
-export const schedulingRules: readonly Rule[] = [
+export const labelAndEnvValueRules: readonly Rule[] = [
   {
     id: 'label-values-string',
     severity: 'error',
@@ -54,7 +54,7 @@ function listNodeSelectorValuePaths(context: RuleContext): readonly Path[] {
 }
 
 function listEnvValuePaths({ values }: RuleContext): readonly Path[] {
-  return [paths.controlPlaneStatefulSet, paths.etcdStatefulSet].flatMap((statefulSetPath) => {
+  return [valuePaths.controlPlaneStatefulSet, valuePaths.etcdStatefulSet].flatMap((statefulSetPath) => {
     const envPath = [...statefulSetPath, 'env']
     return read.list(values, envPath).map((_, index) => [...envPath, String(index), 'value'])
   })
@@ -75,13 +75,13 @@ function checkStringValue(context: RuleContext, path: Path): readonly RawFinding
 
 function listLabelledWorkloads({ topology }: RuleContext): readonly LabelledWorkload[] {
   const controlPlane = {
-    settingsPath: paths.controlPlaneStatefulSet,
+    settingsPath: valuePaths.controlPlaneStatefulSet,
     appLabel: 'vcluster',
     podsDisplayName: t`control-plane pods`,
   }
   if (!topology.hasEtcdStatefulSet) return [controlPlane]
   const etcd = {
-    settingsPath: paths.etcdStatefulSet,
+    settingsPath: valuePaths.etcdStatefulSet,
     appLabel: 'vcluster-etcd',
     podsDisplayName: t`etcd members`,
   }

@@ -15,7 +15,7 @@ const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-
 /** Matches misspellings of `DoNotSchedule`, such as `DoNotSched` or `dontSchedule`. */
 const doNotScheduleTypoPattern = /^do/i
 
-export const spreadValuesRule: Rule = {
+export const invalidSpreadFieldsRule: Rule = {
   id: 'spread-values',
   severity: 'error',
   title: 'Invalid topology spread constraint',

@@ -6,14 +6,14 @@ import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { matchHostNodes, buildZonalExampleNodes, listFittingZones } from '../host-cluster/host-nodes.ts'
+import { computeHostNodeFit, buildExampleNodePerZone, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { chooseFixSelector } from './keep-apart.ts'
+import { choosePodSelectorLabels } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import {
   countFittingNodes,
-  ratePendingPods,
+  getPendingPodsSeverity,
   cachePerWorkload,
   findWorstPlacement,
   countFittingZones,
@@ -54,7 +54,7 @@ export const spreadConstraintRules: readonly Rule[] = [
   },
   {
     id: 'spread-needs-zones',
-    severity: ratePendingPods,
+    severity: getPendingPodsSeverity,
     title: 'Too few zones or nodes for a required spread',
     why: 'With fewer zones than minDomains, each zone takes at most maxSkew pods. The other pods stay Pending.',
     docs,
@@ -73,7 +73,7 @@ export const spreadConstraintRules: readonly Rule[] = [
         { ...spreadConstraintExample({ minDomains: 3 }), cluster: { zones: 1 } },
         {
           ...spreadConstraintExample({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }),
-          host: { nodes: buildZonalExampleNodes('a', 'b') },
+          host: { nodes: buildExampleNodePerZone('a', 'b') },
         },
         { ...spreadConstraintExample({ minDomains: 3 }, { etcdKey: 'embedded' }), cluster: { zones: 1 } },
       ],
@@ -84,14 +84,14 @@ export const spreadConstraintRules: readonly Rule[] = [
         { ...spreadConstraintExample({ minDomains: 2 }), cluster: { zones: 2 } },
         {
           ...spreadConstraintExample({ topologyKey: 'kubernetes.io/hostname', minDomains: 2 }),
-          host: { nodes: buildZonalExampleNodes('a', 'b') },
+          host: { nodes: buildExampleNodePerZone('a', 'b') },
         },
         {
           ...spreadConstraintExample(
             { topologyKey: 'kubernetes.io/hostname', minDomains: 3 },
             { replicas: 2 },
           ),
-          host: { nodes: buildZonalExampleNodes('a', 'b') },
+          host: { nodes: buildExampleNodePerZone('a', 'b') },
         },
       ],
     },
@@ -256,7 +256,7 @@ function checkSelector(context: RuleContext, constraint: SpreadConstraint): read
 function checkZoneLabels(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
   const { workload, path } = constraint
   // If no node fits at all, another rule reports that.
-  if (matchHostNodes(context, workload)?.fitting.length === 0) return []
+  if (computeHostNodeFit(context, workload)?.fitting.length === 0) return []
   const zoneCount = listFittingZones(context, workload)?.length ?? context.cluster.zones
   if (zoneCount === null) {
     const message = t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.podsDisplayName}.`
@@ -264,7 +264,7 @@ function checkZoneLabels(context: RuleContext, constraint: SpreadConstraint): re
   }
   if (zoneCount > 0) return []
   const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.podsDisplayName}.`
-  const severity = ratePendingPods(context)
+  const severity = getPendingPodsSeverity(context)
   return [{ paths: [path], message, severity, fix: buildScheduleAnywayFix(context, constraint) }]
 }
 
@@ -288,7 +288,7 @@ function buildScheduleAnywayFix(context: RuleContext, { path, rawConstraint }: S
 
 function buildSelectOwnPodsFix(context: RuleContext, constraint: SpreadConstraint): Fix {
   const { path, rawConstraint, workload } = constraint
-  const matchLabels = chooseFixSelector(context, workload)
+  const matchLabels = choosePodSelectorLabels(context, workload)
   const changedConstraint = isObject(rawConstraint)
     ? setAtPath(rawConstraint, ['labelSelector'], { matchLabels })
     : rawConstraint

@@ -5,7 +5,7 @@ import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // These rules report tolerations of the control plane, etcd and CoreDNS that Kubernetes rejects, or that
 // tolerate too much.
@@ -96,13 +96,13 @@ function listTolerationFaults(toleration: Json): readonly string[] {
   if (!isObject(toleration)) return [t`it is not a map`]
   const { key = '', operator = 'Equal', value = '', effect = '', tolerationSeconds } = toleration
   const faults = listUnquotedFields(toleration).map(
-    (field) => t`the ${field} ${formatValueForMessage(toleration[field])} needs quotes`,
+    (field) => t`the ${field} ${toShortText(toleration[field])} needs quotes`,
   )
   if (!validOperators.includes(operator)) faults.push(t`operator must be Exists or Equal`)
   if (operator === 'Exists' && value !== '') faults.push(t`Exists takes no value`)
   if (key === '' && operator !== 'Exists') faults.push(t`without a key the operator must be Exists`)
   if (effect !== '' && !taintEffects.includes(effect))
-    faults.push(t`${formatValueForMessage(effect)} is not a valid effect`)
+    faults.push(t`${toShortText(effect)} is not a valid effect`)
   if (tolerationSeconds !== undefined && effect !== 'NoExecute')
     faults.push(t`tolerationSeconds needs NoExecute`)
   return faults

@@ -6,12 +6,12 @@ import {
 } from '../../../cluster/failures/planned-host.ts'
 import type { SchedulableNode } from '../../../cluster/failures/placement.ts'
 import { type WorkloadPacking, packWorkloadTightly } from '../../../cluster/failures/worst-case.ts'
-import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
 import { findPinnedNodeName, readPlacementRules } from '../../../cluster/topology/placement.ts'
 import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Severity } from '../../../cluster/topology/severity.ts'
-import { matchHostNodes, listFittingZones } from '../host-cluster/host-nodes.ts'
+import { computeHostNodeFit, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 import { memoizePerObject } from '../../../text/once-for.ts'
 
@@ -67,7 +67,7 @@ export function describeNodeSharing(context: RuleContext, workload: WorkloadWith
  * Returns the severity of a finding about Pending pods. They are an error only if the API does not start
  * without them: it needs one control-plane pod, and a quorum of etcd.
  */
-export const ratePendingPods = memoizePerObject((context: RuleContext): Severity => {
+export const getPendingPodsSeverity = memoizePerObject((context: RuleContext): Severity => {
   const isApiDown = listWorkloadsWithPaths(context)
     .filter((workload) => workload.name !== 'CoreDNS' && workload.replicas > 0)
     .some((workload) => findWorstPlacement(context, workload).hasTooFewPods)
@@ -80,8 +80,8 @@ export const ratePendingPods = memoizePerObject((context: RuleContext): Severity
  */
 export const countFittingNodes = cachePerWorkload((context, workload): number | null => {
   if (hasContradictoryNodeRules(workload)) return 0
-  const statedNodeCount = hasNodesOnDemand(context.host) ? null : context.cluster.nodes
-  const fittingHostNodes = matchHostNodes(context, workload)?.fitting
+  const statedNodeCount = hasAutomaticNodeProvisioning(context.host) ? null : context.cluster.nodes
+  const fittingHostNodes = computeHostNodeFit(context, workload)?.fitting
   const nodeCount = fittingHostNodes ? fittingHostNodes.length : statedNodeCount
 
   const isPinnedToOneNode = findPinnedNodeName(workload) !== null

@@ -1,24 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import type { Json, Path } from '../../../text/json.ts'
+import type { Json, Path, JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import type { JsonObject } from '../../../text/json.ts'
 
 // Some pod fields are behind feature gates that are off by default, and the API server of the host cluster
 // then drops them without an error. This rule reports such fields in the volumes and containers that the
 // chart copies to its pods.
 
 const volumeListPaths: readonly Path[] = [
-  paths.addVolumes,
-  paths.dataVolume,
-  [...paths.controlPlaneStatefulSet, 'persistence', 'binariesVolume'],
-  [...paths.etcdStatefulSet, 'persistence', 'addVolumes'],
+  valuePaths.addVolumes,
+  valuePaths.dataVolume,
+  [...valuePaths.controlPlaneStatefulSet, 'persistence', 'binariesVolume'],
+  [...valuePaths.etcdStatefulSet, 'persistence', 'addVolumes'],
 ]
 const containerListPaths: readonly Path[] = ['initContainers', 'sidecarContainers'].map((key) => [
-  ...paths.controlPlaneStatefulSet,
+  ...valuePaths.controlPlaneStatefulSet,
   key,
 ])
 
@@ -69,7 +68,7 @@ const restartPolicySettings = {
   initContainers: [{ name: 'prepare', image: 'busybox:1.37', restartPolicy: 'OnFailure' }],
 }
 
-export const disabledFieldsRule: Rule = {
+export const featureGatedFieldsRule: Rule = {
   id: 'feature-off',
   severity: 'warning',
   title: 'The host cluster ignores a setting',

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -16,12 +16,12 @@ const firstOpenshiftId = 1_000_000_000
 
 const policySyncPath = splitDottedPath('sync.toHost.networkPolicies.enabled')
 const ingressPath = splitDottedPath('controlPlane.ingress')
-const securityPath = [...paths.controlPlaneStatefulSet, 'security']
+const securityPath = [...valuePaths.controlPlaneStatefulSet, 'security']
 
 /** Matches the annotations of other controllers than nginx, such as `ingress.cilium.io/tls-passthrough`. */
 const otherControllerPattern = /cilium|haproxy|traefik/
 
-export const hintRules: readonly Rule[] = [
+export const dnsPortRules: readonly Rule[] = [
   {
     id: 'eks-dns-port',
     severity: 'info',
@@ -98,7 +98,7 @@ export const openshiftUserIdRule: Rule = {
 
 function checkEksDnsPort({ values, cluster }: RuleContext): readonly RawFinding[] {
   if (cluster.platform !== 'eks') return []
-  const isCorednsDisabled = read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false'
+  const isCorednsDisabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) === 'false'
   const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
   if (isCorednsDisabled || hasPrivateNodes) return []
   const message = t`The security groups of your nodes must allow port 1053 (UDP and TCP) between them.`

@@ -1,6 +1,6 @@
 import { t, translate } from '../../../../i18n/index.ts'
 import { usesFips } from '../../../cluster/topology/fips.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type FeatureInUse, listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import type { ProFeature } from '../../../chart/facts/pro-features.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
@@ -14,7 +14,7 @@ import { buildSqliteFix } from '../host-cluster/without-host.ts'
 // Some features of vCluster, called pro features, need the pro image and a licence from vCluster Platform.
 // These rules report such features if either is missing.
 
-const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
+const repositoryPath = [...valuePaths.controlPlaneStatefulSet, 'image', 'repository']
 const platformKeyPaths = ['platform', 'external.platform'].map((path) =>
   splitDottedPath(`${path}.apiKey.secretName`),
 )
@@ -106,7 +106,9 @@ export const licenceRules: readonly Rule[] = [
 ]
 
 /** Checks whether the virtual cluster is connected to vCluster Platform, which includes the free tier. */
-export function isConnectedToPlatform(context: Pick<RuleContext, 'hasVclusterPlatform' | 'values'>): boolean {
+export function isConnectedToVclusterPlatform(
+  context: Pick<RuleContext, 'hasVclusterPlatform' | 'values'>,
+): boolean {
   if (context.hasVclusterPlatform === true) return true
   return platformKeyPaths.some((path) => read.string(context.values, path) !== '')
 }
@@ -117,7 +119,7 @@ function usesOpenSourceImage({ values }: RuleContext): boolean {
 
 function checkOpenSourceImage(context: RuleContext): readonly RawFinding[] {
   if (!usesOpenSourceImage(context)) return []
-  const proImageFeatures = listEnabledProFeatures(context).filter((feature) => feature.isRejected)
+  const proImageFeatures = listEnabledProFeatures(context).filter((feature) => feature.needsProImage)
   if (proImageFeatures.length === 0) return []
 
   const featureNames = formatFeatureNames(proImageFeatures)
@@ -153,7 +155,8 @@ function checkLicence(context: RuleContext): readonly RawFinding[] {
 function listUnlicensedFeatures(context: RuleContext): readonly FeatureInUse[] {
   const { cluster, runningCluster } = context
   const isLicenceUnknown = cluster.licence === null
-  const hasFreeTier = cluster.licence === 'free' || (isLicenceUnknown && isConnectedToPlatform(context))
+  const hasFreeTier =
+    cluster.licence === 'free' || (isLicenceUnknown && isConnectedToVclusterPlatform(context))
   // A feature that the running virtual cluster already uses must have a licence, so it is not reported.
   const runningFeatures = isLicenceUnknown && runningCluster ? listEnabledProFeatures(runningCluster) : []
   return listEnabledProFeatures(context).filter((feature) => {
@@ -173,7 +176,7 @@ function reportUnlicensedFeature(context: RuleContext, uses: readonly FeatureInU
 
   const statedLicence = context.cluster.licence
   if (statedLicence === null) finding = { ...finding, missingFact: 'licence' }
-  const willCertainlyFail = statedLicence === 'none' && feature.isRejected
+  const willCertainlyFail = statedLicence === 'none' && feature.needsProImage
   if (willCertainlyFail) finding = { ...finding, severity: 'error' }
 
   // Only a new virtual cluster is offered another architecture, and not one that uses the certified FIPS
@@ -220,12 +223,12 @@ function buildFreeAlternativeFix(context: RuleContext, feature: FeatureInUse): F
   if (!isBackingStore(feature)) return undefined
   // For an external database, the fix removes its whole section, not only the setting that needs the licence.
   const isDatabase = dottedPath.includes('database')
-  const storePath = isDatabase ? paths.externalDatabase : feature.path
+  const storePath = isDatabase ? valuePaths.externalDatabase : feature.path
   if (isWithoutHostCluster(context)) return buildSqliteFix(context, storePath)
 
-  const edits = [editValue.unset(storePath), editValue.set(paths.deployedEtcdEnabled, true)]
+  const edits = [editValue.unset(storePath), editValue.set(valuePaths.deployedEtcdEnabled, true)]
   if (context.topology.controlPlaneReplicas > 1)
-    edits.push(editValue.set(paths.etcdReplicas, highlyAvailableEtcdReplicas))
+    edits.push(editValue.set(valuePaths.etcdReplicas, highlyAvailableEtcdReplicas))
   return fix.toConfirm(t`Use deployed etcd`, ...edits)
 }
 

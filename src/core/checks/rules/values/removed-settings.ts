@@ -115,6 +115,6 @@ function buildMoveOrRemoveFix({ overrides, catalog }: RuleContext, dottedPath: s
   // The first edit of a move only removes the old setting.
   const setsNewValue = move !== null && move.edits.length > 1
   if (!setsNewValue) return fix.toConfirm(t`Remove ${dottedPath}`, editValue.unset(path))
-  const newSettingNames = move.to.map(formatPath).join(', ')
+  const newSettingNames = move.newPaths.map(formatPath).join(', ')
   return fix.toConfirm(t`Move it to ${newSettingNames}`, ...move.edits)
 }

@@ -16,7 +16,7 @@ const releaseActionPattern = /\{\{-? *\.Release\./
  */
 const templatedKeys = ['experimental', 'global', 'persistence', 'service']
 
-export const filledLaterRule: Rule = {
+export const toolPlaceholderRule: Rule = {
   id: 'value-filled-later',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'info',

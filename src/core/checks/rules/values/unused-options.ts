@@ -60,7 +60,7 @@ const quota = { 'requests.cpu': 4 }
 const resources = { limits: { memory: '640Mi' } }
 const extraArgs = ['--service-cidr=10.48.0.0/16']
 
-export const optionsWithoutSwitchRule: Rule = {
+export const disabledSectionSettingsRule: Rule = {
   id: 'options-without-switch',
   severity: 'warning',
   title: 'Settings for a disabled feature',
@@ -94,7 +94,7 @@ export const optionsWithoutSwitchRule: Rule = {
   },
 }
 
-export const otherDistroOptionsRule: Rule = {
+export const otherDistroSettingsRule: Rule = {
   id: 'distro-settings-unused',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
@@ -125,13 +125,13 @@ function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const { section, unusedPaths } of listUnusedSettings(context, generalRuleId)) {
     // Another rule reports the settings that private nodes ignore.
-    if (hasPrivateNodes && ignoredByPrivateNodesPattern.test(section.part)) continue
+    if (hasPrivateNodes && ignoredByPrivateNodesPattern.test(section.dottedPath)) continue
     const removablePaths = unusedPaths.map((path) => findLargestRemovableAncestor(section, path))
     const [firstPath] = removablePaths
     if (!firstPath) continue
     findings.push({
       paths: [firstPath, getSwitchPath(section)],
-      message: t`${formatPath(firstPath)} has no effect until you enable ${section.part}.`,
+      message: t`${formatPath(firstPath)} has no effect until you enable ${section.dottedPath}.`,
       fix: buildEnableOrRemoveFix(section, removablePaths),
     })
   }
@@ -140,9 +140,9 @@ function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
 
 function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readonly Path[]): Fix {
   // Enabling some sections changes the kind of virtual cluster or has prerequisites, so no fix offers that.
-  const canOfferEnabling = !section.isDecision
+  const canOfferEnabling = !section.hasNoEnablingFix
   if (canOfferEnabling)
-    return fix.toConfirm(t`Enable ${section.part}`, editValue.set(getSwitchPath(section), true))
+    return fix.toConfirm(t`Enable ${section.dottedPath}`, editValue.set(getSwitchPath(section), true))
   const removeEditsByPath = new Map(removablePaths.map((path) => [formatPath(path), editValue.unset(path)]))
   return fix.toConfirm(t`Remove the settings`, ...removeEditsByPath.values())
 }
@@ -153,8 +153,10 @@ function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readon
  * `selector.labels` always works.
  */
 function findLargestRemovableAncestor(section: SwitchedSection, unusedPath: Path): Path {
-  const alwaysActivePaths = (section.except ?? []).map((key) => splitDottedPath(`${section.part}.${key}`))
-  const sectionDepth = splitDottedPath(section.part).length
+  const alwaysActivePaths = (section.alwaysActiveKeys ?? []).map((key) =>
+    splitDottedPath(`${section.dottedPath}.${key}`),
+  )
+  const sectionDepth = splitDottedPath(section.dottedPath).length
   for (let depth = sectionDepth + 1; depth <= unusedPath.length; depth++) {
     const ancestorPath = unusedPath.slice(0, depth)
     const hasActiveSetting = alwaysActivePaths.some((activePath) => isPathPrefix(ancestorPath, activePath))
@@ -175,7 +177,7 @@ function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   for (const { section, unusedPaths } of listUnusedSettings(context, 'distro-settings-unused')) {
     const isUnused = (dottedPath: string): boolean =>
       unusedPaths.some((unusedPath) => isPathPrefix(splitDottedPath(dottedPath), unusedPath))
-    const unusedSetting = relevantKeys.map((key) => `${section.part}.${key}`).find(isUnused)
+    const unusedSetting = relevantKeys.map((key) => `${section.dottedPath}.${key}`).find(isUnused)
     if (unusedSetting === undefined) continue
     const path = splitDottedPath(unusedSetting)
     findings.push({
@@ -191,9 +193,9 @@ function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
 function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly UnusedSettings[] {
   const unusedSettings: UnusedSettings[] = []
   for (const section of switchedSections) {
-    const responsibleRuleId = section.rule ?? generalRuleId
+    const responsibleRuleId = section.reportingRuleId ?? generalRuleId
     if (responsibleRuleId !== ruleId || isSwitchSetByUser(context, section)) continue
-    const sectionPath = splitDottedPath(section.part)
+    const sectionPath = splitDottedPath(section.dottedPath)
     const writtenPaths = listLeafPaths(read.object(context.overrides, sectionPath), sectionPath)
     const unusedPaths = writtenPaths
       .filter((path) => hasCustomValue(context, path))
@@ -211,7 +213,7 @@ function isSwitchSetByUser(context: RuleContext, section: SwitchedSection): bool
   // Unlike `overrides`, this includes an `enabled: false` that only repeats the chart default.
   const writtenValues = context.overridesAsWritten ?? context.overrides
   if (getAtPath(writtenValues, getSwitchPath(section)) !== undefined) return true
-  return context.placeholderPaths.some((path) => section.otherSwitches?.includes(formatPath(path)))
+  return context.placeholderPaths.some((path) => section.otherSwitchPaths?.includes(formatPath(path)))
 }
 
 /** Checks whether a setting has a value that is neither its default nor empty. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 
 interface Case {
   readonly from: string
@@ -66,7 +66,7 @@ test.each<Case>([
     after: {},
   },
 ])('converts $before from $from to $after for $to', async ({ from, to, before, after }) => {
-  const version = await loadVersion(to)
+  const version = await loadChartOfMinor(to)
   if (!version) throw new Error(`no chart ${to}`)
   const previous = { chart: from, values: before }
   const config: Config = {
@@ -78,14 +78,14 @@ test.each<Case>([
   const found = derive(config, version).findings.find(
     (finding) => finding.rule === 'value-key-removed-on-upgrade',
   )
-  const cured = apply(config, found?.fix?.patch ?? {})
+  const cured = applyPatch(config, found?.fix?.patch ?? {})
   const { minimalOverrides, helmRejections } = derive(cured, version)
   expect(minimalOverrides).toEqual(after)
   expect(helmRejections).toEqual([])
 })
 
 test('removing a setting that is in effect needs a confirmation', async () => {
-  const version = await loadVersion('0.38')
+  const version = await loadChartOfMinor('0.38')
   const overrides = { experimental: { genericSync: { export: [{ apiVersion: 'a/v1', kind: 'B' }] } } }
   const findings = version ? derive({ ...defaultConfig, chart: '0.38', overrides }, version).findings : []
   expect(findings.filter(({ severity }) => severity === 'error').map(({ fix }) => fix?.kind)).toEqual([

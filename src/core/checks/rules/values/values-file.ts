@@ -7,8 +7,8 @@ import {
 } from '../../../chart/catalog/fields.ts'
 import { migrateValues } from '../../../chart/catalog/migrate.ts'
 import { findSettingMove } from '../../../chart/catalog/moves.ts'
-import type { OtherVersions } from '../../../chart/catalog/other-versions.ts'
-import { removedInPatch } from '../../../chart/facts/patch-settings.ts'
+import type { SettingOfOtherVersions } from '../../../chart/catalog/other-versions.ts'
+import { settingRemovedInPatch } from '../../../chart/facts/patch-settings.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import {
@@ -23,7 +23,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RawFinding, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { findDisabledMoveTarget } from '../../engine/switched-parts.ts'
-import { findVersionsWithSetting, reportSettingTooNew } from '../distro/later-settings.ts'
+import { findVersionsWithSetting, buildLaterSettingFinding } from '../distro/later-settings.ts'
 import { tryFitEditsToSchema } from '../../engine/schema-valid-edits.ts'
 
 // These rules report values that the schema of the chart rejects: unknown keys and wrong types. Most of the
@@ -33,7 +33,7 @@ import { tryFitEditsToSchema } from '../../engine/schema-valid-edits.ts'
 interface UnknownKey {
   readonly path: Path
   /** The other chart versions that have the key; null if none has it. */
-  readonly otherVersions: OtherVersions | null
+  readonly otherVersions: SettingOfOtherVersions | null
   /** The overrides without any unknown keys. A fix is tried on these, to see that it causes no new error. */
   readonly knownOverrides: JsonObject
 }
@@ -56,7 +56,7 @@ export const schemaRules: readonly Rule[] = [
         { overrides: { controlPlain: {} } },
         { overrides: { sync: { ingresses: { enabled: true } } } },
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
-        { chart: '0.21', overrides: setAtPath({}, splitDottedPath(removedInPatch.path), true) },
+        { chart: '0.21', overrides: setAtPath({}, splitDottedPath(settingRemovedInPatch.path), true) },
         { chart: '0.36', overrides: { experimental: { reuseNamespace: true } } },
         { chart: '0.36', overrides: { experimental: { multiNamespaceMode: { enabled: true } } } },
         { chart: '0.36', overrides: { external: { platform: { project: 'team', own: true } } } },
@@ -127,7 +127,7 @@ function reportUnknownKey(
   if (patchMessage !== null) return { paths: [path], fix: removeFix, message: patchMessage }
 
   const otherVersions = findVersionsWithSetting(context, path)
-  if (otherVersions?.isTooNew) return reportSettingTooNew(context, otherVersions)
+  if (otherVersions?.isTooNew) return buildLaterSettingFinding(context, otherVersions)
 
   const unknownKey = { path, otherVersions, knownOverrides }
   const movedFinding = reportMovedSetting(context, unknownKey)
@@ -141,8 +141,10 @@ function reportUnknownKey(
 /** Explains a setting that a patch release removed, although earlier ones of its minor version have it. */
 function describePatchRemoval({ chartMinor }: RuleContext, path: Path): string | null {
   const settingName = formatPath(path)
-  if (settingName !== removedInPatch.path) return null
-  const patchVersion = removedInPatch.releases.find((version) => parseMinorNumber(version) === chartMinor)
+  if (settingName !== settingRemovedInPatch.path) return null
+  const patchVersion = settingRemovedInPatch.removedInVersions.find(
+    (version) => parseMinorNumber(version) === chartMinor,
+  )
   if (patchVersion === undefined) return null
   return t`Chart ${patchVersion} and later reject ${settingName}, which earlier ones accept.`
 }
@@ -156,17 +158,17 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
   const removeFix = buildRemoveFix(path)
   const baseFinding = { paths: [path], fix: removeFix }
 
-  const hasReplacement = move.to.length > 0
+  const hasReplacement = move.newPaths.length > 0
   if (!hasReplacement) {
     const reason = t`${settingName} no longer exists, and has no effect because it is off or not needed.`
     const safeRemoveFix = fix.safe(removeFix.title, ...move.edits)
     return { ...baseFinding, fix: safeRemoveFix, message: appendLastVersion(reason, otherVersions) }
   }
 
-  const newSettingNames = move.to.map(formatPath).join(', ')
+  const newSettingNames = move.newPaths.map(formatPath).join(', ')
   const disabledSection = findDisabledMoveTarget(context, move.edits)
   if (disabledSection) {
-    const message = t`${settingName} does not exist. As ${newSettingNames}, it would have no effect, because ${disabledSection.part} is off.`
+    const message = t`${settingName} does not exist. As ${newSettingNames}, it would have no effect, because ${disabledSection.dottedPath} is off.`
     return { ...baseFinding, message }
   }
 
@@ -181,7 +183,7 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
   return { ...baseFinding, fix: moveFix, message, alternatives: [removeFix] }
 }
 
-function appendLastVersion(message: string, otherVersions: OtherVersions | null): string {
+function appendLastVersion(message: string, otherVersions: SettingOfOtherVersions | null): string {
   const lastChartVersion = otherVersions?.last
   return lastChartVersion ? `${message} ${t`The last chart with it is ${lastChartVersion}.`}` : message
 }
@@ -221,7 +223,7 @@ function reportRejectedValue(context: RuleContext, { path = [], message }: Schem
 /** Builds a fix that converts a value from the format of an older chart, if it has such a format. */
 function buildNewFormatFix({ overrides, catalog }: RuleContext, path: Path): Fix | null {
   const { moves } = migrateValues(overrides, catalog)
-  const move = moves.find((candidate) => isSameJson(candidate.from, path) && candidate.to.length > 0)
+  const move = moves.find((candidate) => isSameJson(candidate.oldPath, path) && candidate.newPaths.length > 0)
   return move ? fix.toConfirm(t`Use the new format`, ...move.edits) : null
 }
 

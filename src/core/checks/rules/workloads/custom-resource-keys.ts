@@ -6,7 +6,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // The keys in `sync.toHost.customResources` and `sync.fromHost.customResources` name the resources to sync,
 // such as `servicemonitors.monitoring.coreos.com`. This rule reports keys that the chart misreads.
@@ -69,7 +69,7 @@ function reportInvalidKey({ values, chartMinor }: RuleContext, sectionPath: Path
   const path = [...sectionPath, key]
   const supportsVersion = chartMinor >= firstMinorWithVersionInKey
   if (supportsVersion && subresourcePattern.test(key)) {
-    const message = t`From 0.27, the chart reads everything after the slash in "${formatValueForMessage(key)}" as a version, and grants nothing in this API group. Grant the subresource in rbac.role.extraRules.`
+    const message = t`From 0.27, the chart reads everything after the slash in "${toShortText(key)}" as a version, and grants nothing in this API group. Grant the subresource in rbac.role.extraRules.`
     return { paths: [path], message }
   }
 
@@ -77,7 +77,7 @@ function reportInvalidKey({ values, chartMinor }: RuleContext, sectionPath: Path
   const hasUnsupportedVersion = !supportsVersion && isValidKey(keyWithoutVersion, chartMinor)
   if (hasUnsupportedVersion) return reportUnsupportedVersion(values, sectionPath, key, keyWithoutVersion)
 
-  const message = t`"${formatValueForMessage(key)}" is not a resource name. Use plural.group in lower case, as kubectl get crd shows it.`
+  const message = t`"${toShortText(key)}" is not a resource name. Use plural.group in lower case, as kubectl get crd shows it.`
   return { paths: [path], message }
 }
 
@@ -89,7 +89,7 @@ function reportUnsupportedVersion(
   keyWithoutVersion: string,
 ): RawFinding {
   const path = [...sectionPath, key]
-  const message = t`Charts before 0.27 take the version in "${formatValueForMessage(key)}" as part of the API group.`
+  const message = t`Charts before 0.27 take the version in "${toShortText(key)}" as part of the API group.`
   const correctedPath = [...sectionPath, keyWithoutVersion]
   const isCorrectedKeyTaken = getAtPath(values, correctedPath) !== undefined
   if (isCorrectedKeyTaken) return { paths: [path], message }

@@ -4,11 +4,11 @@ import type { Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { isToleration } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { isFeatureEnabled } from './host-sync.ts'
+import { isSectionSwitchedOn } from './host-sync.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
+import { toShortText } from '../../engine/wording.ts'
 
 // vCluster adds the tolerations in `sync.toHost.pods.enforceTolerations` to every pod that it syncs to the
 // host cluster. They are strings of the form `key=value:effect`, in which parts can be omitted. These rules
@@ -73,7 +73,7 @@ const rules: readonly Rule[] = [
 export const enforcedTolerationRules = rules.map(skipWithPrivateNodes)
 
 function listEnforcedTolerations({ values }: RuleContext): readonly EnforcedToleration[] {
-  if (!isFeatureEnabled(values, 'sync.toHost.pods')) return []
+  if (!isSectionSwitchedOn(values, 'sync.toHost.pods')) return []
   const tolerations: EnforcedToleration[] = []
   for (const [index, text] of read.list(values, tolerationsPath).entries()) {
     if (typeof text === 'string') tolerations.push({ path: [...tolerationsPath, String(index)], text })
@@ -94,11 +94,11 @@ function checkSyntax(context: RuleContext, { path, text }: EnforcedToleration): 
     const [key = ''] = keyAndValue.split('=')
     if (key === '') return [reportMissingKey(context, { path, text })]
     if (!parseLabelKey(key).ok)
-      return [{ paths: [path], message: t`"${formatValueForMessage(key)}" is not a valid key of a taint.` }]
+      return [{ paths: [path], message: t`"${toShortText(key)}" is not a valid key of a taint.` }]
   }
 
   if (!effect || taintEffects.includes(effect)) return []
-  const message = t`"${formatValueForMessage(effect)}" is not an effect: use NoSchedule, PreferNoSchedule or NoExecute.`
+  const message = t`"${toShortText(effect)}" is not an effect: use NoSchedule, PreferNoSchedule or NoExecute.`
   const intendedEffect = findIntendedEffect(effect)
   if (!intendedEffect) return [{ paths: [path], message }]
   const correctionEdit = editList.replace(context, path, `${keyAndValue}:${intendedEffect}`)
@@ -108,7 +108,7 @@ function checkSyntax(context: RuleContext, { path, text }: EnforcedToleration): 
 function reportMissingKey(context: RuleContext, { path, text }: EnforcedToleration): RawFinding {
   return {
     paths: [path],
-    message: t`"${formatValueForMessage(text)}" has no key, so the host cluster will reject every pod. Use "*" to tolerate all taints.`,
+    message: t`"${toShortText(text)}" has no key, so the host cluster will reject every pod. Use "*" to tolerate all taints.`,
     fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, path)),
   }
 }

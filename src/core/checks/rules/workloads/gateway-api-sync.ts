@@ -2,11 +2,10 @@ import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { formatPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { isSyncedFromHost, isFeatureEnabled } from './host-sync.ts'
-import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { isSyncedFromHost, isSectionSwitchedOn } from './host-sync.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
-import type { Fix } from '../../engine/rule.ts'
 
 // With the Gateway API, a route needs a Gateway, and a Gateway needs a GatewayClass. vCluster has a separate
 // switch for the sync of each. These rules report a sync that lacks one link of that chain.
@@ -74,7 +73,8 @@ export const gatewayApiSyncRules = rules.map(skipWithPrivateNodes)
 function checkMissingGatewayOrClass({ values }: RuleContext): readonly RawFinding[] {
   // Each of these switches provides both the Gateways and their classes.
   if (read.isTrue(values, wholeApiSwitchPath) || read.isTrue(values, gatewayImportPath)) return []
-  const isKindSynced = (kind: string): boolean => isFeatureEnabled(values, `sync.toHost.gatewayApi.${kind}`)
+  const isKindSynced = (kind: string): boolean =>
+    isSectionSwitchedOn(values, `sync.toHost.gatewayApi.${kind}`)
 
   if (isKindSynced('gateways')) {
     if (isSyncedFromHost(values, 'gatewayClasses')) return []

@@ -8,7 +8,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
  * Checks whether the section with this dotted path, such as `sync.toHost.pods`, has `enabled` set to the
  * boolean or the string `true`. The value `auto` does not count.
  */
-export function isFeatureEnabled(values: JsonObject, dottedSectionPath: string): boolean {
+export function isSectionSwitchedOn(values: JsonObject, dottedSectionPath: string): boolean {
   const switchPath = splitDottedPath(`${dottedSectionPath}.enabled`)
   return read.switchAsString(values, switchPath) === 'true'
 }
@@ -19,14 +19,14 @@ export const hasVirtualScheduler = (values: JsonObject): boolean =>
     'controlPlane.advanced.virtualScheduler',
     'controlPlane.distro.k8s.scheduler',
     'sync.toHost.pods.hybridScheduling',
-  ].some((feature) => isFeatureEnabled(values, feature))
+  ].some((feature) => isSectionSwitchedOn(values, feature))
 
 /**
  * Checks whether a kind under `sync.fromHost` is synced, either explicitly or because another setting implies
  * it. Source: loft-sh/vcluster pkg/config/validation.go and pkg/util/gatewayapi/enabled.go@v0.36.1.
  */
 export function isSyncedFromHost(values: JsonObject, kind: string): boolean {
-  const isSyncEnabled = (syncSection: string): boolean => isFeatureEnabled(values, `sync.${syncSection}`)
+  const isSyncEnabled = (syncSection: string): boolean => isSectionSwitchedOn(values, `sync.${syncSection}`)
   if (isSyncEnabled(`fromHost.${kind}`)) return true
   if (kind === 'gatewayClasses')
     return isSyncEnabled('fromHost.gateways') || isSyncEnabled('toHost.gatewayApi')

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { type JsonObject } from '../../../text/json.ts'
-import { isHostPort, listSharedNodeFeatures } from '../../startup-validation/index.ts'
+import { isHostPort, listSharedNodeSwitchPaths } from '../../startup-validation/index.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
@@ -34,7 +34,7 @@ const validationSource = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
 // Data for the examples of the rules.
 const loadBalancerOverrides = { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } }
 
-export const privateNodeLimitRules: readonly Rule[] = [
+export const privateNodeIgnoredSettingRules: readonly Rule[] = [
   {
     id: 'private-nodes-ignored',
     alsoInDeploymentModes: ['standalone', 'docker'],
@@ -123,7 +123,7 @@ function checkIgnoredSettings({ values, overrides }: RuleContext): readonly RawF
 
 function checkUnsupportedFeatures({ values, chartMinor }: RuleContext): readonly RawFinding[] {
   if (!hasPrivateNodes(values)) return []
-  const dottedSwitchPaths = [...listSharedNodeFeatures(chartMinor)]
+  const dottedSwitchPaths = [...listSharedNodeSwitchPaths(chartMinor)]
   if (chartMinor <= lastMinorWithOtherDistros) dottedSwitchPaths.push('controlPlane.distro.k0s.enabled')
   const enabledSwitchPaths = dottedSwitchPaths
     .map(splitDottedPath)

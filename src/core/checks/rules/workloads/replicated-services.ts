@@ -7,7 +7,7 @@ import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
-import { isFeatureEnabled } from './host-sync.ts'
+import { isSectionSwitchedOn } from './host-sync.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
 
 // `networking.replicateServices` copies Services from the host cluster into the virtual cluster (`fromHost`),
@@ -20,11 +20,11 @@ type Direction = (typeof directions)[number]
 interface Replication {
   readonly path: Path
   /** The field `from` of the entry. */
-  readonly from: string
+  readonly writtenSource: string
   /** The field `to` of the entry. */
-  readonly to: string
+  readonly target: string
   /** The source as `NAMESPACE/NAME`. If the entry names no namespace, it is that of the release. */
-  readonly source: string
+  readonly namespacedSource: string
 }
 
 /** Which ways of writing a Service the control plane accepts in a field. */
@@ -144,7 +144,12 @@ export function listServiceReplications(
   return read.list(values, listPath).map((item, index) => {
     const from = read.scalarAsString(item, ['from'])
     const source = from.includes('/') ? from : `${release.namespace}/${from}`
-    return { path: [...listPath, String(index)], from, to: read.scalarAsString(item, ['to']), source }
+    return {
+      path: [...listPath, String(index)],
+      writtenSource: from,
+      target: read.scalarAsString(item, ['to']),
+      namespacedSource: source,
+    }
   })
 }
 
@@ -153,9 +158,9 @@ function checkTargetsInHostCluster(context: RuleContext): readonly RawFinding[] 
   if (replications.length === 0) return []
   const chartServiceNames = listChartServiceNames(context)
   return replications
-    .filter((replication) => chartServiceNames.has(replication.to))
+    .filter((replication) => chartServiceNames.has(replication.target))
     .map((replication) =>
-      reportTakenTarget(replication, describeHostServiceDeletion(context, replication.to)),
+      reportTakenTarget(replication, describeHostServiceDeletion(context, replication.target)),
     )
 }
 
@@ -183,10 +188,10 @@ function describeHostServiceDeletion({ values, release }: RuleContext, serviceNa
 }
 
 function checkTargetsInVirtualCluster(context: RuleContext): readonly RawFinding[] {
-  const hasDns = isFeatureEnabled(context.values, 'controlPlane.coredns')
+  const hasDns = isSectionSwitchedOn(context.values, 'controlPlane.coredns')
   const findings: RawFinding[] = []
   for (const replication of listServiceReplications(context, 'fromHost')) {
-    const target = replication.to
+    const target = replication.target
     if (target === 'default/kubernetes') {
       findings.push({ ...reportTakenTarget(replication, describeDeletion(target)), severity: 'warning' })
     } else if (target === 'kube-system/kube-dns' && hasDns) {
@@ -205,7 +210,7 @@ function describeDeletion(serviceName: string): string {
 function reportTakenTarget(replication: Replication, message: string): RawFinding {
   const targetPath = [...replication.path, 'to']
   const maxPrefixLength = maxServiceNameLength - suggestedNameSuffix.length
-  const suggestedName = replication.to.slice(0, maxPrefixLength) + suggestedNameSuffix
+  const suggestedName = replication.target.slice(0, maxPrefixLength) + suggestedNameSuffix
   return {
     paths: [targetPath],
     message,
@@ -217,10 +222,10 @@ function checkRepeatedSources(context: RuleContext, direction: Direction): reado
   const replications = listServiceReplications(context, direction)
   const effectiveReplications = new Set(keepLastForEachSource(replications))
   return replications
-    .filter((replication) => replication.from !== '' && !effectiveReplications.has(replication))
+    .filter((replication) => replication.writtenSource !== '' && !effectiveReplications.has(replication))
     .map((replication) => ({
       paths: [replication.path],
-      message: t`This entry has no effect: only the last one for ${replication.from} is used.`,
+      message: t`This entry has no effect: only the last one for ${replication.writtenSource} is used.`,
       fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, replication.path)),
     }))
 }
@@ -228,12 +233,12 @@ function checkRepeatedSources(context: RuleContext, direction: Direction): reado
 /** Reports each effective replication whose target an earlier one already has. */
 function checkRepeatedTargets(context: RuleContext, direction: Direction): readonly RawFinding[] {
   const effectiveReplications = keepLastForEachSource(listServiceReplications(context, direction))
-  const repeatedIndexes = findDuplicateIndexes(effectiveReplications, (replication) => replication.to)
+  const repeatedIndexes = findDuplicateIndexes(effectiveReplications, (replication) => replication.target)
   return effectiveReplications
-    .filter((replication, index) => replication.to !== '' && repeatedIndexes.has(index))
+    .filter((replication, index) => replication.target !== '' && repeatedIndexes.has(index))
     .map((replication) => ({
       paths: [[...replication.path, 'to']],
-      message: t`${replication.to} is already the target of another entry, so it may not lead to ${replication.from}. Use another name.`,
+      message: t`${replication.target} is already the target of another entry, so it may not lead to ${replication.writtenSource}. Use another name.`,
     }))
 }
 
@@ -241,7 +246,7 @@ function checkRepeatedTargets(context: RuleContext, direction: Direction): reado
 function keepLastForEachSource(replications: readonly Replication[]): readonly Replication[] {
   const replicationsBySource = new Map<string, Replication>()
   for (const replication of replications) {
-    replicationsBySource.set(replication.source, replication)
+    replicationsBySource.set(replication.namespacedSource, replication)
   }
   return [...replicationsBySource.values()]
 }
@@ -249,8 +254,8 @@ function keepLastForEachSource(replications: readonly Replication[]): readonly R
 function checkReferences(context: RuleContext, direction: Direction): readonly RawFinding[] {
   const forms = referenceFormsByDirection[direction]
   return listServiceReplications(context, direction).flatMap((replication) => [
-    ...checkReference([...replication.path, 'from'], replication.from, forms.source),
-    ...checkReference([...replication.path, 'to'], replication.to, forms.target),
+    ...checkReference([...replication.path, 'from'], replication.writtenSource, forms.source),
+    ...checkReference([...replication.path, 'to'], replication.target, forms.target),
   ])
 }
 
@@ -301,18 +306,18 @@ function repairReference(reference: string): string {
  */
 function checkLeadingDigit(context: RuleContext, direction: Direction): readonly RawFinding[] {
   const replications = listServiceReplications(context, direction).filter(
-    (replication) => hasValidNames(replication.to) && leadingDigitPattern.test(replication.to),
+    (replication) => hasValidNames(replication.target) && leadingDigitPattern.test(replication.target),
   )
   if (replications.length === 0) return []
   const kubeMinor =
     direction === 'toHost'
       ? parseMinorNumber(context.cluster.kubeVersion)
-      : resolveTenantKubernetesVersion(context).minor
+      : resolveTenantKubernetesVersion(context).kubeMinor
   if (kubeMinor !== null && kubeMinor >= firstKubeMinorWithLeadingDigits) return []
   return replications.map((replication) => ({
     paths: [[...replication.path, 'to']],
     severity: kubeMinor === null ? 'warning' : 'error',
-    message: t`Before Kubernetes 1.36, the name of a Service must start with a letter, so "${replication.to}" is not created.`,
+    message: t`Before Kubernetes 1.36, the name of a Service must start with a letter, so "${replication.target}" is not created.`,
   }))
 }
 

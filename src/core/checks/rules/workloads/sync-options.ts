@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { formatPath, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { isFeatureEnabled } from './host-sync.ts'
+import { isSectionSwitchedOn } from './host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
@@ -65,7 +65,7 @@ export const syncOptionRules: readonly Rule[] = [basicSyncOffRule, workloadAccou
 )
 
 function checkRequiredSyncs({ values }: RuleContext): readonly RawFinding[] {
-  if (!isFeatureEnabled(values, 'sync.toHost.pods')) return []
+  if (!isSectionSwitchedOn(values, 'sync.toHost.pods')) return []
   const findings: RawFinding[] = []
   for (const [resourceKey, describeConsequence] of Object.entries(missingSyncMessages)) {
     const sectionPath = ['sync', 'toHost', resourceKey]
@@ -82,7 +82,7 @@ function checkRequiredSyncs({ values }: RuleContext): readonly RawFinding[] {
 }
 
 function checkWorkloadAccount({ values }: RuleContext): readonly RawFinding[] {
-  if (!isFeatureEnabled(values, 'sync.toHost.serviceAccounts')) return []
+  if (!isSectionSwitchedOn(values, 'sync.toHost.serviceAccounts')) return []
   const findings: RawFinding[] = []
   for (const key of ['imagePullSecrets', 'annotations']) {
     const path = [...workloadAccountPath, key]

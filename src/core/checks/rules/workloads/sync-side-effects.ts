@@ -9,7 +9,7 @@ import {
   read,
 } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { isSyncedFromHost, isFeatureEnabled, hasVirtualScheduler } from './host-sync.ts'
+import { isSyncedFromHost, isSectionSwitchedOn, hasVirtualScheduler } from './host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
 
@@ -160,7 +160,7 @@ function checkHiddenHostClasses({ values }: RuleContext): readonly RawFinding[] 
 }
 
 function syncsClaims(values: JsonObject): boolean {
-  return isFeatureEnabled(values, 'sync.toHost.persistentVolumeClaims')
+  return isSectionSwitchedOn(values, 'sync.toHost.persistentVolumeClaims')
 }
 
 /** Reports an add-on whose settings differ from the chart defaults. */
@@ -174,7 +174,7 @@ function checkAddOn(
   const removeFix = fix.toConfirm(t`Remove ${formatPath(path)}`, editValue.unset(path))
   // Someone who enables MetalLB expects load balancers, so that is a warning. The other add-ons are on by
   // default, and nobody misses them on shared nodes.
-  const isMetallbRequested = addOnKey === 'metallb' && isFeatureEnabled(values, 'deploy.metallb')
+  const isMetallbRequested = addOnKey === 'metallb' && isSectionSwitchedOn(values, 'deploy.metallb')
   if (isMetallbRequested) return [{ paths: [path], severity: 'warning', message, fix: removeFix }]
   return [{ paths: [path], message, fix: removeFix }]
 }

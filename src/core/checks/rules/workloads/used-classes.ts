@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
-import { cloudDiskDrivers, hyperdiskClassName } from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskTypeAndClassName } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../../cluster/host/host-facts.ts'
@@ -34,7 +34,7 @@ interface EffectiveStorageClass {
  * Lists the storage class of each volume claim. The default class comes from the facts about the host
  * cluster, or else from its platform.
  */
-export function resolveStorageClasses(context: RuleContext): readonly EffectiveStorageClass[] {
+export function resolveEffectiveStorageClasses(context: RuleContext): readonly EffectiveStorageClass[] {
   const assumedDefaultName = getAssumedDefaultClassName(context)
   return listStorageClassSettings(context).map((setting) =>
     resolveClass(context, setting, assumedDefaultName),
@@ -47,7 +47,7 @@ function getAssumedDefaultClassName({ host, cluster }: RuleContext): string {
   // The tool "kind" runs a cluster on one computer, so its default class needs no advice.
   const isLocalTestCluster = cluster.platform === 'kind'
   if (areRealClassesKnown || isLocalTestCluster) return ''
-  return getPlatformFacts(cluster.platform).defaultClass ?? ''
+  return getPlatformFacts(cluster.platform).defaultStorageClass ?? ''
 }
 
 function resolveClass(
@@ -77,7 +77,7 @@ function resolveClass(
  * The result is `{}` if there is none. The fix needs confirmation, because the class of an existing volume
  * cannot be changed.
  */
-export function buildReplaceClassFix(
+export function buildReplaceClassFixField(
   { path, className }: StorageClassSetting,
   context: RuleContext,
 ): Pick<RawFinding, 'fix'> {
@@ -90,14 +90,14 @@ export function buildReplaceClassFix(
  * Returns a sentence to append to a message, such as ` Use fast.`, if the host cluster is known to have a
  * better class.
  */
-export function formatBetterClassHint(context: RuleContext, currentClass: string): string {
+export function formatUseHostClassSuffix(context: RuleContext, currentClass: string): string {
   if (!context.host?.storageClasses) return ''
   const recommendedClass = recommendStorageClass(context, currentClass)
   return recommendedClass === null ? '' : ` ${t`Use ${recommendedClass}`}.`
 }
 
 /** Returns a sentence that names another class to use, or else the one to create. */
-export function formatStorageClassAdvice(context: RuleContext, currentClass: string): string {
+export function formatUseOrCreateClassAdvice(context: RuleContext, currentClass: string): string {
   const { host, cluster } = context
   const recommendedClass = recommendStorageClass(context, currentClass)
   if (recommendedClass !== null) return `${t`Use ${recommendedClass}`}.`
@@ -110,6 +110,6 @@ export function formatStorageClassAdvice(context: RuleContext, currentClass: str
 
   // Machines that cannot attach Persistent Disks (`pd-ssd`) need Hyperdisk.
   const needsHyperdisk = host && findIncompatibleMachines('pd-ssd', host).machines.length > 0
-  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskClassName}.`
+  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskTypeAndClassName}.`
   return `${t`Create a storage class`}.`
 }

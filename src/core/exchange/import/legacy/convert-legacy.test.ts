@@ -5,17 +5,17 @@ import { findChildForSegment } from '../../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import type { LegacyDistro } from '../result.ts'
-import { convertLegacyValues, type ConvertedValues } from './convert-legacy.ts'
-import { detectDistro } from './legacy-format.ts'
+import { convertWholeLegacyFile, type ConvertedValues } from './convert-legacy.ts'
+import { listPossibleDistros } from './legacy-format.ts'
 import defaults from './defaults.json' with { type: 'json' }
 import { flagRows } from './flag-rows.ts'
 import { legacyConversions } from './row.ts'
-import { legacyRows } from './rows.ts'
+import { legacyKeyMappings } from './rows.ts'
 
 async function convert(old: JsonObject, distro: LegacyDistro, minor: string): Promise<ConvertedValues> {
   const [catalog, tree] = await Promise.all([loadCatalog(minor), loadKnownSettingsTree()])
   if (!catalog) throw new Error(`no chart ${minor}`)
-  return convertLegacyValues(old, distro, catalog, tree)
+  return convertWholeLegacyFile(old, distro, catalog, tree)
 }
 
 const settingAt = (tree: KnownSettingsTree, path: Path): KnownSettingsTree | undefined =>
@@ -32,7 +32,7 @@ describe('the tables', () => {
   it('map to settings that a chart has', async () => {
     const tree = await loadKnownSettingsTree()
     const places = [
-      ...legacyRows.flatMap(({ to = [] }) =>
+      ...legacyKeyMappings.flatMap(({ to = [] }) =>
         to.map((place) => (typeof place === 'string' ? place : place[0])),
       ),
       ...flagRows.flatMap(({ to = [], alsoSets = [], alsoEnables, alsoDisables }) => [
@@ -46,7 +46,9 @@ describe('the tables', () => {
   })
 
   it('cover each key', () =>
-    expect(legacyRows.filter(({ to, dropReason }) => !to && !dropReason).map(({ from }) => from)).toEqual([]))
+    expect(
+      legacyKeyMappings.filter(({ to, dropReason }) => !to && !dropReason).map(({ from }) => from),
+    ).toEqual([]))
 
   it('cover each flag', () =>
     expect(flagRows.filter(({ kind, to, dropReason }) => (kind && to) === undefined && !dropReason)).toEqual(
@@ -66,7 +68,7 @@ const samples: readonly Json[] = [
   [{ name: 'x' }],
 ]
 
-const rows = legacyRows
+const rows = legacyKeyMappings
   .filter(({ to }) => to)
   .flatMap((row) => (row.distros ?? ['k3s']).slice(0, 1).map((distro) => [row.from, distro, row] as const))
 
@@ -269,7 +271,7 @@ test.each<[JsonObject, string | null, readonly LegacyDistro[]]>([
   [{ syncer: {} }, 'vcluster-k0s', ['k0s']],
   [{ syncer: {} }, 'constructor', ['k3s', 'k8s', 'k0s', 'eks']],
 ])('%j of chart %s is for %j', (values, chart, distros) =>
-  expect(detectDistro(values, chart)).toEqual(distros),
+  expect(listPossibleDistros(values, chart)).toEqual(distros),
 )
 
 test.each<[string, JsonObject]>([

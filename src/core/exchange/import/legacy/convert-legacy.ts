@@ -3,16 +3,16 @@ import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../../text/json.ts'
 import { getAtPath, setAtPath } from '../../../text/values/tree.ts'
-import { findSettingLifetimes } from '../minors.ts'
+import { findKnownSettingNode } from '../minors.ts'
 import { type LegacyDistro } from '../result.ts'
 import { convertSyncerFlags } from './convert-flags.ts'
 import { convertLegacyRow, noteQuotedFalse } from './convert-row.ts'
 import { type ConversionDraft, type LegacyNote, startConversionDraft } from './draft.ts'
-import { isLegacyKey, otherLegacyPaths } from './legacy-format.ts'
+import { isLegacySettingPath, speciallyConvertedLegacyKeys } from './legacy-format.ts'
 import { removeLegacyDefaults } from './remove-defaults.ts'
 import type { LegacyRow } from './row.ts'
-import { legacyRows } from './rows.ts'
-import { hasNoLegacyEffect, toLegacySwitch } from './value-types.ts'
+import { legacyKeyMappings } from './rows.ts'
+import { isEmptyLegacyValue, readAsTemplateCondition } from './value-types.ts'
 
 // Converts the values of charts before 0.20, which had another format. Most keys are converted by the table
 // `legacyKeyMappings`, in which each row maps an old key to its current path. Every step writes new values
@@ -38,7 +38,7 @@ const switchKeyPattern = /\.enabled?$/
  * format, are reported in notes. Source: config/legacyconfig in loft-sh/vcluster, v0.20 to v0.31, and the
  * values of charts/* at v0.19.10.
  */
-export function convertLegacyValues(
+export function convertWholeLegacyFile(
   writtenValues: JsonObject,
   distro: LegacyDistro,
   targetCatalog: Catalog,
@@ -48,7 +48,7 @@ export function convertLegacyValues(
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
   draft.writeValue(['controlPlane', 'distro', draft.distro, 'enabled'], true)
   keepPodManagementPolicy(draft)
-  const rows = legacyRows.filter(({ distros }) => !distros || distros.includes(distro))
+  const rows = legacyKeyMappings.filter(({ distros }) => !distros || distros.includes(distro))
   convertMappedKeys(legacyValues, rows, draft)
   const hadDeployedEtcd =
     draft.distro === 'k8s' && getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true
@@ -61,13 +61,13 @@ export function convertLegacyValues(
  * Converts a few old settings instead of a whole values file, so it adds no settings of its own. Returns null
  * if something would be lost, or depends on the distribution.
  */
-export function convertLegacySettings(
+export function convertLegacyExcerpt(
   legacyValues: JsonObject,
   targetCatalog: Catalog,
   knownSettings: KnownSettingsTree,
 ): ConvertedValues | null {
   const draft = startConversionDraft('k8s', targetCatalog, knownSettings)
-  const rowsForAllDistros = legacyRows.filter(({ distros }) => !distros)
+  const rowsForAllDistros = legacyKeyMappings.filter(({ distros }) => !distros)
   const normalizedValues = normalizeSwitches(legacyValues, draft)
   convertMappedKeys(normalizedValues, rowsForAllDistros, draft)
   keepOrDropUnmappedKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
@@ -84,7 +84,7 @@ export function convertLegacySettings(
  * first, because the conversion of other keys depends on them.
  */
 function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
-  const keysInRows = legacyRows.flatMap(({ from, condition }) =>
+  const keysInRows = legacyKeyMappings.flatMap(({ from, condition }) =>
     condition ? [from, condition.path] : [from],
   )
   const switchKeys = [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchKeysWithoutRow]
@@ -94,7 +94,7 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
     const value = getAtPath(normalizedValues, path)
     if (value === undefined) continue
     if (value === 'false') noteQuotedFalse(path, draft)
-    normalizedValues = setAtPath(normalizedValues, path, toLegacySwitch(value))
+    normalizedValues = setAtPath(normalizedValues, path, readAsTemplateCondition(value))
   }
   return normalizedValues
 }
@@ -141,16 +141,16 @@ function keepOrDropUnmappedKeys(
   draft: ConversionDraft,
   knownSettings: KnownSettingsTree,
 ): void {
-  const mappedKeys = new Set([...rows.map(({ from }) => from), ...otherLegacyPaths])
+  const mappedKeys = new Set([...rows.map(({ from }) => from), ...speciallyConvertedLegacyKeys])
   const visitSection = (section: JsonObject, sectionPath: Path): void => {
     for (const [key, value] of Object.entries(section)) {
       const path = [...sectionPath, key]
       // A single key with a dot, such as `"sync.nodes"`, only looks like a mapped path.
       const isMapped = !key.includes('.') && mappedKeys.has(path.join('.'))
-      if (isMapped || hasNoLegacyEffect(value)) continue
-      if (isLegacyKey(path) && isObject(value)) {
+      if (isMapped || isEmptyLegacyValue(value)) continue
+      if (isLegacySettingPath(path) && isObject(value)) {
         visitSection(value, path)
-      } else if (findSettingLifetimes(knownSettings, path)) {
+      } else if (findKnownSettingNode(knownSettings, path)) {
         draft.writeValue(path, value)
         draft.noteCaution(t`This already has the current format and is unchanged.`, path)
       } else {
@@ -162,6 +162,6 @@ function keepOrDropUnmappedKeys(
 }
 
 function explainUnmappedKey(path: Path): string {
-  if (isLegacyKey(path)) return t`The chart of this distribution did not have this setting.`
+  if (isLegacySettingPath(path)) return t`The chart of this distribution did not have this setting.`
   return t`Charts before 0.20 did not have this setting either.`
 }

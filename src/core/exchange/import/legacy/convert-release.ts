@@ -4,27 +4,29 @@ import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { minimiseOverrides } from '../../../text/values/coalesce.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
-import type { CurrentValues, ImportChartHints } from '../current-values.ts'
+import type { ImportedOverrides, ImportChartHints } from '../current-values.ts'
 import type { FoundRelease } from '../found-release.ts'
-import { existsInMinor, findSettingLifetimes } from '../minors.ts'
+import { existsInMinor, findKnownSettingNode } from '../minors.ts'
 import { createImportFailure, type ImportFailure, type LegacyDistro } from '../result.ts'
-import { convertLegacyValues } from './convert-legacy.ts'
+import { convertWholeLegacyFile } from './convert-legacy.ts'
 import type { LegacyNote } from './draft.ts'
-import { detectDistro } from './legacy-format.ts'
+import { listPossibleDistros } from './legacy-format.ts'
 
 /** Converts values for a chart before 0.20 to overrides of a current one. */
 export async function convertLegacyRelease(
   release: FoundRelease,
   hints: ImportChartHints,
-): Promise<CurrentValues | ImportFailure> {
-  const possibleDistros = hints.distro ? [hints.distro] : detectDistro(release.values, release.chart.name)
+): Promise<ImportedOverrides | ImportFailure> {
+  const possibleDistros = hints.requestedLegacyDistro
+    ? [hints.requestedLegacyDistro]
+    : listPossibleDistros(release.values, release.chart.name)
   const [distro] = possibleDistros
   if (distro === undefined || possibleDistros.length > 1) return createAmbiguousDistroFailure(possibleDistros)
   const targetMinor =
-    hints.requestedMinor ?? hints.minorInText ?? findNewestMinorWithDistro(distro, hints.tree)
+    hints.requestedMinor ?? hints.minorInText ?? findNewestMinorWithDistro(distro, hints.knownSettings)
   const catalog = await loadCatalog(targetMinor)
   if (!catalog) return createImportFailure('unrecognised', t`Chart ${targetMinor} does not exist.`)
-  const { values, notes } = convertLegacyValues(release.values, distro, catalog, hints.tree)
+  const { values, notes } = convertWholeLegacyFile(release.values, distro, catalog, hints.knownSettings)
   const overrides = minimiseOverrides(catalog.defaults, values)
   const relevantNotes = notes.filter((note) => isNoteRelevant(note, overrides))
   return {
@@ -47,7 +49,7 @@ function isNoteRelevant({ to: newPath }: LegacyNote, overrides: JsonObject): boo
  */
 function findNewestMinorWithDistro(distro: LegacyDistro, knownSettings: KnownSettingsTree): string {
   const distroKey = distro === 'eks' ? 'k8s' : distro
-  const distroSetting = findSettingLifetimes(knownSettings, ['controlPlane', 'distro', distroKey])
+  const distroSetting = findKnownSettingNode(knownSettings, ['controlPlane', 'distro', distroKey])
   const [newestMinor = ''] = chartMinorsNewestStableFirst
   return chartMinorsNewestStableFirst.find((minor) => existsInMinor(distroSetting, minor)) ?? newestMinor
 }

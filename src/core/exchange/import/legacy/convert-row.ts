@@ -3,7 +3,7 @@ import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import type { ConversionDraft } from './draft.ts'
 import { getDottedNewKey, type LegacyRow, type NewKey } from './row.ts'
-import { hasNoLegacyEffect } from './value-types.ts'
+import { isEmptyLegacyValue } from './value-types.ts'
 
 // Applies one row of the conversion table to the values of a chart before 0.20. A row names an old key
 // (`from`) and the keys that replace it in newer charts (`to`).
@@ -12,7 +12,7 @@ import { hasNoLegacyEffect } from './value-types.ts'
 export function convertLegacyRow(row: LegacyRow, legacyValues: JsonObject, draft: ConversionDraft): void {
   const oldPath = row.from.split('.')
   const oldValue = getAtPath(legacyValues, oldPath)
-  if (oldValue === undefined || hasNoLegacyEffect(oldValue) || isSameJson(oldValue, row.oldDefault)) return
+  if (oldValue === undefined || isEmptyLegacyValue(oldValue) || isSameJson(oldValue, row.oldDefault)) return
 
   const { condition } = row
   if (condition && !isConditionMet(condition, legacyValues)) {

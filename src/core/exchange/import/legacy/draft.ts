@@ -3,9 +3,9 @@ import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { compareMinors } from '../../../text/formats/minor.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../../text/json.ts'
-import { coalesceValues } from '../../../text/values/coalesce.ts'
+import { computeEffectiveValues } from '../../../text/values/coalesce.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
-import { existsInMinor, findSettingLifetimes } from '../minors.ts'
+import { existsInMinor, findKnownSettingNode } from '../minors.ts'
 import { createCautionNote, type ImportNote, type LegacyDistro } from '../result.ts'
 import { coerceToChartTypes } from './value-types.ts'
 
@@ -59,7 +59,7 @@ export function startConversionDraft(
   const notes: LegacyNote[] = []
   const toNewPath = (key: string): Path => key.replace('{distro}', distro).split('.')
   const findSettingNode = (key: string): KnownSettingsTree | undefined =>
-    findSettingLifetimes(knownSettings, toNewPath(key))
+    findKnownSettingNode(knownSettings, toNewPath(key))
   const chartHasSetting = (key: string): boolean =>
     existsInMinor(findSettingNode(key), catalog.minor) && !catalog.rejected.includes(key)
   const isNewerThanChart = (key: string): boolean => {
@@ -110,7 +110,7 @@ function addDroppedNote(notes: LegacyNote[], oldPath: Path, reason: string): voi
 }
 
 function combineValues(existingValue: Json | undefined, value: Json, { shouldAppend }: WriteOptions): Json {
-  if (isObject(existingValue) && isObject(value)) return coalesceValues(existingValue, value)
+  if (isObject(existingValue) && isObject(value)) return computeEffectiveValues(existingValue, value)
   const areBothLists = Array.isArray(existingValue) && Array.isArray(value)
   return shouldAppend && areBothLists ? appendNewItems(existingValue, value) : value
 }

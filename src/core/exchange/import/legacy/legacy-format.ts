@@ -3,24 +3,24 @@ import { getAtPath } from '../../../text/values/tree.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import type { LegacyDistro } from '../result.ts'
 import { getDottedNewKey } from './row.ts'
-import { legacyRows } from './rows.ts'
+import { legacyKeyMappings } from './rows.ts'
 
 // Recognises the keys of the charts before 0.20 ("legacy"), and detects the distribution (k3s, k8s, k0s or
 // eks) that such values are for. Each distribution had its own chart.
 
 /** The old keys that have conversion code of their own, instead of a row in `legacyKeyMappings`. */
-export const otherLegacyPaths: readonly string[] = [
+export const speciallyConvertedLegacyKeys: readonly string[] = [
   'syncer.extraArgs',
   'proxy.metricsServer.nodes.enabled',
   'proxy.metricsServer.pods.enabled',
 ]
 
 /** Pairs of a setting's dotted key before 0.20 (`from`) and now (`to`). */
-export const legacyKeyRenames = legacyRows.flatMap(({ from, to: newKeys = [] }) =>
+export const legacyKeyRenames = legacyKeyMappings.flatMap(({ from, to: newKeys = [] }) =>
   newKeys.map((newKey) => ({ from, to: getDottedNewKey(newKey) })),
 )
 
-const legacyKeys = new Set([...legacyRows.map(({ from }) => from), ...otherLegacyPaths])
+const legacyKeys = new Set([...legacyKeyMappings.map(({ from }) => from), ...speciallyConvertedLegacyKeys])
 const legacyKeysAndParents = new Set([...legacyKeys].flatMap(listKeyAndParents))
 
 const allDistros: readonly LegacyDistro[] = ['k3s', 'k8s', 'k0s', 'eks']
@@ -37,7 +37,7 @@ const chartWithDistroPattern = /(?:^|\/)vcluster(?:-pro)?-(?<distro>k8s|k0s|eks)
 const chartWithoutDistroPattern = /(?:^|\/)vcluster(?:-pro)?$/
 
 /** Checks whether a path is a setting of the charts before 0.20, a map of such settings, or below one. */
-export function isLegacyKey(path: Path): boolean {
+export function isLegacySettingPath(path: Path): boolean {
   const [topLevelKey = ''] = path
   // Once the path is joined with dots, the single key `"sync.nodes"` would look like `nodes` below `sync`.
   if (topLevelKey.includes('.')) return false
@@ -59,7 +59,7 @@ export function isLegacyChart({ name, version }: Pick<FoundRelease['chart'], 'na
  * Lists the distributions that old values may be for. The list has one item if the chart name or the keys
  * decide it.
  */
-export function detectDistro(values: JsonObject, chartName: string | null): readonly LegacyDistro[] {
+export function listPossibleDistros(values: JsonObject, chartName: string | null): readonly LegacyDistro[] {
   const distroInName = findDistroInChartName(chartName)
   if (distroInName) return [distroInName]
   const matchingDistros = listDistrosMatchingValues(values)

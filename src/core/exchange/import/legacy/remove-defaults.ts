@@ -3,7 +3,7 @@ import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from 
 import { isSameJson } from '../../../text/values/tree.ts'
 import legacyDefaults from './defaults.json' with { type: 'json' }
 import type { ConversionDraft } from './draft.ts'
-import { hasNoLegacyEffect } from './value-types.ts'
+import { isEmptyLegacyValue } from './value-types.ts'
 
 // Removes values that only repeat a default of a chart before 0.20, so that they are not converted into
 // overrides for the new chart.
@@ -88,7 +88,7 @@ function removeMatchingDefaults(
     } else if (isObject(value) && isSubtree(defaultsOfKey)) {
       const section = removeMatchingDefaults(value, defaultsOfKey, canRemove, path)
       removedPaths.push(...section.removedPaths)
-      if (!hasNoLegacyEffect(section.remainingValues))
+      if (!isEmptyLegacyValue(section.remainingValues))
         setOwnProperty(remainingValues, key, section.remainingValues)
     } else {
       setOwnProperty(remainingValues, key, value)
@@ -109,7 +109,7 @@ function isAmongDefaults(value: Json, defaults: DefaultsTree[string] | undefined
 
 /** Checks whether a value is empty, or is a map with only empty values, such as `{ a: { b: '' } }`. */
 function isDeeplyEmpty(value: Json): boolean {
-  return isObject(value) ? Object.values(value).every(isDeeplyEmpty) : hasNoLegacyEffect(value)
+  return isObject(value) ? Object.values(value).every(isDeeplyEmpty) : isEmptyLegacyValue(value)
 }
 
 function isSubtree(defaults: DefaultsTree[string] | undefined): defaults is DefaultsTree {

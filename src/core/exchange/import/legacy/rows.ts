@@ -103,7 +103,7 @@ const syncRows: readonly LegacyRow[] = [
  * The conversion of every key of the charts before 0.20, except the few in `convert-legacy.ts` and
  * `convert-flags.ts`.
  */
-export const legacyRows: readonly LegacyRow[] = [
+export const legacyKeyMappings: readonly LegacyRow[] = [
   ...syncRows,
   ...controlPlanePodRows,
   ...etcdAndComponentRows,

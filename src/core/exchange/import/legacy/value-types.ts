@@ -37,21 +37,21 @@ function coerceScalar(value: string | number | boolean, expectedType: string): J
     return decimalNumberPattern.test(String(value)) ? Number(value) : null
   }
   if (expectedType === 'string|boolean' && value === 'auto') return value
-  return toLegacySwitch(value)
+  return readAsTemplateCondition(value)
 }
 
 /**
  * Turns a text or number into a boolean, as an `if` in the old chart's templates did: every text but the
  * empty one is true, even "false". Other values stay as they are.
  */
-export function toLegacySwitch(value: Json): Json {
+export function readAsTemplateCondition(value: Json): Json {
   return typeof value === 'string' || typeof value === 'number' ? Boolean(value) : value
 }
 
 /**
  * Checks whether a value is null, a blank text, or an empty list or map. It had no effect in the old charts.
  */
-export function hasNoLegacyEffect(value: Json): boolean {
+export function isEmptyLegacyValue(value: Json): boolean {
   if (value === null) return true
   if (typeof value === 'string') return blankOrDashesPattern.test(value)
   if (Array.isArray(value)) return value.length === 0

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { decodeBase64 } from '../../../text/go/encodings.ts'
 import { isObject } from '../../../text/json.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
-import { createValuesRelease } from '../values-file.ts'
+import { wrapValuesAsRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
 /** A shorter text is not decoded, because an ordinary word can look like base64. */
@@ -12,7 +12,7 @@ const minBase64Length = 64
  * Reads a text that is only base64: the value of `data["config.yaml"]`, copied from vCluster's config Secret.
  * Returns null for other texts.
  */
-export const base64ConfigReader: ImportReader = ({ wholeText }) => {
+export const readBase64ConfigText: ImportReader = ({ wholeText }) => {
   const base64Text = wholeText.replaceAll(/\s/g, '')
   if (base64Text.length < minBase64Length) return null
   const yamlText = decodeBase64(base64Text)
@@ -20,7 +20,7 @@ export const base64ConfigReader: ImportReader = ({ wholeText }) => {
   const parseResult = parseYaml(yamlText)
   if (!parseResult.ok || !isObject(parseResult.value)) return null
   return {
-    ...createValuesRelease({ text: yamlText, linesBefore: 0 }, parseResult.value),
+    ...wrapValuesAsRelease({ text: yamlText, linesBefore: 0 }, parseResult.value),
     kind: 'config-text',
     title: t`The config.yaml of a config Secret, in base64`,
     includesChartDefaults: true,

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { splitDocuments } from '../../../text/values/documents.ts'
 import type { FoundRelease } from '../found-release.ts'
 import { createImportFailure } from '../result.ts'
-import { createValuesRelease, createWholeFileRelease } from '../values-file.ts'
+import { wrapValuesAsRelease, wrapWholeTextAsRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
 // Two import readers for texts without values. Each returns a release, a failure, or null to pass the text on
@@ -15,7 +15,7 @@ const onlyCommentsPattern = /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/
  * If the caller accepts empty files, reads any text without a YAML document as an empty values file.
  * Otherwise, it rejects a blank text.
  */
-export const emptyTextReader: ImportReader = ({ wholeText, options }) => {
+export const acceptOrRejectEmptyText: ImportReader = ({ wholeText, options }) => {
   if (options.acceptsEmpty && !hasYamlDocument(wholeText)) {
     return { ...createReleaseWithoutValues(wholeText), isValuesFile: true }
   }
@@ -27,11 +27,11 @@ export const emptyTextReader: ImportReader = ({ wholeText, options }) => {
  * Reads two texts that every caller accepts as a release without values: the `null` that `helm get values`
  * prints, and a file with only comments.
  */
-export const noValuesReader: ImportReader = ({ text, getDocuments }) => {
+export const readNullOrOnlyComments: ImportReader = ({ text, getDocuments }) => {
   if (text.trim() === 'null') {
     const document = { text, linesBefore: 0 }
     const title = t`No values, as printed by "helm get values"`
-    return { ...createValuesRelease(document, {}), kind: 'helm-output', title }
+    return { ...wrapValuesAsRelease(document, {}), kind: 'helm-output', title }
   }
   const hasOnlyComments = getDocuments().length === 0 && onlyCommentsPattern.test(text)
   return hasOnlyComments ? createReleaseWithoutValues(text) : null
@@ -44,5 +44,5 @@ function hasYamlDocument(text: string): boolean {
 
 /** The release keeps the text as its values file, so that the comments are not lost. */
 function createReleaseWithoutValues(text: string): FoundRelease {
-  return createWholeFileRelease(text, {})
+  return wrapWholeTextAsRelease(text, {})
 }

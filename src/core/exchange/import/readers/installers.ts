@@ -3,9 +3,9 @@ import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
 import { findReleasesInDocument } from '../generic-release.ts'
 import type { ParsedDocument } from '../read-documents.ts'
-import { readScript } from '../script.ts'
+import { readPastedScriptOrGuide } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
-import { joinEmbeddedFiles } from '../written-files.ts'
+import { joinInlineFilesAsYaml } from '../written-files.ts'
 import { looksLikeYaml } from './parsed-yaml.ts'
 import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEndings } from './reader.ts'
 
@@ -20,7 +20,7 @@ import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEn
  * 3. an install command within a here-document or code block;
  * 4. a release in the YAML of an unknown tool.
  */
-export const installerReader: ImportReader = (input) => {
+export const readInstallInstructions: ImportReader = (input) => {
   const { parsedDocuments } = input.getParsedYaml()
   const text = normalizeLineEndings(input.text)
   const inlineResult = readReleaseInInlineFiles(text, input)
@@ -28,7 +28,7 @@ export const installerReader: ImportReader = (input) => {
   const inlineCommand = inlineResult?.ok && inlineResult.kind === 'command' ? inlineResult : null
   if (inlineResult && !inlineCommand) return inlineResult
 
-  const script = readScript(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
+  const script = readPastedScriptOrGuide(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
   if (!script.ok) return inlineCommand ?? script
   if (script.releases.length > 0) return chooseRelease(script.releases, input.settingLifetimes, input.options)
   return inlineCommand ?? readUnknownToolFile(parsedDocuments, input)
@@ -38,13 +38,13 @@ export const installerReader: ImportReader = (input) => {
  * Reads the release in a text that only resembles a values file, because another tool uses a key of the
  * chart, such as `deploy` in GitLab.
  */
-export const valuesLookalikeReader: ImportReader = (input) => {
+export const readInstructionsResemblingValues: ImportReader = (input) => {
   const { selectedPlainValues, firstFailure } = input.getParsedYaml()
   if (!selectedPlainValues) return null
   const isRealValuesFile =
     firstFailure === null && hasMostlyKnownKeys(selectedPlainValues.values, input.settingLifetimes)
   if (isRealValuesFile) return null
-  const result = installerReader(input)
+  const result = readInstallInstructions(input)
   return result && hasFoundReleases(result) ? result : null
 }
 
@@ -58,7 +58,7 @@ function hasFoundReleases(result: ReaderResult): boolean {
  * release. Plain values do not count, because they belong to the command that reads them.
  */
 function readReleaseInInlineFiles(text: string, input: ReaderInput): ReaderResult | null {
-  const inlineFilesYaml = joinEmbeddedFiles(text)
+  const inlineFilesYaml = joinInlineFilesAsYaml(text)
   if (inlineFilesYaml === null) return null
   const result = input.importEmbeddedFiles(inlineFilesYaml)
   const isPlainValues = result.ok && result.kind === 'values'

@@ -5,7 +5,7 @@ import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
 import { type ParsedDocument, readDocuments } from '../read-documents.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
-import { findValuesDocuments } from '../values-file.ts'
+import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/keep-last.ts'
 import { chooseRelease } from '../choose-release.ts'
 
@@ -23,12 +23,12 @@ export interface ParsedYaml extends DocumentContents {
   /** Whether all documents are readable and none is a Kubernetes object. */
   readonly canBeValuesFile: boolean
   /** The releases in Kubernetes objects, and a failure for each object whose values cannot be read. */
-  readonly objectReleases: readonly (FoundRelease | ImportFailure)[]
+  readonly releasesInObjects: readonly (FoundRelease | ImportFailure)[]
   /**
    * The vCluster release among the objects and the plain values. It is a failure if none of the candidates
    * can be selected, and null if there are no candidates.
    */
-  readonly chosen: FoundRelease | ImportFailure | null
+  readonly selectedRelease: FoundRelease | ImportFailure | null
   /** The selected release if it consists of plain values without an object around them; otherwise null. */
   readonly selectedPlainValues: FoundRelease | null
 }
@@ -51,8 +51,8 @@ export function parseYamlReleases(
 ): ParsedYaml {
   const { contents, objectResults } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
-  const plainDocuments = { documents, maps: contents.plainMaps, isFile: canBeValuesFile }
-  const plainValuesRelease = findValuesDocuments(text, plainDocuments, knownSettings)
+  const plainDocuments = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
+  const plainValuesRelease = mergeVclusterMapsIntoRelease(text, plainDocuments, knownSettings)
 
   const readableReleases = objectResults.filter((result) => result.ok)
   const candidates = omitUsedTemplates(readableReleases, options)
@@ -61,9 +61,9 @@ export function parseYamlReleases(
   const arePlainValuesSelected = selection === plainValuesRelease
   return {
     ...contents,
-    objectReleases: objectResults,
+    releasesInObjects: objectResults,
     canBeValuesFile,
-    chosen: selection,
+    selectedRelease: selection,
     selectedPlainValues: arePlainValuesSelected ? plainValuesRelease : null,
   }
 }

@@ -7,7 +7,7 @@ import { describeDocument } from '../read-documents.ts'
 import { isVclusterChart } from '../releases.ts'
 import { createImportFailure, type ImportFailure, type ImportNote, createNotIncludedNote } from '../result.ts'
 import { isChartFile } from '../unrecognised.ts'
-import { mergeValuesDocuments } from '../values-file.ts'
+import { mergeMapsIntoRelease } from '../values-file.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
 
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
@@ -22,14 +22,14 @@ const objectOrValuesKeyPattern = /^\s*(?:kind|controlPlane|sync):/m
 const vclusterWordPattern = /v(?:irtual)?cluster|controlPlane|toHost/i
 
 /** Rejects a text with too many documents. It must run before every reader that calls `getParsedYaml`. */
-export const documentLimitReader: ImportReader = ({ getDocuments }) => {
+export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
   const documentCount = getDocuments().length
   if (documentCount <= inputLimits.documents) return null
   return createImportFailure('unreadable', limitMessages.documents(documentCount))
 }
 
 /** Reads a values file with settings of the chart. */
-export const valuesFileReader: ImportReader = (input) => {
+export const readPlainValuesRelease: ImportReader = (input) => {
   const { selectedPlainValues: release, firstFailure, plainMaps, parsedDocuments } = input.getParsedYaml()
   if (!release) return null
   if (firstFailure) return firstFailure
@@ -44,8 +44,8 @@ export const valuesFileReader: ImportReader = (input) => {
 }
 
 /** Reads a Kubernetes object that installs or stores a release, such as a HelmRelease or a Secret. */
-export const kubernetesObjectsReader: ImportReader = (input) => {
-  const selection = input.getParsedYaml().chosen
+export const readKubernetesObjectRelease: ImportReader = (input) => {
+  const selection = input.getParsedYaml().selectedRelease
   if (!selection) return null
   if (selection.ok) return addReportOnOtherDocuments(selection, [selection.document], input)
   const hasSeveralReleases = selection.reason === 'several'
@@ -53,7 +53,12 @@ export const kubernetesObjectsReader: ImportReader = (input) => {
 }
 
 /** Reads a values file without any setting of the chart, if the caller wants it read as Helm would. */
-export const unknownValuesReader: ImportReader = ({ text, options, getDocuments, getParsedYaml }) => {
+export const readFileWithoutKnownSettings: ImportReader = ({
+  text,
+  options,
+  getDocuments,
+  getParsedYaml,
+}) => {
   const { plainMaps, canBeValuesFile } = getParsedYaml()
   if (!options.shouldReadLikeHelm || !canBeValuesFile) return null
   if (plainMaps.some(({ object }) => isChartFile(object))) return null
@@ -61,8 +66,8 @@ export const unknownValuesReader: ImportReader = ({ text, options, getDocuments,
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
-  const plainDocuments = { documents: getDocuments(), maps: plainMaps, isFile: canBeValuesFile }
-  return mergeValuesDocuments(text, plainDocuments, plainMaps)
+  const plainDocuments = { documents: getDocuments(), plainMaps, canBeValuesFile }
+  return mergeMapsIntoRelease(text, plainDocuments, plainMaps)
 }
 
 function findHelmReadFailure(text: string): ImportFailure | null {
@@ -96,7 +101,7 @@ function listUnusedDocuments(
   if (release.kind === 'config-secret') return []
 
   const parsedYaml = input.getParsedYaml()
-  const readableReleases = parsedYaml.objectReleases.filter((result) => result.ok)
+  const readableReleases = parsedYaml.releasesInObjects.filter((result) => result.ok)
   // The documents of other virtual clusters count as used, because each of them is imported separately.
   const vclusterReleases = readableReleases.filter(({ chart }) => isVclusterChart(chart.name ?? ''))
   const valuesSources = new Set(
@@ -119,7 +124,7 @@ function listUnusedDocuments(
  */
 function listUnreadableFailures(input: ReaderInput): readonly ImportFailure[] {
   const parsedYaml = input.getParsedYaml()
-  const failures = parsedYaml.objectReleases.filter((result) => !result.ok)
+  const failures = parsedYaml.releasesInObjects.filter((result) => !result.ok)
   const syntaxFailure = parsedYaml.firstFailure
   if (syntaxFailure && isInVclusterDocument(syntaxFailure, input.getDocuments()))
     failures.unshift(syntaxFailure)

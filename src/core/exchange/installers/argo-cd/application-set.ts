@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
@@ -11,8 +11,8 @@ import {
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
-import { createPrivateFile, privateFolder } from '../shared/private-files.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import { createFileWithSecretsWarning, secretsFolder } from '../shared/private-files.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import { buildIgnoreDifferences } from './application.ts'
 import { getArgoChartRepositoryUrl } from './files.ts'
 
@@ -40,7 +40,7 @@ interface ApplicationTemplateParts {
  * An Application has the same name as the namespace of its virtual cluster: `team-a` gives `vcluster-team-a`.
  */
 export function toFleetApplicationName(releaseName: string): string {
-  return toFleetNamespace(releaseName)
+  return addVclusterPrefix(releaseName)
 }
 
 /**
@@ -69,7 +69,7 @@ export function buildApplicationTemplate(
     spec: {
       project: 'default',
       sources: [helmSource, gitSource],
-      destination: { server: 'https://kubernetes.default.svc', namespace: toFleetNamespace(releaseName) },
+      destination: { server: 'https://kubernetes.default.svc', namespace: addVclusterPrefix(releaseName) },
       syncPolicy,
       ...buildIgnoreDifferences(releaseName, sharedValues),
     },
@@ -89,13 +89,13 @@ export function formatApplicationSet(name: string, spec: JsonObject): string {
  * With secret values, the ApplicationSet is a private file: Argo CD cannot read Helm values from a Secret,
  * but this file is applied by hand, so it can contain them and stay out of Git.
  */
-export function buildApplicationSetFile(input: FleetInput, text: string): TargetFile {
+export function buildApplicationSetFile(input: FleetInput, text: string): DownloadFile {
   const hasSecretValues = input.getSecretValues !== null
-  if (hasSecretValues) return createPrivateFile(`${privateFolder}/applicationset.yaml`, text)
+  if (hasSecretValues) return createFileWithSecretsWarning(`${secretsFolder}/applicationset.yaml`, text)
   return createFleetFile('applicationset.yaml', text)
 }
 
-export function buildApplyApplicationSetStep(applicationSetFile: TargetFile, note: string): FleetStep {
+export function buildApplyApplicationSetStep(applicationSetFile: DownloadFile, note: string): FleetStep {
   return {
     id: 'install',
     title: t`Apply the ApplicationSet`,

@@ -2,7 +2,7 @@ import type { Config, InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { type PrintedCommand, buildShellCommand, type ShellOption } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
-import { type OwningObject, findOwningObject } from '../shared/owner.ts'
+import { type InstallerObjectReference, getInstallerObjectOrDefault } from '../shared/owner.ts'
 
 // Helpers for the Argo CD Application that installs a virtual cluster.
 
@@ -31,9 +31,9 @@ export function buildArgoCommand(
 /**
  * Returns the name and namespace of the Application that has installed the release, or that will install it.
  */
-export function getArgoApplication(config: Pick<Config, 'cluster' | 'release'>): OwningObject {
+export function getArgoApplication(config: Pick<Config, 'cluster' | 'release'>): InstallerObjectReference {
   const defaultApplication = { name: config.release.name, namespace: defaultArgoNamespace }
-  return findOwningObject(config, 'argo-cd', defaultApplication)
+  return getInstallerObjectOrDefault(config, 'argo-cd', defaultApplication)
 }
 
 /**

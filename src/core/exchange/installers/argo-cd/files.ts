@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
-import { findOfflineChartFolder } from '../shared/own-registry.ts'
+import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import { hasNull, type DownloadInput, type DownloadResult } from '../shared/target.ts'
 import { getArgoApplication, buildIgnoreDifferences } from './application.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
@@ -51,7 +51,7 @@ function buildApplication(input: DownloadInput): JsonObject {
  * access, and otherwise the public one. Argo CD expects a registry without `oci://`.
  */
 export function getArgoChartRepositoryUrl(config: DownloadInput['config']): string {
-  const offlineRegistryUrl = findOfflineChartFolder(config)
+  const offlineRegistryUrl = findOfflineChartRepositoryUrl(config)
   return offlineRegistryUrl?.replace('oci://', '') ?? chartSource.repository
 }
 
@@ -65,7 +65,7 @@ function buildHelmValuesField(values: JsonObject): JsonObject {
 }
 
 function listArgoNotes({ config }: DownloadInput): readonly string[] {
-  const offlineRegistryUrl = findOfflineChartFolder(config)
+  const offlineRegistryUrl = findOfflineChartRepositoryUrl(config)
   const registryNotes = offlineRegistryUrl
     ? [t`Argo CD must know the registry ${offlineRegistryUrl}: add it as a Helm repository with OCI enabled.`]
     : []

@@ -3,19 +3,19 @@ import type { InstallerDetails } from '../../../config.ts'
 import { fleetFolder, type FleetMember } from '../fleet/writer.ts'
 import { type ClusterAccess, kubeconfigTemplates } from '../shared/deploy-into.ts'
 import { createKubectlApplyInstallCommands } from '../shared/install-files.ts'
-import { privateFolder } from '../shared/private-files.ts'
+import { secretsFolder } from '../shared/private-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { toFleetApplicationName } from './application-set.ts'
 import { getArgoApplication, buildArgoCommand } from './application.ts'
 import { buildArgoFiles } from './files.ts'
 import { argoOperations } from './operate.ts'
-import { writeArgoPullRequestFleet } from './pull-requests.ts'
-import { writeArgoFleet } from './named-fleet.ts'
+import { buildArgoPullRequestFleet } from './pull-requests.ts'
+import { buildArgoNamedFleet } from './named-fleet.ts'
 
 // Describes Argo CD as an installer: the files that we write for it, and how it installs one virtual cluster
 // or a fleet of several.
 
-export const argoTool: InstallerSupport = {
+export const argoCdInstaller: InstallerSupport = {
   names: {
     title: 'Argo CD',
     objectNamespace: 'argocd',
@@ -48,12 +48,12 @@ export const argoTool: InstallerSupport = {
   licenceDelivery: 'secret',
   writeWorkloadDeployment: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,
-    note: t`In an Application, set spec.destination.name to ${access.id}.`,
+    note: t`In an Application, set spec.destination.name to ${access.registeredName}.`,
     secret: formatClusterSecret(access),
   }),
   fleetSupport: {
-    writeNamedFleet: writeArgoFleet,
-    writePullRequestFleet: writeArgoPullRequestFleet,
+    writeNamedFleet: buildArgoNamedFleet,
+    writePullRequestFleet: buildArgoPullRequestFleet,
     needsRepositoryUrl: true,
     getClusterInstallerFields: describeFleetApplication,
   },
@@ -68,7 +68,7 @@ function describeFleetApplication({ name, kind, secrets }: FleetMember): Partial
   return {
     name: toFleetApplicationName(name),
     owners: [{ kind: 'ApplicationSet', name: applicationSetName, namespace: 'argocd' }],
-    fileName: `${hasSecrets ? privateFolder : fleetFolder}/applicationset.yaml`,
+    fileName: `${hasSecrets ? secretsFolder : fleetFolder}/applicationset.yaml`,
   }
 }
 
@@ -82,11 +82,11 @@ function formatClusterSecret(access: ClusterAccess): string {
   const tlsFields = listTlsJsonFields(access).join(',\n      ')
   return `
 metadata:
-  name: ${access.id}
+  name: ${access.registeredName}
   namespace: argocd
   labels: {argocd.argoproj.io/secret-type: cluster}
 stringData:
-  name: ${access.id}
+  name: ${access.registeredName}
   server: ${access.server}
   config: |
     {${tokenField}"tlsClientConfig": {

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { prependFirstMemberNote } from '../fleet/etcd-advice.ts'
+import { prependEtcdStartAdvice } from '../fleet/etcd-advice.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -12,7 +12,7 @@ import {
   secretValuesNamePlaceholder,
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import {
   buildApplicationSetFile,
   buildApplicationTemplate,
@@ -31,12 +31,12 @@ const nameExpression = '.path.filename | trimSuffix ".yaml"'
 /** The key below which a file in `clusters/` has the values of its virtual cluster. */
 const clusterValuesKey = 'overrides'
 
-export function writeArgoFleet(input: FleetInput): FleetOutput {
+export function buildArgoNamedFleet(input: FleetInput): FleetOutput {
   const applicationSetYaml = formatApplicationSet('vclusters', buildApplicationSetSpec(input))
   const applicationSetFile = buildApplicationSetFile(input, applicationSetYaml)
   const clusterFiles = input.fleet.names.map((name) => buildClusterFile(input, name))
   const addLaterNote = t`To add a virtual cluster later, add a file to the folder clusters. Deleting or renaming a file does not remove its virtual cluster.`
-  const applyNote = prependFirstMemberNote(input, clusterValuesKey, addLaterNote)
+  const applyNote = prependEtcdStartAdvice(input, clusterValuesKey, addLaterNote)
   return {
     files: [applicationSetFile, createFleetFile('values.yaml', input.sharedValuesYaml), ...clusterFiles],
     steps: [buildApplyApplicationSetStep(applicationSetFile, applyNote), buildSyncStep(input)],
@@ -79,7 +79,7 @@ function formatValuesTemplate({ getSecretValues }: FleetInput): string {
   return `${defineSecrets}\n${printMergedValues}`
 }
 
-function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): TargetFile {
+function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): DownloadFile {
   const content = { version: chartVersion, [clusterValuesKey]: getClusterOverrides(name) }
   return createFleetFile(`clusters/${name}.yaml`, dumpYaml(content))
 }

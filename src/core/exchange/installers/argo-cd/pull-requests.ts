@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { mergeValues } from '../../../text/values/coalesce.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { warnOfUnattendedEtcdStart } from '../fleet/etcd-advice.ts'
+import { listPullRequestEtcdWarnings } from '../fleet/etcd-advice.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from '../fleet/split.ts'
 import {
   createFleetFile,
@@ -34,7 +34,7 @@ interface GitRepository {
 
 /** The name of each virtual cluster, as a Go template. */
 const nameTemplate = 'pr-{{ .number }}'
-const exampleRelease = { name: 'pr-1', namespace: toFleetNamespace('pr-1') }
+const exampleRelease = { name: 'pr-1', namespace: addVclusterPrefix('pr-1') }
 const tokenRef = { secretName: 'github-token', key: 'token' }
 const pollIntervalSeconds = 180
 
@@ -58,7 +58,7 @@ const previewLabelComment = `# The label "${previewLabel}" gives a pull request 
 # head_sha or branch, its author could deploy anything to the host cluster.
 `
 
-export function writeArgoPullRequestFleet(input: FleetInput): FleetOutput {
+export function buildArgoPullRequestFleet(input: FleetInput): FleetOutput {
   const repository = parseRepositoryUrl(getFleetRepositoryUrl(input.fleet))
   const spec = buildApplicationSetSpec(input, repository)
   const applicationSetYaml = previewLabelComment + formatApplicationSet('vcluster-pull-requests', spec)
@@ -67,7 +67,7 @@ export function writeArgoPullRequestFleet(input: FleetInput): FleetOutput {
     applicationSetFile,
     t`The label “${previewLabel}” gives a pull request a virtual cluster with the values of the default branch, even if it comes from a fork. Anyone with triage access can add it: do not let a bot do so. Closing the pull request or removing the label deletes the namespace and its volumes.`,
   )
-  const notes = [...warnOfUnattendedEtcdStart(input)]
+  const notes = [...listPullRequestEtcdWarnings(input)]
   if (isSelfHosted(repository)) {
     notes.push(
       t`The generator is written for GitHub Enterprise. For another Git server, replace its github section.`,
@@ -107,7 +107,7 @@ function buildApplicationSetSpec(input: FleetInput, repository: GitRepository): 
     // The Git source also deploys the files of `buildNamespaceFiles`.
     gitSourceFields: {
       path: `${fleetFolder}/namespace`,
-      kustomize: { namespace: toFleetNamespace(nameTemplate) },
+      kustomize: { namespace: addVclusterPrefix(nameTemplate) },
     },
   })
   const pullRequest = { github: buildGithubSection(repository), requeueAfterSeconds: pollIntervalSeconds }

@@ -6,7 +6,11 @@ import {
   type ShellOption,
   type ShellWord,
 } from '../../../text/shell/command.ts'
-import { type InstalledChart, getInstalledChartVersion, buildValuesFileOptions } from '../shared/commands.ts'
+import {
+  type ChartVersionOrDetails,
+  getChartVersionWord,
+  buildValuesFileOptions,
+} from '../shared/commands.ts'
 import { type HostlessInstallInput, type HostlessStep, buildNodeCheckStep } from '../shared/hostless-step.ts'
 import type { InstallerOperations } from '../shared/operations.ts'
 
@@ -27,16 +31,16 @@ export const buildDockerDriverCommand = (verb: string, ...parts: readonly Comman
  */
 const buildCreateCommand = (
   name: string,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   valuesFiles: readonly ShellWord[],
   ...options: readonly ShellOption[]
 ): PrintedCommand => {
   const valuesOptions = buildValuesFileOptions(...valuesFiles)
-  const versionOption: ShellOption = ['--chart-version', getInstalledChartVersion(chart)]
+  const versionOption: ShellOption = ['--chart-version', getChartVersionWord(chart)]
   return buildDockerDriverCommand('create', name, ...valuesOptions, ...options, versionOption)
 }
 
-export const formatKeepFileNote = (): string =>
+export const formatKeepValuesFileNote = (): string =>
   t`Keep the file: an upgrade without it deletes all workers with their volumes.`
 
 /**
@@ -61,14 +65,14 @@ export const buildDockerInstallSteps = ({
     title: t`Install`,
     commands: buildCreateCommand(name, chart, [valuesFileName ?? 'values.yaml']),
     result: '',
-    note: `${t`kubectl then uses the new cluster.`} ${formatKeepFileNote()}`,
+    note: `${t`kubectl then uses the new cluster.`} ${formatKeepValuesFileNote()}`,
   },
   buildNodeCheckStep(machines),
 ]
 
 export const buildDockerUpgradeCommand = (
   name: string,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand => buildCreateCommand(name, chart, valuesFiles, ['--upgrade'])
 

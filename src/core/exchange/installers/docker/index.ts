@@ -5,7 +5,7 @@ import type { InstallerSupport } from '../tool.ts'
 import {
   dockerOperations,
   buildDockerInstallSteps,
-  formatKeepFileNote,
+  formatKeepValuesFileNote,
   buildDockerUpgradeCommand,
 } from './commands.ts'
 
@@ -19,11 +19,12 @@ const installCommands: HostlessInstaller = {
  * Describes the Docker driver as an installer: `vcluster create` runs the virtual cluster in containers,
  * without a host cluster.
  */
-export const dockerTool: InstallerSupport = {
+export const dockerDriverInstaller: InstallerSupport = {
   names: { title: 'Docker' },
   description: () =>
     t`One command of the vCluster CLI, which runs the cluster in containers on your computer.`,
-  buildFiles: (input) => buildHostlessFiles(installCommands, 'docker-create.sh', input, formatKeepFileNote()),
+  buildFiles: (input) =>
+    buildHostlessFiles(installCommands, 'docker-create.sh', input, formatKeepValuesFileNote()),
   // The zip that offers all installers for a host cluster has no folder for Docker.
   folderInZip: null,
   install: installCommands,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { namePlaceholder } from '../../../cluster/assumptions/fleet.ts'
-import { listFleetMemberFiles } from './cluster-files.ts'
+import { getFleetValuesFilesField } from './cluster-files.ts'
 import { placeholderRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
@@ -18,7 +18,7 @@ test.each([
   'a member of %s with the database %s is upgraded with files that the fleet has',
   (kind, database, valuesFiles) => {
     const secrets = database && dataSource(database)
-    expect(listFleetMemberFiles({ name: 'blue', kind, secrets })).toEqual({ valuesFiles })
+    expect(getFleetValuesFilesField({ name: 'blue', kind, secrets })).toEqual({ valuesFiles })
     const fleet = kind === 'several' ? twoTeams : previews
     const { texts } = written(
       'helm',

@@ -5,8 +5,8 @@ import type { JsonObject } from '../../../text/json.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
 import { isSameJson } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { createPrivateFile, privateFolder, secretValuesFile } from '../shared/private-files.ts'
-import type { TargetFile } from '../shared/target.ts'
+import { createFileWithSecretsWarning, secretsFolder, secretValuesFile } from '../shared/private-files.ts'
+import type { DownloadFile } from '../shared/target.ts'
 import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from './writer.ts'
 
 // Builds and names the values files of a fleet: several virtual clusters that share one values file, and have
@@ -17,7 +17,7 @@ import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from 
  * Returns the file of shared values, a file for each virtual cluster, and the files of secret values. Helm,
  * the vCluster CLI and Terraform read the same files.
  */
-export function buildFleetValuesFiles(input: FleetInput): readonly TargetFile[] {
+export function buildFleetValuesFiles(input: FleetInput): readonly DownloadFile[] {
   return [
     createFleetFile('values.yaml', input.sharedValuesYaml),
     ...input.fleet.names.map((name) => buildClusterFile(input, name)),
@@ -29,7 +29,7 @@ export function buildFleetValuesFiles(input: FleetInput): readonly TargetFile[] 
  * Returns a list with the path of the virtual cluster's secret file, relative to the fleet's folder. The list
  * is empty if there are no secrets. `name` may be an expression, such as `$name`.
  */
-export function listFleetSecretFiles(input: FleetInput, name: string): readonly string[] {
+export function listRelativeSecretFilePaths(input: FleetInput, name: string): readonly string[] {
   const hasSecretValues = input.getSecretValues !== null
   return hasSecretValues ? [`../${getSecretFilePath(input, name)}`] : []
 }
@@ -37,14 +37,14 @@ export function listFleetSecretFiles(input: FleetInput, name: string): readonly 
 export function explainAddingToFleet(input: FleetInput): string {
   const advice = t`To add a virtual cluster later, add a file to the folder clusters. Deleting or renaming a file does not remove its virtual cluster.`
   if (areSecretsShared(input)) return advice
-  const secretFileAdvice = t`Each also needs its own file in ${privateFolder}.`
+  const secretFileAdvice = t`Each also needs its own file in ${secretsFolder}.`
   return `${advice} ${secretFileAdvice}`
 }
 
 /**
  * Returns the `valuesFiles` of one virtual cluster in Helm's order, as seen from the root of the repository.
  */
-export function listFleetMemberFiles({
+export function getFleetValuesFilesField({
   name,
   kind,
   secrets,
@@ -61,7 +61,7 @@ export function listFleetMemberFiles({
 }
 
 /** The file starts with a comment that names the chart version. */
-function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): TargetFile {
+function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): DownloadFile {
   const overrides = getClusterOverrides(name)
   const overridesYaml = Object.keys(overrides).length > 0 ? dumpYaml(overrides) : ''
   return createFleetFile(
@@ -70,14 +70,14 @@ function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, nam
   )
 }
 
-function buildSecretFiles(input: FleetInput): readonly TargetFile[] {
+function buildSecretFiles(input: FleetInput): readonly DownloadFile[] {
   const { fleet, getSecretValues } = input
   if (!getSecretValues) return []
   // The map keeps a file that all virtual clusters share only once.
   const secretsByFilePath = new Map<string, JsonObject>()
   for (const name of fleet.names) secretsByFilePath.set(getSecretFilePath(input, name), getSecretValues(name))
   return Array.from(secretsByFilePath, ([filePath, secrets]) =>
-    createPrivateFile(filePath, dumpYaml(secrets)),
+    createFileWithSecretsWarning(filePath, dumpYaml(secrets)),
   )
 }
 
@@ -86,7 +86,7 @@ function getSecretFilePath(input: FleetInput, name: string): string {
 }
 
 function getUnsharedSecretFilePath(name: string): string {
-  return `${privateFolder}/${name}.values.yaml`
+  return `${secretsFolder}/${name}.values.yaml`
 }
 
 /** If two arbitrary names give the same secret values, no secret contains the name. */

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { mustStartWithOneMember } from '../shared/first-member.ts'
 import type { FleetInput } from './writer.ts'
@@ -13,8 +13,8 @@ import type { FleetInput } from './writer.ts'
  * manifests, because the files are also written for values that do not render yet.
  */
 export function fleetHasSeveralEtcdMembers({ sharedValues }: FleetInput): boolean {
-  const isEtcdEmbedded = getAtPath(sharedValues, paths.embeddedEtcdEnabled) === true
-  const replicaCount = Number(getAtPath(sharedValues, paths.controlPlaneReplicas))
+  const isEtcdEmbedded = getAtPath(sharedValues, valuePaths.embeddedEtcdEnabled) === true
+  const replicaCount = Number(getAtPath(sharedValues, valuePaths.controlPlaneReplicas))
   return mustStartWithOneMember(isEtcdEmbedded, replicaCount)
 }
 
@@ -23,13 +23,13 @@ export function fleetHasSeveralEtcdMembers({ sharedValues }: FleetInput): boolea
  * for installers that read from Git.
  * @param clusterValuesKey where the file of one virtual cluster has its values, such as `spec.values`
  */
-export function prependFirstMemberNote(
+export function prependEtcdStartAdvice(
   input: FleetInput,
   clusterValuesKey: string,
   stepNote: string,
 ): string {
   if (!fleetHasSeveralEtcdMembers(input)) return stepNote
-  const replicasKey = [clusterValuesKey, ...paths.controlPlaneReplicas].join('.')
+  const replicasKey = [clusterValuesKey, ...valuePaths.controlPlaneReplicas].join('.')
   const advice = t`Several etcd members that start at the same time may form separate clusters. First set ${replicasKey} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`
   return `${advice} ${stepNote}`
 }
@@ -38,7 +38,7 @@ export function prependFirstMemberNote(
  * The virtual cluster of a pull request is installed automatically, so nobody can start it with 1 member
  * first.
  */
-export function warnOfUnattendedEtcdStart(input: FleetInput): readonly string[] {
+export function listPullRequestEtcdWarnings(input: FleetInput): readonly string[] {
   if (!fleetHasSeveralEtcdMembers(input)) return []
   return [
     t`Several etcd members that start at the same time may form separate clusters. For pull requests, use 1 replica or another backing store.`,

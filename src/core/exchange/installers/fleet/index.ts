@@ -4,9 +4,9 @@ import type { Config, Fleet } from '../../../config.ts'
 import { writeOverridesIntoText } from '../../../revise-text.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { removeFileHeader } from '../../../text/values/file-header.ts'
-import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values/split-secrets.ts'
+import { appendSecretsFileComment, splitSecrets } from '../../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { addPrivateIgnoreFile } from '../shared/private-files.ts'
+import { addGitignoreToSecretsFolder } from '../shared/private-files.ts'
 import { buildFleetMemberValues, splitFleetValues } from './split.ts'
 import type { FleetInput, FleetOutput, FleetSupport } from './writer.ts'
 
@@ -22,12 +22,12 @@ export interface FleetRequest {
   readonly config: Config
   readonly catalog: Pick<Catalog, 'chartVersion'>
   /** The values file of the form. Its comments are kept in the shared values file. */
-  readonly text: string
+  readonly valuesYaml: string
   /**
    * The values that the form produces for the made-up name of `placeholderRelease`. Each setting that
    * contains that name differs between the virtual clusters.
    */
-  readonly probed: JsonObject
+  readonly valuesForPlaceholderName: JsonObject
   /** The paths of the secret settings, which go into files that Git ignores. */
   readonly secretPaths?: readonly Path[]
 }
@@ -41,7 +41,7 @@ type FleetResult =
  * Builds the files and steps that install a fleet. `fleetSupport` has the functions of the chosen installer
  * that write each kind of fleet, and is null if it supports no fleets.
  */
-export function writeFleet(fleetSupport: FleetSupport | null, request: FleetRequest): FleetResult {
+export function buildFleetOutput(fleetSupport: FleetSupport | null, request: FleetRequest): FleetResult {
   const { fleet } = request
   const isNamedFleet = fleet.kind === 'several'
   const writeOutput = isNamedFleet ? fleetSupport?.writeNamedFleet : fleetSupport?.writePullRequestFleet
@@ -51,7 +51,7 @@ export function writeFleet(fleetSupport: FleetSupport | null, request: FleetRequ
   }
   if (isNamedFleet && fleet.names.length === 0) return { ok: false, message: t`Enter at least one name.` }
   const output = writeOutput(buildFleetInput(request))
-  return { ok: true, output: { ...output, files: addPrivateIgnoreFile(output.files) } }
+  return { ok: true, output: { ...output, files: addGitignoreToSecretsFolder(output.files) } }
 }
 
 /**
@@ -59,7 +59,10 @@ export function writeFleet(fleetSupport: FleetSupport | null, request: FleetRequ
  */
 function buildFleetInput(request: FleetRequest): FleetInput {
   const secretPaths = request.secretPaths ?? []
-  const { plain: nonSecretValues, secret: secretValues } = splitSecrets(request.probed, secretPaths)
+  const { plain: nonSecretValues, secret: secretValues } = splitSecrets(
+    request.valuesForPlaceholderName,
+    secretPaths,
+  )
   const { sharedValues, getClusterOverrides } = splitFleetValues(nonSecretValues)
   const hasSecrets = secretPaths.length > 0
   return {
@@ -76,8 +79,12 @@ function buildFleetInput(request: FleetRequest): FleetInput {
 /** Edits the user's values file down to the shared values, so that its comments are kept. */
 function formatSharedValuesFile(sharedValues: JsonObject, request: FleetRequest): string {
   const hasSharedValues = Object.keys(sharedValues).length > 0
-  const editedYaml = hasSharedValues ? writeOverridesIntoText(request.text, sharedValues) : dumpYaml({})
+  const editedYaml = hasSharedValues ? writeOverridesIntoText(request.valuesYaml, sharedValues) : dumpYaml({})
   // The file header names a single release, so it does not fit a fleet.
   const yamlWithoutHeader = removeFileHeader(editedYaml)
-  return appendPrivateSettingsComment(yamlWithoutHeader, request.probed, request.secretPaths ?? [])
+  return appendSecretsFileComment(
+    yamlWithoutHeader,
+    request.valuesForPlaceholderName,
+    request.secretPaths ?? [],
+  )
 }

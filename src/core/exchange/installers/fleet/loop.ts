@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import {
   formatCommandText,
   wordWithShellVariables,
@@ -9,8 +9,8 @@ import {
 } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
 import { buildValuesFileOptions } from '../shared/commands.ts'
-import { buildReplicasOption, formatWaitForMembers } from '../shared/first-member.ts'
-import { explainAddingToFleet, buildFleetValuesFiles, listFleetSecretFiles } from './cluster-files.ts'
+import { buildReplicasOption, formatWaitForReadyReplicas } from '../shared/first-member.ts'
+import { explainAddingToFleet, buildFleetValuesFiles, listRelativeSecretFilePaths } from './cluster-files.ts'
 import { fleetHasSeveralEtcdMembers } from './etcd-advice.ts'
 import {
   createFleetFile,
@@ -26,7 +26,7 @@ import {
 /** The release in one run of the loop, as references to variables that the shell expands. */
 const releaseVariables = {
   name: wordWithShellVariables('$name'),
-  namespace: wordWithShellVariables(toFleetNamespace('$name')),
+  namespace: wordWithShellVariables(addVclusterPrefix('$name')),
   // An empty version stops the script, because Helm and the vCluster CLI would then choose a version
   // themselves.
   version: requiredShellVariable('version'),
@@ -89,7 +89,7 @@ done
 }
 
 function buildValuesOptions(input: FleetInput): readonly ShellOption[] {
-  const secretFiles = listFleetSecretFiles(input, '$name').map(wordWithShellVariables)
+  const secretFiles = listRelativeSecretFilePaths(input, '$name').map(wordWithShellVariables)
   return buildValuesFileOptions('values.yaml', ...secretFiles, wordWithShellVariables('$file'))
 }
 
@@ -114,7 +114,7 @@ function formatTwoStageInstall(installCommand: string, { chartVersion }: FleetIn
     'apply',
     buildReplicasOption(chartVersion, firstStageReplicaCount),
   )
-  const waitForFirstMember = formatWaitForMembers(
+  const waitForFirstMember = formatWaitForReadyReplicas(
     statefulSet,
     firstStageReplicaCount,
     releaseVariables.namespace,

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import {
   formatCommandText,
@@ -10,8 +10,8 @@ import {
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { helmDriverOption, buildValuesFileOptions } from '../shared/commands.ts'
 import { formatProgramInstallScript } from '../shared/get-programs.ts'
-import { actionsSecret, createPrivateFile, secretValuesFile } from '../shared/private-files.ts'
-import { warnOfUnattendedEtcdStart } from './etcd-advice.ts'
+import { githubSecretName, createFileWithSecretsWarning, secretValuesFile } from '../shared/private-files.ts'
+import { listPullRequestEtcdWarnings } from './etcd-advice.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import {
   createFleetFile,
@@ -86,7 +86,7 @@ export function createPullRequestWorkflowWriter(installerCommands: InstallerScri
     ],
     steps: [buildHostAccessStep(), buildOpenPullRequestStep()],
     notes: [
-      ...warnOfUnattendedEtcdStart(input),
+      ...listPullRequestEtcdWarnings(input),
       t`The runner must be able to reach the API of the host cluster.`,
     ],
   })
@@ -98,7 +98,9 @@ export function createPullRequestWorkflowWriter(installerCommands: InstallerScri
  */
 function buildSecretValuesFiles({ getSecretValues }: FleetInput): FleetOutput['files'] {
   if (!getSecretValues) return []
-  return [createPrivateFile(secretValuesFile, dumpYaml(getSecretValues(secretValuesNamePlaceholder)))]
+  return [
+    createFileWithSecretsWarning(secretValuesFile, dumpYaml(getSecretValues(secretValuesNamePlaceholder))),
+  ]
 }
 
 function buildHostAccessStep(): FleetStep {
@@ -145,10 +147,10 @@ on:
     types: [closed]
 permissions: {}
 concurrency:
-  group: ${toFleetNamespace(nameExpression)}
+  group: ${addVclusterPrefix(nameExpression)}
 env:
   NAME: ${nameExpression}
-  NAMESPACE: ${toFleetNamespace(nameExpression)}
+  NAMESPACE: ${addVclusterPrefix(nameExpression)}
 jobs:
   create:
     if: >-
@@ -233,7 +235,7 @@ function buildTemporarySecretsFile(): TemporaryValuesFile {
   const printValues = String.raw`printf '%s\n' "$SECRET_VALUES"`
   const fillInName = `sed "s/${secretValuesNamePlaceholder}/$NAME/g"`
   return {
-    envEntry: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
+    envEntry: `SECRET_VALUES: \${{ secrets.${githubSecretName} }}`,
     printCommand: `${failIfEmpty}\n${printValues} | ${fillInName}`,
     filePath: '$RUNNER_TEMP/secrets.yaml',
   }

@@ -2,14 +2,14 @@ import { load } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
-import type { TargetId } from '../targets.ts'
+import type { DownloadFormatId } from '../targets.ts'
 import { placeholderRelease } from './index.ts'
 import { dataSource, previews, written } from './written.fixture.ts'
 
 const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${placeholderRelease.name}.${domain}` })
 const hosted = withHost('example.com')
 
-const firstFile = (values: JsonObject, target: TargetId, repository = previews.repository): string =>
+const firstFile = (values: JsonObject, target: DownloadFormatId, repository = previews.repository): string =>
   written(target, { ...previews, repository }, values).files[0]?.text ?? ''
 
 interface Job {

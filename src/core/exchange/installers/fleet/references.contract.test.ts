@@ -2,7 +2,7 @@ import { loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { getFleetSupport } from '../targets.ts'
+import { findFleetSupport } from '../targets.ts'
 import { placeholderRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
@@ -121,7 +121,7 @@ describe.each([twoTeams, previews])('Argo CD with $kind', (fleet) => {
   })
 
   test('has the ApplicationSet that plans and runbooks pause', () => {
-    const member = getFleetSupport('argo-cd')?.getClusterInstallerFields({
+    const member = findFleetSupport('argo-cd')?.getClusterInstallerFields({
       name: 'blue',
       kind: fleet.kind,
       secrets: null,

@@ -2,7 +2,7 @@ import { load, loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { runCommands } from '../../../text/shell/run-commands.setup.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
-import type { TargetId } from '../targets.ts'
+import type { DownloadFormatId } from '../targets.ts'
 import { previews, twoTeams, written } from './written.fixture.ts'
 
 const members = (replicas: number, enabled = true) => ({
@@ -45,7 +45,7 @@ describe('deleting the file of a virtual cluster keeps its data', () => {
 
 describe('the script', () => {
   /** `get` is the answer of `kubectl get`. */
-  function run(target: TargetId, values = {}, get = ':', edited = {}) {
+  function run(target: DownloadFormatId, values = {}, get = ':', edited = {}) {
     const { texts, commands } = written(target, twoTeams, values)
     const machine = scratchMachine(
       { ...texts, ...edited },

@@ -1,4 +1,4 @@
-import { toFleetNamespace, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, asList } from '../../../text/json.ts'
 
 // Splits the values of a fleet (several virtual clusters) into the settings that all share, and those that
@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 // release, `placeholderRelease`.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
-export const placeholderRelease = { name: 'qzprobeqz', namespace: toFleetNamespace('qzprobeqz') } as const
+export const placeholderRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
 
 /** The replacement is a function, so that a `$` in the name has no special meaning. */
 export const replacePlaceholderReleaseName = (text: string, name: string): string =>

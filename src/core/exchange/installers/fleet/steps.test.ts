@@ -50,7 +50,7 @@ test('a command without the name runs once, and one of several lines stays whole
   const own = {
     id: 'role',
     title: placeholderRelease.name,
-    expected: placeholderRelease.name,
+    expectedOutput: placeholderRelease.name,
     script: check.script,
     remedies,
   }
@@ -60,12 +60,12 @@ test('a command without the name runs once, and one of several lines stays whole
     checklist: [
       {
         title: 'NAME',
-        expected: 'NAME',
+        expectedOutput: 'NAME',
         script,
-        isForEach: true,
+        isPerCluster: true,
         remedies: [{ title: 'NAME', alternatives: [{ script }] }],
       },
-      { script: shared.script, isForEach: false },
+      { script: shared.script, isPerCluster: false },
     ],
   })
 })
@@ -81,9 +81,11 @@ test('pull requests warn of what each namespace needs, and commit no other workf
   )
   expect(steps.map(({ id }) => id)).toEqual(['check', 'mirror', 'prepare', 'commit', 'access', 'see'])
   expect(
-    steps.filter(({ note }) => note.includes('Every pull request needs')).map(({ script }) => script.before),
+    steps
+      .filter(({ note }) => note.includes('Every pull request needs'))
+      .map(({ script }) => script.textBeforeInput),
   ).toEqual(['prepare pr-1'])
-  expect(steps[3]?.script.before).toContain('git add .github/workflows/vcluster.yaml vclusters\n')
+  expect(steps[3]?.script.textBeforeInput).toContain('git add .github/workflows/vcluster.yaml vclusters\n')
 })
 
 test('the commit has no private file, and needs no note', () => {
@@ -92,7 +94,7 @@ test('the commit has no private file, and needs no note', () => {
   expect(commit).toMatchObject({
     id: 'commit',
     note: '',
-    script: { before: expect.stringMatching(/^git add vclusters\n/) },
+    script: { textBeforeInput: expect.stringMatching(/^git add vclusters\n/) },
   })
 })
 
@@ -113,7 +115,7 @@ test('a row is for each name if its title or its command has it, and a remedy wi
   const row = {
     id: `role/${placeholderRelease.name}`,
     title: 'Role',
-    expected: '',
+    expectedOutput: '',
     script: buildShellScript('once', 'posix'),
     remedies,
   }
@@ -123,7 +125,7 @@ test('a row is for each name if its title or its command has it, and a remedy wi
   ]
   const named = {
     id: 'role/NAME',
-    isForEach: true,
+    isPerCluster: true,
     remedies: [{ alternatives: [{ note: 'In NAME.', script: withInput }] }],
   }
   expect(stepsFor(twoTeams, { ...step('check'), checklist }, step('install'))[0]?.checklist).toMatchObject([
@@ -136,7 +138,7 @@ test.each(['`', '\\', '|', '&&'])(
   'a line that ends with %s continues its command, as an indented line does',
   (end) => {
     const check = step('check', `first ${end}\n${placeholderRelease.name}\n  last`)
-    expect(stepsFor(twoTeams, check, step('install'))[0]?.script.before).toBe(
+    expect(stepsFor(twoTeams, check, step('install'))[0]?.script.textBeforeInput).toBe(
       ['blue', 'red'].map((name) => `first ${end}\n${name}\n  last`).join('\n'),
     )
   },

@@ -8,7 +8,7 @@ import {
   createInstallStep,
   type Remedy,
 } from '../shared/install-step.ts'
-import { isPrivateFile } from '../shared/private-files.ts'
+import { isInSecretsFolder } from '../shared/private-files.ts'
 import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
@@ -65,7 +65,7 @@ function toInstallStep({ commands, ...fields }: FleetStep, shell: Shell): Instal
 }
 
 function buildCommitStep({ files }: FleetOutput, shell: Shell): InstallStep {
-  const committedFiles = files.filter(({ name }) => !isPrivateFile(name))
+  const committedFiles = files.filter(({ name }) => !isInSecretsFolder(name))
   const gitAddPaths = new Set(committedFiles.map(({ name }) => getGitAddPath(name)))
   const commands = [
     formatCommandText('git add', ...gitAddPaths),
@@ -138,8 +138,8 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
     id: insertGenericName(row.id),
     title: insertGenericName(row.title),
     script: repeatScript(row.script, names),
-    expected: insertGenericName(row.expected),
-    isForEach: containsPlaceholder(row.title) || containsPlaceholder(joinScriptParts(row.script)),
+    expectedOutput: insertGenericName(row.expectedOutput),
+    isPerCluster: containsPlaceholder(row.title) || containsPlaceholder(joinScriptParts(row.script)),
     remedies: row.remedies.map((remedy) => adaptRemedy(remedy, names)),
   }
 }
@@ -167,7 +167,7 @@ function repeatScript(script: Script, names: readonly string[]): Script {
   })
   // A script has three parts: the commands `before` a text on standard input, that `input`, and the commands
   // `after` it. The repeated script is all in the first part.
-  return { ...script, before: repeatedCommands.join('\n'), input: '', after: '' }
+  return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 
 function containsPlaceholder(text: string): boolean {

@@ -2,7 +2,7 @@ import type { Config, Fleet, InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import type { ShellOption, ShellWord } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import type { TargetFile } from '../shared/target.ts'
+import type { DownloadFile } from '../shared/target.ts'
 import type { SharedAndPerClusterValues } from './split.ts'
 
 // The types and helpers with which each tool writes the files of a fleet. A fleet is a group of virtual
@@ -39,7 +39,7 @@ export interface FleetStep {
 
 export interface FleetOutput {
   /** File names are relative to the root of the repository. */
-  readonly files: readonly TargetFile[]
+  readonly files: readonly DownloadFile[]
   readonly steps: readonly FleetStep[]
   readonly notes: readonly string[]
 }
@@ -86,8 +86,8 @@ export interface InstallerScriptCommands {
 export const createFleetFile = (
   name: string,
   text: string,
-  language: TargetFile['language'] = 'yaml',
-): TargetFile => ({
+  language: DownloadFile['language'] = 'yaml',
+): DownloadFile => ({
   name: `${fleetFolder}/${name}`,
   text,
   language,

@@ -1,8 +1,8 @@
 import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig, type Fleet } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { getFleetSupport, type TargetId } from '../targets.ts'
-import { writeFleet } from './index.ts'
+import { findFleetSupport, type DownloadFormatId } from '../targets.ts'
+import { buildFleetOutput } from './index.ts'
 
 export const twoTeams: Fleet = {
   kind: 'several',
@@ -20,15 +20,20 @@ export const dataSource = (database: string): JsonObject => ({
  * The fleet files and commands for a target. `values` and `secrets` have dotted paths as keys, such as
  * `sync.toHost.ingresses.enabled`.
  */
-export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}, secrets: JsonObject = {}) {
+export function written(
+  target: DownloadFormatId,
+  fleet: Fleet,
+  values: JsonObject = {},
+  secrets: JsonObject = {},
+) {
   const probed = nestedValues({ ...values, ...secrets })
   const config = { ...defaultConfig, overrides: probed }
-  const result = writeFleet(getFleetSupport(target), {
+  const result = buildFleetOutput(findFleetSupport(target), {
     fleet,
     config,
     catalog: { chartVersion: '0.36.1' },
-    text: '',
-    probed,
+    valuesYaml: '',
+    valuesForPlaceholderName: probed,
     secretPaths: Object.keys(secrets).map((path) => path.split('.')),
   })
   if (!result.ok) throw new Error(result.message)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import type { InstallerDetails } from '../../../config.ts'
 import { madeFiles } from '../shared/made-files.fixture.ts'
 import { offlineValues, targetInput } from '../shared/target-input.fixture.ts'
@@ -55,7 +55,10 @@ test('a new release gets its source and its HelmRelease in its own namespace', (
 
 function running(installer?: InstallerDetails): DownloadInput {
   const previous = { chart: usual.config.chart, values: {}, installer }
-  return { ...usual, config: apply(usual.config, { release: { isUpgrade: true }, cluster: { previous } }) }
+  return {
+    ...usual,
+    config: applyPatch(usual.config, { release: { isUpgrade: true }, cluster: { previous } }),
+  }
 }
 
 test('an existing HelmRelease keeps its name and its namespaces', () => {

@@ -4,10 +4,10 @@ import { setAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
-import { findOfflineChartFolder } from '../shared/own-registry.ts'
-import { type OwningObject, findOwningObject } from '../shared/owner.ts'
-import { createPrivateFile, secretObjectsFile } from '../shared/private-files.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
+import { type InstallerObjectReference, getInstallerObjectOrDefault } from '../shared/owner.ts'
+import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/private-files.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import {
   hasNull,
   buildNamespaceObject,
@@ -16,8 +16,7 @@ import {
   formatYamlDocuments,
 } from '../shared/target.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
-import type { DownloadValues } from '../shared/download-values.ts'
-import { buildDownloadValues } from '../shared/download-values.ts'
+import { type DownloadValues, buildDownloadValues } from '../shared/download-values.ts'
 
 // Writes the objects with which Flux installs one virtual cluster: a Namespace, a HelmRepository and a
 // HelmRelease.
@@ -54,7 +53,7 @@ const variableSyntaxPattern = /\$[{$]/
  */
 export function buildFluxFiles(input: DownloadInput): DownloadResult {
   const { config } = input
-  const helmReleaseRef = findOwningObject(config, 'flux', config.release)
+  const helmReleaseRef = getInstallerObjectOrDefault(config, 'flux', config.release)
   const source = chooseChartSource(input, helmReleaseRef.namespace)
   if (!source) {
     return {
@@ -68,10 +67,10 @@ export function buildFluxFiles(input: DownloadInput): DownloadResult {
   objects.push(buildHelmRelease(input, helmReleaseRef, { ...source.specFields, ...values.specFields }))
 
   const text = formatYamlDocuments(objects.map(disableSubstitution))
-  const files: TargetFile[] = [{ name: toYamlFileName(helmReleaseRef), text, language: 'yaml' }]
+  const files: DownloadFile[] = [{ name: toYamlFileName(helmReleaseRef), text, language: 'yaml' }]
   if (values.secret) {
     const secretObjects = [buildNamespaceObject(config.release), disableSubstitution(values.secret)]
-    files.push(createPrivateFile(secretObjectsFile, formatYamlDocuments(secretObjects)))
+    files.push(createFileWithSecretsWarning(secretObjectsFile, formatYamlDocuments(secretObjects)))
   }
   return { ok: true, files, notes: listNotes(input, objects, values) }
 }
@@ -97,7 +96,7 @@ function chooseChartSource(input: DownloadInput, namespace: string): FluxChartSo
  * either.
  */
 function findOciChartUrl({ config, options }: DownloadInput): string | null {
-  const offlineRepositoryUrl = findOfflineChartFolder(config)
+  const offlineRepositoryUrl = findOfflineChartRepositoryUrl(config)
   const offlineChartUrl =
     offlineRepositoryUrl === null ? null : `${offlineRepositoryUrl}/${chartSource.chart}`
   return options.ociChart ?? offlineChartUrl
@@ -132,7 +131,7 @@ function buildChartSource(
  * into a Secret. Flux merges the entries of `valuesFrom` in order.
  */
 function buildFluxValues(
-  { name, namespace }: OwningObject,
+  { name, namespace }: InstallerObjectReference,
   { publicValues, secretValues }: DownloadValues,
 ): FluxValues {
   const valuesFrom: JsonObject[] = []
@@ -171,7 +170,7 @@ function buildFluxValues(
  */
 function buildHelmRelease(
   { config }: DownloadInput,
-  { name, namespace }: OwningObject,
+  { name, namespace }: InstallerObjectReference,
   chartAndValuesFields: JsonObject,
 ): JsonObject {
   const { release, cluster } = config

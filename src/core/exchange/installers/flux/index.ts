@@ -56,7 +56,12 @@ export const fluxTool: InstallerSupport = {
  * which kubectl fills in. Flux reads the key `value` if `secretRef` names no other. Source: Flux manual,
  * "Kustomization", "KubeConfig".
  */
-function formatKubeconfigSecret({ id: secretName, server, isInsecure, hasToken }: ClusterAccess): string {
+function formatKubeconfigSecret({
+  registeredName: secretName,
+  server,
+  isInsecure,
+  hasToken,
+}: ClusterAccess): string {
   const { ca, token, certificate, key } = kubeconfigTemplates
   const tlsField = isInsecure ? 'insecure-skip-tls-verify: true' : `certificate-authority-data: ${ca}`
   const credentialFields = hasToken
@@ -84,7 +89,7 @@ stringData:
 }
 
 /** Tells the user how to refer to the kubeconfig Secret, and warns if Flux cannot connect with it. */
-function describeKubeconfigUse({ id: secretName, isInsecure }: ClusterAccess): string {
+function describeKubeconfigUse({ registeredName: secretName, isInsecure }: ClusterAccess): string {
   const usage = t`In a Kustomization or HelmRelease in flux-system, set spec.kubeConfig.secretRef.name to ${secretName}.`
   if (!isInsecure) return usage
   // With `exportKubeConfig.insecure`, vCluster exports no CA, and Flux still verifies the certificate.

@@ -8,7 +8,7 @@ import {
 } from '../../../text/shell/command.ts'
 import { chainCommands } from '../../../text/shell/compose.ts'
 import type { InstallerOperations, InstallerStep } from '../shared/operations.ts'
-import { buildSuspendCheck } from './pause.ts'
+import { buildVerifyFluxPausedCommand } from './pause.ts'
 
 // The commands that upgrade, pause, resume and remove a release which Flux manages. `InstallerDetails` has
 // the name and namespace of the HelmRelease. Flux's own commands call pausing `suspend`.
@@ -83,7 +83,9 @@ function buildReconcileStep(helmRelease: InstallerDetails): InstallerStep {
 function buildPauseStep(helmRelease: InstallerDetails): InstallerStep {
   return {
     text: t`Pause Flux, or it undoes the next steps`,
-    commands: [chainCommands(buildFluxCommand(helmRelease, 'suspend'), buildSuspendCheck(helmRelease))],
+    commands: [
+      chainCommands(buildFluxCommand(helmRelease, 'suspend'), buildVerifyFluxPausedCommand(helmRelease)),
+    ],
     note: t`You should see "paused". Continue only then. If the HelmRelease has suspend: false in Git, remove that line first.`,
   }
 }

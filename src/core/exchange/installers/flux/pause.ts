@@ -14,7 +14,7 @@ import { assignShellVariable, chainCommands, shellCode } from '../../../text/she
  * It uses kubectl, because `flux reconcile` would fail on the health check of a broken release, and
  * `flux suspend` can exit with 0 after an error (fluxcd/flux2 cmd/flux/suspend.go).
  */
-export function buildSuspendCheck({ name, namespace }: InstallerDetails): PrintedCommand {
+export function buildVerifyFluxPausedCommand({ name, namespace }: InstallerDetails): PrintedCommand {
   const helmRelease = [`helmrelease.helm.toolkit.fluxcd.io/${name}`, ['--namespace', namespace]] as const
   // The user's files may not show the Kustomization, but the labels of the HelmRelease name it.
   const buildReadLabelCommand = (key: string): PrintedCommand =>

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
@@ -11,11 +11,11 @@ import {
   formatKustomization,
 } from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
-import { findOfflineChartFolder } from '../shared/own-registry.ts'
-import { createPrivateFile, secretObjectsFile } from '../shared/private-files.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
+import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/private-files.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import { buildNamespaceObject, formatYamlDocuments } from '../shared/target.ts'
-import { prependFirstMemberNote } from '../fleet/etcd-advice.ts'
+import { prependEtcdStartAdvice } from '../fleet/etcd-advice.ts'
 
 // Writes the Flux files for a fleet: several virtual clusters that share one values file.
 
@@ -109,7 +109,7 @@ function formatBaseKustomization(): string {
 
 /** Returns the objects of the Kustomize base. An overlay gives them the namespace of one virtual cluster. */
 function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
-  const ociRepositoryUrl = findOfflineChartFolder(input.config)
+  const ociRepositoryUrl = findOfflineChartRepositoryUrl(input.config)
   const repositorySpec = ociRepositoryUrl
     ? { type: 'oci', url: ociRepositoryUrl }
     : { interval: '1h', url: chartSource.repository }
@@ -131,7 +131,7 @@ function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, cluste
   const releaseFields = { releaseName: clusterName, chart: { spec: { version: chartVersion } } }
   const spec = Object.keys(values).length > 0 ? { ...releaseFields, values } : releaseFields
   return formatKustomization({
-    namespace: toFleetNamespace(clusterName),
+    namespace: addVclusterPrefix(clusterName),
     resources: ['../../base'],
     patches: [{ patch: dumpYaml({ ...helmReleaseHeader, spec }) }],
   })
@@ -141,11 +141,11 @@ function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, cluste
  * Returns the file, kept out of Git, with one Secret per virtual cluster. It also contains the Namespaces,
  * because it is applied before Flux creates them. Without secret values, there is no file.
  */
-function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly TargetFile[] {
+function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly DownloadFile[] {
   if (!getSecretValues) return []
   const objects: JsonObject[] = []
   for (const clusterName of fleet.names) {
-    const namespace = toFleetNamespace(clusterName)
+    const namespace = addVclusterPrefix(clusterName)
     const secret = {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -154,7 +154,7 @@ function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly Targ
     }
     objects.push(buildNamespaceObject({ namespace }), secret)
   }
-  return [createPrivateFile(secretObjectsFile, formatYamlDocuments(objects))]
+  return [createFileWithSecretsWarning(secretObjectsFile, formatYamlDocuments(objects))]
 }
 
 /** Says how to add a virtual cluster, which must start with one etcd member if it uses several. */
@@ -164,7 +164,7 @@ function explainAddingClusters(input: FleetInput): string {
   ]
   if (hasSecretValues(input)) sentences.push(t`Each also needs its own Secret.`)
   const valuesPathInHelmRelease = 'spec.values'
-  return prependFirstMemberNote(input, valuesPathInHelmRelease, sentences.join(' '))
+  return prependEtcdStartAdvice(input, valuesPathInHelmRelease, sentences.join(' '))
 }
 
 function hasSecretValues({ getSecretValues }: FleetInput): boolean {

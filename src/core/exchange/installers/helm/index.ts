@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
-import { listFleetMemberFiles } from '../fleet/cluster-files.ts'
+import { getFleetValuesFilesField } from '../fleet/cluster-files.ts'
 import { writeFleetScript } from '../fleet/loop.ts'
 import { createPullRequestWorkflowWriter } from '../fleet/pull-request-workflow.ts'
 import type { InstallerScriptCommands } from '../fleet/writer.ts'
-import { buildChartArguments, buildHelmCommandWithOptions } from '../shared/commands.ts'
+import { buildChartArguments, buildHelmInstallOrUpgradeWithOptions } from '../shared/commands.ts'
 import { buildReplicasOption } from '../shared/first-member.ts'
 import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
-import { addChartLocation } from '../shared/own-registry.ts'
+import { toChartWithRepositoryUrl } from '../shared/own-registry.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { helmOperations } from './operate.ts'
@@ -18,7 +18,11 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
 const installCommands: InstallCommands = {
   ...createValuesFileInstallCommands(
     ({ config, chart }, valuesOptions) =>
-      buildHelmCommandWithOptions(config.release, addChartLocation(config, chart), valuesOptions).text,
+      buildHelmInstallOrUpgradeWithOptions(
+        config.release,
+        toChartWithRepositoryUrl(config, chart),
+        valuesOptions,
+      ).text,
   ),
   // With embedded etcd, the release starts with 1 replica, and this second command scales it up. It uses
   // `--reuse-values`, because the first command may have read the values from standard input, so there may be
@@ -27,7 +31,7 @@ const installCommands: InstallCommands = {
     formatCommandText(
       'helm upgrade',
       config.release.name,
-      ...buildChartArguments(addChartLocation(config, chart)),
+      ...buildChartArguments(toChartWithRepositoryUrl(config, chart)),
       ['--reuse-values'],
       buildReplicasOption(chart, replicaCount),
       ['--namespace', config.release.namespace],
@@ -44,7 +48,7 @@ const fleetScriptCommands: InstallerScriptCommands = {
     formatCommandText(
       'helm upgrade --install',
       name,
-      ...buildChartArguments(addChartLocation(config, { chartVersion: version })),
+      ...buildChartArguments(toChartWithRepositoryUrl(config, { chartVersion: version })),
       ['--namespace', namespace],
       ['--create-namespace'],
       ...valuesFileOptions,
@@ -73,7 +77,7 @@ export const helmTool: InstallerSupport = {
   fleetSupport: {
     writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, []),
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
-    getClusterInstallerFields: listFleetMemberFiles,
+    getClusterInstallerFields: getFleetValuesFilesField,
   },
   operations: helmOperations,
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../text/shell/command.ts'
 import {
   buildVclusterCreateCommand,
-  type InstalledChart,
+  type ChartVersionOrDetails,
   noConnectOption,
   buildValuesFileOptions,
 } from '../shared/commands.ts'
@@ -75,7 +75,7 @@ export const platformTool: InstallerSupport = {
  */
 function buildUpgradeCommand(
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand {
   return buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...valuesFiles), [

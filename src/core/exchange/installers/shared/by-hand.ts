@@ -52,7 +52,7 @@ export const kustomizeInstallCommands: InstallCommands = {
 }
 
 /** The fields that all download formats with rendered objects have in common. */
-export const manualTargetDefaults = {
+export const manualInstallFormatDefaults = {
   folderInZip: null, // The zip with the files of all installers leaves these formats out.
   commitEffect: null, // The files are not meant for Git.
   adaptSecretsInstruction: null,

@@ -36,14 +36,14 @@ const resourceArgumentPattern = /^\S*\s\S*\s(?<resourceArgument>\S*)/
  * Returns true for a storage class without instructions to create it. The basic check lists the storage
  * classes anyway, so such a class needs no checklist row.
  */
-export const isCoveredByOverview = ({ requiredObject, help }: HostCheck): boolean =>
+export const isPlainStorageClassCheck = ({ requiredObject, help }: HostCheck): boolean =>
   requiredObject.kind === 'StorageClass' && !help
 
 /**
  * Returns two commands that show the kubectl context, the nodes and the storage classes, and what they must
  * print.
  */
-export function buildHostOverview(
+export function buildBasicClusterCheck(
   platform: Platform | null,
   manifests: readonly Manifest[],
   storageClassChecks: readonly HostCheck[],
@@ -100,7 +100,7 @@ export function buildChecklistRow(check: HostCheck, shell: Shell): ChecklistRow 
     id: check.id,
     title: check.title,
     script: buildShellScript(check.command, shell),
-    expected: describeExpectedOutput(check),
+    expectedOutput: describeExpectedOutput(check),
     remedies: listHostRemedies(check, shell),
   }
 }
@@ -170,5 +170,8 @@ function buildManifestRemedy(help: HostCheckHelp, objectName: string, shell: She
  * Passes a manifest to `kubectl create`, which, unlike `kubectl apply`, never changes an object that exists.
  */
 function buildKubectlCreateScript(manifest: string, shell: Shell): Script {
-  return buildScriptWithInput({ readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest }, shell)
+  return buildScriptWithInput(
+    { readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest },
+    shell,
+  )
 }

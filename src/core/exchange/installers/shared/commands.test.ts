@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Release } from '../../../config.ts'
-import { buildVclusterCliCommand } from '../vcluster/operate.ts'
-import { buildHelmCommand } from './commands.ts'
+import { buildVclusterCreateWithValuesFiles } from '../vcluster/operate.ts'
+import { buildHelmInstallOrUpgrade } from './commands.ts'
 import { hostileText, nastyTexts } from './hostile-text.arbitrary.ts'
 import { execFileSync } from '../../../../testing/child-process.setup.ts'
 
@@ -45,7 +45,9 @@ const samples: readonly Release[] = [
 
 test('a shell passes exactly the intended arguments to helm', () => {
   const files = ['values.yaml', 'secrets.values.yaml']
-  const calls = argumentsOf(samples.map((sample) => buildHelmCommand(sample, '0.36.1', ...files).text))
+  const calls = argumentsOf(
+    samples.map((sample) => buildHelmInstallOrUpgrade(sample, '0.36.1', ...files).text),
+  )
   expect(calls.map(parse)).toEqual(
     samples.map(({ name, namespace, isUpgrade }) => ({
       args: [isUpgrade ? 'upgrade' : 'install', name, 'vcluster'],
@@ -74,7 +76,7 @@ test('a shell passes exactly the intended arguments to helm', () => {
 
 test('a shell passes exactly the intended arguments to vcluster', () => {
   const calls = argumentsOf(
-    samples.map((sample) => buildVclusterCliCommand(sample, '0.24.2', 'values.yaml').text),
+    samples.map((sample) => buildVclusterCreateWithValuesFiles(sample, '0.24.2', 'values.yaml').text),
   )
   expect(calls.map(parse)).toEqual(
     samples.map(({ name, namespace, isUpgrade }) => ({
@@ -94,7 +96,7 @@ test('a shell passes exactly the intended arguments to vcluster', () => {
 describe('commands', () => {
   test('vcluster create', () =>
     expect(
-      buildVclusterCliCommand(
+      buildVclusterCreateWithValuesFiles(
         { name: 'my-vcluster', namespace: 'team-x', isUpgrade: true },
         '0.36.1',
         'values.yaml',
@@ -103,20 +105,22 @@ describe('commands', () => {
   --chart-version=0.36.1 --values=values.yaml --upgrade --driver=helm`))
 
   test('the host version is never passed to helm', () =>
-    expect(buildHelmCommand({ name: 'a', namespace: 'b', isUpgrade: false }, '0.20.6').text).not.toContain(
-      'kube-version',
-    ))
+    expect(
+      buildHelmInstallOrUpgrade({ name: 'a', namespace: 'b', isUpgrade: false }, '0.20.6').text,
+    ).not.toContain('kube-version'))
 })
 
 describe('helmCommand', () => {
   test('a first install creates the namespace', () =>
-    expect(buildHelmCommand({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: false }, '0.36.1').text)
-      .toBe(`helm install my-vcluster vcluster --version=0.36.1 \\
+    expect(
+      buildHelmInstallOrUpgrade({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: false }, '0.36.1')
+        .text,
+    ).toBe(`helm install my-vcluster vcluster --version=0.36.1 \\
   --repo=https://charts.loft.sh --namespace=team-x --create-namespace \\
   --values=values.yaml`))
 
   test('an upgrade requires the namespace', () =>
-    expect(buildHelmCommand({ name: 'a', namespace: 'b', isUpgrade: true }, '0.24.2').text).not.toContain(
-      '--create-namespace',
-    ))
+    expect(
+      buildHelmInstallOrUpgrade({ name: 'a', namespace: 'b', isUpgrade: true }, '0.24.2').text,
+    ).not.toContain('--create-namespace'))
 })

@@ -48,9 +48,9 @@ interface ChartDetails {
 }
 
 /** The chart to install. A string is a version of the public vCluster chart, such as `0.36.1`. */
-export type InstalledChart = string | ChartDetails
+export type ChartVersionOrDetails = string | ChartDetails
 
-export const getInstalledChartVersion = (chart: InstalledChart): ShellWord =>
+export const getChartVersionWord = (chart: ChartVersionOrDetails): ShellWord =>
   typeof chart === 'string' ? chart : chart.chartVersion
 
 /** Returns the options that pass values files; later ones win. */
@@ -61,22 +61,22 @@ export const buildValuesFileOptions = (...valuesFiles: readonly ShellWord[]): re
  * Builds the command that installs a new release or upgrades an existing one, with values files (default:
  * `values.yaml`; later ones win).
  */
-export function buildHelmCommand(
+export function buildHelmInstallOrUpgrade(
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand {
   const filesOrDefault = valuesFiles.length > 0 ? valuesFiles : ['values.yaml']
-  return buildHelmCommandWithOptions(release, chart, buildValuesFileOptions(...filesOrDefault))
+  return buildHelmInstallOrUpgradeWithOptions(release, chart, buildValuesFileOptions(...filesOrDefault))
 }
 
 /**
  * Builds the command that installs or upgrades a release, with any options for the values, such as `--set`. A
  * new release never replaces an existing one: `helm install` rejects a name that is in use.
  */
-export function buildHelmCommandWithOptions(
+export function buildHelmInstallOrUpgradeWithOptions(
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   valuesOptions: readonly ShellOption[],
 ): PrintedCommand {
   if (release.isUpgrade) {
@@ -97,7 +97,7 @@ export function buildHelmCommandWithOptions(
 
 function buildUpgradeArguments(
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   valuesOptions: readonly ShellOption[],
 ): readonly CommandPart[] {
   return [
@@ -116,7 +116,7 @@ function buildUpgradeArguments(
  */
 export const buildHelmUpgradeCommand = (
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand =>
   buildShellCommand(
@@ -125,7 +125,7 @@ export const buildHelmUpgradeCommand = (
   )
 
 /** Returns the chart, its version and its repository, as Helm expects them. */
-export function buildChartArguments(chart: InstalledChart): readonly (string | ShellOption)[] {
+export function buildChartArguments(chart: ChartVersionOrDetails): readonly (string | ShellOption)[] {
   const details: ChartDetails = typeof chart === 'string' ? { chartVersion: chart } : chart
   const { chartVersion, userChart, folder: ociRepositoryUrl } = details
   if (userChart) return [`./${userChart.name}-${userChart.version}.tgz`]
@@ -140,14 +140,14 @@ export function buildChartArguments(chart: InstalledChart): readonly (string | S
  */
 export function buildVclusterCreateCommand(
   { name, namespace, isUpgrade }: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   valuesOptions: readonly ShellOption[],
   otherOptions: readonly ShellOption[],
 ): PrintedCommand {
   const allOptions: ShellOption[] = [
     ['--namespace', namespace],
     ...otherOptions,
-    ['--chart-version', getInstalledChartVersion(chart)],
+    ['--chart-version', getChartVersionWord(chart)],
     ...valuesOptions,
   ]
   if (isUpgrade) allOptions.push(['--upgrade'])

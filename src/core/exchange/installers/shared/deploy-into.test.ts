@@ -2,21 +2,21 @@ import { load } from 'js-yaml'
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { buildFleetInstallSteps, placeholderRelease } from '../fleet/index.ts'
-import { type TargetId, getTarget } from '../targets.ts'
-import { buildDeployIntoSteps } from './deploy-into.ts'
+import { type DownloadFormatId, getDownloadFormat } from '../targets.ts'
+import { buildGitOpsRegistrationSteps } from './deploy-into.ts'
 import { targetInput } from './target-input.fixture.ts'
 
 const { config } = await targetInput({ release: { name: 'dev', namespace: 'team' } })
 
 /** The data of the Secret, with the name of each exported key in place of its value. */
-function secretData(target: TargetId, effective: JsonObject): Record<string, string> {
-  const [step] = buildDeployIntoSteps(
-    getTarget(target).writeWorkloadDeployment,
-    { config, effective },
+function secretData(target: DownloadFormatId, effective: JsonObject): Record<string, string> {
+  const [step] = buildGitOpsRegistrationSteps(
+    getDownloadFormat(target).writeWorkloadDeployment,
+    { config, effectiveValues: effective },
     'posix',
   )
   const [, template = ''] =
-    /'go-template=([^']*)' \|\n {2}kubectl apply --server-side/.exec(step?.script.before ?? '') ?? []
+    /'go-template=([^']*)' \|\n {2}kubectl apply --server-side/.exec(step?.script.textBeforeInput ?? '') ?? []
   const text = template.replaceAll(/\{\{[^}]*?([-\w]+)"?\}\}/g, '$1')
   return (load(text) as { stringData: Record<string, string> }).stringData
 }
@@ -57,21 +57,25 @@ test.each([
 
 test('Flux is said to need a CA only if the exported kubeconfig has none', () => {
   const noteFor = (effective: JsonObject) =>
-    buildDeployIntoSteps(getTarget('flux').writeWorkloadDeployment, { config, effective }, 'posix')[0]?.note
+    buildGitOpsRegistrationSteps(
+      getDownloadFormat('flux').writeWorkloadDeployment,
+      { config, effectiveValues: effective },
+      'posix',
+    )[0]?.note
   expect(noteFor(withToken)).toContain('--insecure-kubeconfig-tls')
   expect(noteFor({})).not.toContain('insecure')
 })
 
 test('several virtual clusters each get a whole command', () => {
   const probed = { ...config, release: { ...config.release, ...placeholderRelease } }
-  const single = buildDeployIntoSteps(
-    getTarget('argo-cd').writeWorkloadDeployment,
-    { config: probed, effective: {} },
+  const single = buildGitOpsRegistrationSteps(
+    getDownloadFormat('argo-cd').writeWorkloadDeployment,
+    { config: probed, effectiveValues: {} },
     'posix',
   )
   const fleet = { kind: 'several', names: ['a', 'b'], repository: '' } as const
   const steps = buildFleetInstallSteps(fleet, { files: [], steps: [], notes: [] }, single, 'posix')
-  expect(steps.at(-1)?.script.before.match(/disconnect|https:\S+|kubectl apply/g)).toEqual([
+  expect(steps.at(-1)?.script.textBeforeInput.match(/disconnect|https:\S+|kubectl apply/g)).toEqual([
     'disconnect',
     'https://a.vcluster-a',
     'kubectl apply',

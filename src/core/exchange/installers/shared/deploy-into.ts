@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import type { Config } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { buildShellCommand, formatCommandText } from '../../../text/shell/command.ts'
@@ -14,14 +14,14 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 /** How a tool reaches a virtual cluster. */
 export interface ClusterAccess {
   /** The name of the virtual cluster in Argo CD or Flux. */
-  readonly id: string
+  readonly registeredName: string
   readonly server: string
   readonly isInsecure: boolean
   readonly hasToken: boolean
 }
 
 /** Returns the installer's own part of the step that registers a virtual cluster. */
-export type DeployIntoWriter = (access: ClusterAccess) => {
+export type ClusterRegistrationWriter = (access: ClusterAccess) => {
   readonly title: string
   readonly note: string
   /**
@@ -46,9 +46,12 @@ export const kubeconfigTemplates = {
  * Returns the step that lets Argo CD or Flux deploy into a new virtual cluster. The credentials are piped,
  * and never written to a file.
  */
-export function buildDeployIntoSteps(
-  writeRegistration: DeployIntoWriter | undefined,
-  { config, effective }: { readonly config: Pick<Config, 'release'>; readonly effective: JsonObject },
+export function buildGitOpsRegistrationSteps(
+  writeRegistration: ClusterRegistrationWriter | undefined,
+  {
+    config,
+    effectiveValues,
+  }: { readonly config: Pick<Config, 'release'>; readonly effectiveValues: JsonObject },
   shell: Shell,
 ): readonly InstallStep[] {
   const { name, namespace, isUpgrade } = config.release
@@ -57,7 +60,7 @@ export function buildDeployIntoSteps(
     title,
     note,
     secret: secretFields,
-  } = writeRegistration(buildClusterAccess(name, namespace, effective))
+  } = writeRegistration(buildClusterAccess(name, namespace, effectiveValues))
   const secretTemplate = `\napiVersion: v1\nkind: Secret${secretFields}`
   // The indentation sets the template off from the lines of the printed command.
   const indentedTemplate = secretTemplate.replaceAll('\n', '\n    ')
@@ -82,9 +85,9 @@ export function buildDeployIntoSteps(
 
 function buildClusterAccess(name: string, namespace: string, values: JsonObject): ClusterAccess {
   // The usual namespace, `vcluster-NAME`, already identifies the virtual cluster.
-  const hasUsualNamespace = namespace === toFleetNamespace(name)
+  const hasUsualNamespace = namespace === addVclusterPrefix(name)
   return {
-    id: hasUsualNamespace ? namespace : `vcluster-${namespace}-${name}`,
+    registeredName: hasUsualNamespace ? namespace : `vcluster-${namespace}-${name}`,
     // The serving certificate lacks the longer DNS names of the Service, and the exported kubeconfig points
     // to localhost (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
     server: `https://${name}.${namespace}`,

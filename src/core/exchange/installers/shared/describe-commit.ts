@@ -16,7 +16,7 @@ import { pluralSuffix } from '../../../../i18n/index.ts'
  * The message is in English like the files, because the repository's readers may speak another language than
  * the page's visitor.
  */
-export function describeCommit({
+export function listCommitMessageParagraphs({
   config,
   manifests,
 }: {

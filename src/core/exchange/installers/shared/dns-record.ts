@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
-import { type ApiName, findApiDnsName } from '../../../cluster/topology/api-name.ts'
+import { type ApiDnsName, findApiDnsName } from '../../../cluster/topology/api-name.ts'
 import type { Release } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
@@ -17,7 +17,7 @@ const gatewayResource = 'gateways.gateway.networking.k8s.io'
 export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effective, { release }) => {
   const apiDnsName = findApiDnsName(effective)
   if (!apiDnsName) return []
-  const { name: hostname, through: exposedBy } = apiDnsName
+  const { name: hostname, exposedBy } = apiDnsName
   const addressColumn = exposedBy === 'load-balancer' ? 'EXTERNAL-IP' : 'ADDRESS'
   const note = t`Wait until ${addressColumn} shows an address, then point ${hostname} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`
   const commands = [formatAddressCommand(exposedBy, effective, release)]
@@ -25,7 +25,7 @@ export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effective, 
 }
 
 function formatAddressCommand(
-  exposedBy: ApiName['through'],
+  exposedBy: ApiDnsName['exposedBy'],
   effective: JsonObject,
   { name, namespace }: Release,
 ): string {

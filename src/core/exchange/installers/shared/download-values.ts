@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { writeOverridesIntoText } from '../../../revise-text.ts'
-import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values/split-secrets.ts'
+import { appendSecretsFileComment, splitSecrets } from '../../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
-import { createPrivateFile, secretValuesFile } from './private-files.ts'
-import type { TargetFile, DownloadInput } from './target.ts'
+import { createFileWithSecretsWarning, secretValuesFile } from './private-files.ts'
+import type { DownloadFile, DownloadInput } from './target.ts'
 
 // Prepares the user's values for the downloaded files: it moves secrets into a second file, and nests the
 // values if the user has a wrapper chart, which has vCluster as a dependency.
@@ -13,7 +13,7 @@ import type { TargetFile, DownloadInput } from './target.ts'
 /** The values as files and as trees. */
 export interface DownloadValues {
   /** `values.yaml`, and `secrets.values.yaml` if secrets are separate. */
-  readonly files: readonly [TargetFile, ...TargetFile[]]
+  readonly files: readonly [DownloadFile, ...DownloadFile[]]
   /** The content of `values.yaml`, in the order of its text. */
   readonly publicValues: JsonObject
   /** The content of `secrets.values.yaml`; null if there is no such file. */
@@ -29,7 +29,7 @@ export function buildDownloadValues(input: DownloadInput): DownloadValues {
   if (wrapperKeys.length === 0) return values
   const nestTree = (tree: JsonObject): JsonObject =>
     wrapperKeys.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), tree)
-  const nestFile = (file: TargetFile): TargetFile => ({
+  const nestFile = (file: DownloadFile): DownloadFile => ({
     ...file,
     text: nestValuesText(file.text, wrapperKeys),
   })
@@ -76,12 +76,12 @@ function separateSecrets({ secrets, view }: DownloadInput): DownloadValues {
     }
   const { plain: publicValues, secret: secretValues } = splitSecrets(allValues, secretPaths)
   const publicText = writeOverridesIntoText(view.valuesYaml, publicValues)
-  const publicFile = createValuesFile(appendPrivateSettingsComment(publicText, allValues, secretPaths))
-  const secretFile = createPrivateFile(secretValuesFile, dumpYaml(secretValues))
+  const publicFile = createValuesFile(appendSecretsFileComment(publicText, allValues, secretPaths))
+  const secretFile = createFileWithSecretsWarning(secretValuesFile, dumpYaml(secretValues))
   return { files: [publicFile, secretFile], publicValues, secretValues, allValues }
 }
 
-function createValuesFile(text: string): TargetFile {
+function createValuesFile(text: string): DownloadFile {
   const content = text.trim() === '' ? `# ${t`No changes from the chart defaults.`}\n` : text
   return { name: 'values.yaml', text: content, language: 'yaml' }
 }

@@ -1,11 +1,11 @@
 import { loadAll } from 'js-yaml'
 import { expect, test } from 'vitest'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { joinScriptParts } from '../../../text/shell/script.ts'
 import { runCommands, runGroups } from '../../../text/shell/run-commands.setup.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
-import { type TargetId, getTarget } from '../targets.ts'
+import { type DownloadFormatId, getDownloadFormat } from '../targets.ts'
 import { buildInstallSteps } from './install.ts'
 import { targetInput, targets } from './target-input.fixture.ts'
 import { findHostlessInstaller } from './target.ts'
@@ -23,11 +23,11 @@ const replicasIn: Readonly<Record<string, (object: JsonObject) => unknown>> = {
   manifests: (object) =>
     object['kind'] === 'StatefulSet' ? getAtPath(object, ['spec', 'replicas']) : undefined,
   'argo-cd': (object) =>
-    getAtPath(object, ['spec', 'source', 'helm', 'valuesObject', ...paths.controlPlaneReplicas]),
-  flux: (object) => getAtPath(object, ['spec', 'values', ...paths.controlPlaneReplicas]),
+    getAtPath(object, ['spec', 'source', 'helm', 'valuesObject', ...valuePaths.controlPlaneReplicas]),
+  flux: (object) => getAtPath(object, ['spec', 'values', ...valuePaths.controlPlaneReplicas]),
 }
 
-async function stepsFor(id: TargetId, isUpgrade = false) {
+async function stepsFor(id: DownloadFormatId, isUpgrade = false) {
   const input = await targetInput({ overrides, release: { isUpgrade } })
   const result = targets.find((target) => target.id === id)?.buildFiles(input)
   if (result?.ok !== true) throw new Error('no files')
@@ -37,7 +37,7 @@ async function stepsFor(id: TargetId, isUpgrade = false) {
   return {
     files,
     result,
-    steps: buildInstallSteps(getTarget(id), {
+    steps: buildInstallSteps(getDownloadFormat(id), {
       ...view,
       config,
       chart,
@@ -51,7 +51,7 @@ async function stepsFor(id: TargetId, isUpgrade = false) {
 }
 
 test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
-  const { files, steps } = await stepsFor(id as TargetId)
+  const { files, steps } = await stepsFor(id as DownloadFormatId)
   const [install, join] = runGroups(
     steps.map(({ commands }) => [commands]),
     Object.fromEntries(files.map(({ name, text }) => [name, text])),
@@ -63,7 +63,7 @@ test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
 })
 
 test('every target installs one member first, and says so', async () => {
-  for (const { id } of targets.filter((target) => !findHostlessInstaller(getTarget(target.id)))) {
+  for (const { id } of targets.filter((target) => !findHostlessInstaller(getDownloadFormat(target.id)))) {
     const { steps, result } = await stepsFor(id)
     expect(steps.map((step) => step.id).slice(0, 4)).toEqual(['install', 'join', 'see', 'connect'])
     expect(steps[0]?.commands).toMatch(/replicas(?:=|" = |: )1/)

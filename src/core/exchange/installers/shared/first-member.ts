@@ -1,11 +1,11 @@
 import { type Manifest, findRenderedObject } from '../../../chart/render/chart.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { findControlPlaneWorkload } from '../../../cluster/topology/workloads.ts'
 import type { Release } from '../../../config.ts'
 import type { Path } from '../../../text/json.ts'
 import { formatCommandText, type ShellOption, type ShellWord } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
-import type { InstalledChart } from './commands.ts'
+import type { ChartVersionOrDetails } from './commands.ts'
 
 // With embedded etcd, each replica of the control plane is an etcd member. A new control plane is then
 // installed in two stages: first with 1 replica, then with all. This file decides when that is needed, and
@@ -14,7 +14,7 @@ import type { InstalledChart } from './commands.ts'
 /** The members of embedded etcd: the pods of the control plane. */
 interface EtcdMembers {
   /** The StatefulSet as kubectl names it: `statefulset/NAME`. */
-  readonly ref: string
+  readonly statefulSetRef: string
   readonly count: number
 }
 
@@ -41,11 +41,11 @@ export function findNewEtcdMembers(
     service !== null && read.objectList(service, ['spec', 'ports']).some(({ name }) => name === 'peer')
   if (isUpgrade || !controlPlane) return null
   if (!mustStartWithOneMember(hasEmbeddedEtcd, controlPlane.replicas)) return null
-  return { ref: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
+  return { statefulSetRef: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
 }
 
 /** Returns the command that waits until a StatefulSet has that many ready replicas. */
-export const formatWaitForMembers = (
+export const formatWaitForReadyReplicas = (
   statefulSetRef: ShellWord,
   readyReplicas: number,
   namespace: ShellWord,
@@ -68,14 +68,14 @@ const formatSetKey = (path: Path): string => path.map((key) => key.replaceAll('.
  * Returns the path of the control plane's replicas. A company's wrapper chart may nest all values below extra
  * keys.
  */
-export function getChartReplicasPath(chart: InstalledChart): Path {
+export function getChartReplicasPath(chart: ChartVersionOrDetails): Path {
   const isPublicChartVersion = typeof chart === 'string'
   const wrapperKeys = isPublicChartVersion ? [] : (chart.userChart?.valuesPrefix ?? [])
-  return [...wrapperKeys, ...paths.controlPlaneReplicas]
+  return [...wrapperKeys, ...valuePaths.controlPlaneReplicas]
 }
 
 /** Returns the `--set` option for the number of replicas, which overrides the values files. */
-export const buildReplicasOption = (chart: InstalledChart, count: number): ShellOption => [
+export const buildReplicasOption = (chart: ChartVersionOrDetails, count: number): ShellOption => [
   '--set',
   `${formatSetKey(getChartReplicasPath(chart))}=${count}`,
 ]
@@ -84,7 +84,7 @@ export const buildReplicasOption = (chart: InstalledChart, count: number): Shell
  * Returns a sed command that prints files with Helm values, changed to 1 replica of the control plane. It
  * relies on the layout of the files that we generate.
  */
-export const formatOneReplicaFilter = (...fileNames: readonly string[]): string =>
+export const formatOneReplicaValuesFilter = (...fileNames: readonly string[]): string =>
   formatCommandText('sed', '/highAvailability:/,/replicas:/s/replicas: .*/replicas: 1/', ...fileNames)
 
 /** Returns a sed command that does the same for rendered objects. Without files, it reads standard input. */

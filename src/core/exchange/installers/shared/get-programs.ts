@@ -113,7 +113,7 @@ const maxWorkerCount = 9
  * Returns the script that creates a cluster with kind, and points kubectl to it. Once there are workers, kind
  * keeps pods off its control-plane node, so `nodeCount` counts only workers.
  */
-export function createLocalCluster(nodeCount: number, system: OperatingSystem): Script {
+export function buildKindClusterScript(nodeCount: number, system: OperatingSystem): Script {
   if (nodeCount < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
   const workers = '  - role: worker\n'.repeat(Math.min(nodeCount, maxWorkerCount))
   const kindConfig = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`

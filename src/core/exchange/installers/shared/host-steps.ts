@@ -4,7 +4,7 @@ import type { HostCheck } from '../../../checks/host-checks.ts'
 import type { Config } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { buildShellScript, type Shell } from '../../../text/shell/script.ts'
-import { buildHostOverview, isCoveredByOverview, buildChecklistRow } from './check-host.ts'
+import { buildBasicClusterCheck, isPlainStorageClassCheck, buildChecklistRow } from './check-host.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
 
 // The first two steps of an installation: checking the host cluster, and creating the objects that must exist
@@ -38,7 +38,7 @@ export function buildHostCheckInstallStep(
   )
   const mustNamespaceBeUnused = canOverwriteRelease && !requirements.config.release.isUpgrade
   const namespaceChecks = mustNamespaceBeUnused ? [buildUnusedNamespaceCheck(requirements)] : []
-  if (hostChecks.every(isCoveredByOverview)) {
+  if (hostChecks.every(isPlainStorageClassCheck)) {
     return buildShortCheckStep(requirements, hostChecks, namespaceChecks, shell)
   }
   return buildChecklistStep(requirements, [...hostChecks, ...namespaceChecks], shell)
@@ -51,7 +51,7 @@ function buildShortCheckStep(
   namespaceChecks: readonly HostCheck[],
   shell: Shell,
 ): InstallStep {
-  const basicCheck = buildHostOverview(config.cluster.platform, manifests, storageClassChecks)
+  const basicCheck = buildBasicClusterCheck(config.cluster.platform, manifests, storageClassChecks)
   const note = [basicCheck.expected, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
   const commands = [...basicCheck.commands, ...namespaceChecks.map((check) => check.command)]
   return createInstallStep({ id: 'check', title: t`Check the host cluster`, note }, commands, shell)
@@ -66,12 +66,12 @@ function buildChecklistStep(
   checks: readonly HostCheck[],
   shell: Shell,
 ): InstallStep {
-  const basicCheck = buildHostOverview(config.cluster.platform, manifests, [])
+  const basicCheck = buildBasicClusterCheck(config.cluster.platform, manifests, [])
   const contextRow = {
     id: 'context',
     title: t`kubectl uses the right cluster, with enough nodes`,
     script: buildShellScript(basicCheck.commands.join('\n'), shell),
-    expected: basicCheck.expected,
+    expectedOutput: basicCheck.expected,
     remedies: [],
   }
   const checklist = [contextRow, ...checks.map((check) => buildChecklistRow(check, shell))]
@@ -84,7 +84,7 @@ function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
   const { namespace } = requirements.config.release
   // If the user creates the namespace before the installation, it may exist already, but must have no
   // workloads.
-  const canNamespaceExist = needsNamespace(requirements)
+  const canNamespaceExist = mustCreateNamespaceFirst(requirements)
   const command = canNamespaceExist
     ? formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
     : formatCommandText('kubectl get', 'namespace', namespace)
@@ -104,7 +104,7 @@ function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
  * Checks whether the user must create the namespace, because an object in it, such as a Secret, must exist
  * before the installation.
  */
-export function needsNamespace({ config, manualHostChecks }: HostRequirements): boolean {
+export function mustCreateNamespaceFirst({ config, manualHostChecks }: HostRequirements): boolean {
   const namespaceCheckId = `namespace/${config.release.namespace}`
   return manualHostChecks.some(({ id }) => id === namespaceCheckId)
 }
@@ -112,7 +112,7 @@ export function needsNamespace({ config, manualHostChecks }: HostRequirements): 
 function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirements): boolean {
   if (check.help?.kind === 'preparation') return true
   const isInReleaseNamespace = check.requiredObject.namespace === requirements.config.release.namespace
-  return isInReleaseNamespace && needsNamespace(requirements)
+  return isInReleaseNamespace && mustCreateNamespaceFirst(requirements)
 }
 
 /**

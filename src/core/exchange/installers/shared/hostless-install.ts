@@ -4,7 +4,7 @@ import { planMachines } from '../../../cluster/assumptions/machines.ts'
 import { usesFips } from '../../../cluster/topology/fips.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import type { InstalledChart } from './commands.ts'
+import type { ChartVersionOrDetails } from './commands.ts'
 import { type DownloadFormat, type DownloadInput } from './target.ts'
 import type { HostlessInstaller, HostlessStep } from './hostless-step.ts'
 import { buildDownloadValues } from './download-values.ts'
@@ -20,7 +20,7 @@ import { buildDownloadValues } from './download-values.ts'
 export function buildHostlessInstallSteps(
   { deploymentMode, buildSteps }: HostlessInstaller,
   config: Pick<Config, 'chart' | 'cluster' | 'release' | 'overrides'>,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   valuesFileName: string | null,
 ): readonly HostlessStep[] {
   // Each deployment mode is also the ID of an installer (`tool`). A running release (`previous`) would take
@@ -70,7 +70,7 @@ function formatInstallOrUpgrade(
   valuesFileName: string,
 ): string {
   // The catalog of a chart has all the details that the commands need, such as the version.
-  const chart: InstalledChart = catalog
+  const chart: ChartVersionOrDetails = catalog
   if (config.release.isUpgrade) {
     return installer.buildUpgradeCommand(config.release.name, chart, valuesFileName, config.overrides).text
   }

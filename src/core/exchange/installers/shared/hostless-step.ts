@@ -3,7 +3,7 @@ import type { DeploymentMode } from '../../../cluster/topology/without-host.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { buildShellCommand, type PrintedCommand, type ShellWord } from '../../../text/shell/command.ts'
 import type { MachinePlan } from '../../../cluster/assumptions/machines.ts'
-import type { InstalledChart } from './commands.ts'
+import type { ChartVersionOrDetails } from './commands.ts'
 
 // The types for installing a virtual cluster that has no host cluster ("hostless"): Standalone on Linux
 // machines, or the Docker driver. It also has the step that checks the nodes after the installation.
@@ -11,7 +11,7 @@ import type { InstalledChart } from './commands.ts'
 /** A cluster to install without a host cluster. */
 export interface HostlessInstallInput {
   readonly name: string
-  readonly chart: InstalledChart
+  readonly chart: ChartVersionOrDetails
   readonly machines: MachinePlan
   /** Whether any setting needs a licence. */
   readonly isLicensed: boolean
@@ -53,7 +53,7 @@ export interface HostlessInstaller {
   /** Builds the command that installs another version. */
   readonly buildUpgradeCommand: (
     name: string,
-    chart: InstalledChart,
+    chart: ChartVersionOrDetails,
     valuesFile: ShellWord,
     valuesInFile: JsonObject,
   ) => PrintedCommand

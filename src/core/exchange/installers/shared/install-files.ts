@@ -3,13 +3,13 @@ import type { Manifest } from '../../../chart/render/chart.ts'
 import type { Config, InstallerDetails, Release } from '../../../config.ts'
 import { formatCommandText, type ShellOption } from '../../../text/shell/command.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { type InstalledChart, buildValuesFileOptions } from './commands.ts'
+import { type ChartVersionOrDetails, buildValuesFileOptions } from './commands.ts'
 import {
   findNewEtcdMembers,
   formatPipeline,
-  formatOneReplicaFilter,
+  formatOneReplicaValuesFilter,
   buildReplicasOption,
-  formatWaitForMembers,
+  formatWaitForReadyReplicas,
 } from './first-member.ts'
 import { secretObjectsFile } from './private-files.ts'
 
@@ -20,7 +20,7 @@ import { secretObjectsFile } from './private-files.ts'
 export interface InstallContext {
   readonly config: Pick<Config, 'release' | 'cluster' | 'overrides'>
   /** The version of the public chart, or the details of a chart, which may be the user's own package. */
-  readonly chart: InstalledChart
+  readonly chart: ChartVersionOrDetails
   /** The names of the downloaded files, in order. */
   readonly files: readonly string[]
   /** Options that pass the values instead of the values files, such as `--values -`. */
@@ -90,7 +90,7 @@ export const createKubectlApplyInstallCommands = (
     ...listLaterCommands(context),
   ],
   installFirstEtcdMember: (context) => [
-    formatPipeline(formatOneReplicaFilter(...listObjectFiles(context)), applyStdinCommand),
+    formatPipeline(formatOneReplicaValuesFilter(...listObjectFiles(context)), applyStdinCommand),
     ...listLaterCommands(context),
   ],
 })
@@ -117,7 +117,7 @@ export function buildInstallStages(
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
   if (!etcdMembers)
     return [{ commands: installer.install(context).join('\n'), note: installer.describeExpectedResult() }]
-  const { ref: statefulSet, count: memberCount } = etcdMembers
+  const { statefulSetRef: statefulSet, count: memberCount } = etcdMembers
 
   const firstStage = {
     commands: listFirstMemberCommands(installer, context, statefulSet).join('\n'),
@@ -149,7 +149,7 @@ function listFirstMemberCommands(
     )
   }
   // A tool that connects has already waited for the pods.
-  if (!installer.connectsAfterInstall) commands.push(formatWaitForMembers(statefulSet, 1, namespace))
+  if (!installer.connectsAfterInstall) commands.push(formatWaitForReadyReplicas(statefulSet, 1, namespace))
   return commands
 }
 
@@ -169,7 +169,7 @@ function listJoinCommands(
     installer.installAllEtcdMembers?.(context, memberCount) ?? installer.install(upgradeContext)
   // The first stage has pointed kubectl to the virtual cluster, but these commands are for the host cluster.
   if (installer.connectsAfterInstall) return [formatCommandText('vcluster disconnect'), ...scaleCommands]
-  return [...scaleCommands, formatWaitForMembers(statefulSet, memberCount, config.release.namespace)]
+  return [...scaleCommands, formatWaitForReadyReplicas(statefulSet, memberCount, config.release.namespace)]
 }
 
 /** Joins the commands of all stages. */

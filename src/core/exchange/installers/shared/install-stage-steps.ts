@@ -6,10 +6,10 @@ import {
   type Script,
   type Shell,
 } from '../../../text/shell/script.ts'
-import { describeCommit } from './describe-commit.ts'
+import { listCommitMessageParagraphs } from './describe-commit.ts'
 import type { InstallContext, InstallStage } from './install-files.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
-import { isPrivateFile } from './private-files.ts'
+import { isInSecretsFolder } from './private-files.ts'
 import type { DownloadFormat } from './target.ts'
 import type { ValuesDelivery } from './values-delivery.ts'
 
@@ -58,10 +58,10 @@ function buildStageSteps(
 ): readonly InstallStep[] {
   const { delivery, files } = request
   const [firstStage, joinStage] = stages
-  const readsFiles = delivery ? delivery.inFile !== null : files.length > 0
+  const readsFiles = delivery ? delivery.reasonForFile !== null : files.length > 0
   const steps: InstallStep[] = []
   if (firstStage) {
-    const script = buildScriptWithValues(firstStage.commands, delivery?.input ?? '', shell)
+    const script = buildScriptWithValues(firstStage.commands, delivery?.stdinText ?? '', shell)
     const note = findReplacementNote(format, request, stages) ?? firstStage.note
     steps.push({ id: 'install', title: t`Install`, script, note, result: '', readsFiles })
   }
@@ -98,17 +98,22 @@ function findReplacementNote(
 function buildScriptWithValues(commands: string, pastedValues: string, shell: Shell): Script {
   if (pastedValues === '') return buildShellScript(commands, shell)
   const [firstCommand = '', ...laterCommands] = commands.split(commandEndPattern)
-  return buildScriptWithInput({ readingCommand: firstCommand, input: pastedValues, laterCommands: laterCommands.join('\n') }, shell)
+  return buildScriptWithInput(
+    { readingCommand: firstCommand, input: pastedValues, laterCommands: laterCommands.join('\n') },
+    shell,
+  )
 }
 
 /** Returns the step that saves the files in the user's repository. */
 function buildCommitStep(request: FilesToInstall, shell: Shell): InstallStep {
-  const publicFiles = request.files.filter((name) => !isPrivateFile(name))
+  const publicFiles = request.files.filter((name) => !isInSecretsFolder(name))
   const title =
     publicFiles.length === 1
       ? t`Save the file in your repository, and commit it`
       : t`Save the files in your repository, and commit them`
-  const messageOptions = describeCommit(request).map((paragraph) => ['--message', paragraph] as const)
+  const messageOptions = listCommitMessageParagraphs(request).map(
+    (paragraph) => ['--message', paragraph] as const,
+  )
   const commands = [
     formatCommandText('git add', ...publicFiles),
     formatCommandText('git commit', ...messageOptions),

@@ -16,10 +16,10 @@ export interface ChecklistRow {
   readonly title: string
   /** The commands that check the requirement. They change nothing. */
   readonly script: Script
-  readonly expected: string
+  readonly expectedOutput: string
   readonly remedies: readonly Remedy[]
   /** Whether each virtual cluster of a fleet needs its own object. */
-  readonly isForEach?: boolean
+  readonly isPerCluster?: boolean
 }
 
 /** One step of a manual installation. */

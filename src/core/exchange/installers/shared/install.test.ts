@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import { buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import { joinScriptParts } from '../../../text/shell/script.ts'
 import { acceptNodeShortage, planToAddNodes } from '../../../cluster/assumptions/node-plan.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { type TargetId, getTarget } from '../targets.ts'
+import { type DownloadFormatId, getDownloadFormat } from '../targets.ts'
 import { buildInstallSteps } from './install.ts'
 import { formatInstallScript } from './install-files.ts'
 import { targets } from './target-input.fixture.ts'
@@ -25,12 +25,12 @@ const available: Config = {
   },
 }
 
-async function stepsOf(target: TargetId, config: Config) {
-  const version = await loadVersion(config.chart)
+async function stepsOf(target: DownloadFormatId, config: Config) {
+  const version = await loadChartOfMinor(config.chart)
   if (!version) throw new Error('no such chart')
   const { chartVersion: chart } = version.catalog
   const view = derive(config, version)
-  const steps = buildInstallSteps(getTarget(target), {
+  const steps = buildInstallSteps(getDownloadFormat(target), {
     ...view,
     config,
     chart,
@@ -102,8 +102,8 @@ test('without internet access: copies every image and the chart, creates the nam
 })
 
 const installation = { config: available, chart: '0.36.1', manifests: [] }
-function commandsOf(target: TargetId, config = available): string {
-  const { install } = getTarget(target)
+function commandsOf(target: DownloadFormatId, config = available): string {
+  const { install } = getDownloadFormat(target)
   if ('deploymentMode' in install) return ''
   return formatInstallScript(install, {
     ...installation,
@@ -141,13 +141,13 @@ test('a missing node is added first, or its pod is expected to stay Pending', as
   const path =
     'controlPlane.statefulSet.scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
   const value = [buildOnePodPerNodeTerm({ app: 'vcluster', release: 'dev' })]
-  const two = apply(available, {
+  const two = applyPatch(available, {
     cluster: { nodes: 2 },
     edits: [{ op: 'set', path: path.split('.'), value }],
   })
-  const [, add] = await stepsOf('helm', apply(two, planToAddNodes(two, 2, 3)))
+  const [, add] = await stepsOf('helm', applyPatch(two, planToAddNodes(two, 2, 3)))
   expect(add).toMatchObject({ title: 'Add a node', result: 'you should see 3 nodes, all Ready' })
-  const accepted = await stepsOf('helm', apply(two, acceptNodeShortage(two, 2, 3)))
+  const accepted = await stepsOf('helm', applyPatch(two, acceptNodeShortage(two, 2, 3)))
   expect(accepted.map(({ id }) => id)).toEqual(['check', 'install', 'see', 'connect'])
   expect(accepted[2]?.result).toBe('after a few minutes, you should see 6 Running, 1 Pending')
   const etcdPath = path.replace('statefulSet', 'backingStore.etcd.deploy.statefulSet').split('.')
@@ -156,7 +156,7 @@ test('a missing node is added first, or its pod is expected to stay Pending', as
     [2, 'may stop the API'],
     [1, 'the API will not start'],
   ] as const) {
-    const few = apply(two, { cluster: { nodes }, edits: [{ op: 'set', path: etcdPath, value: apart }] })
+    const few = applyPatch(two, { cluster: { nodes }, edits: [{ op: 'set', path: etcdPath, value: apart }] })
     expect((await stepsOf('helm', few)).find(({ id }) => id === 'see')?.note).toContain(words)
   }
 })
@@ -185,7 +185,7 @@ test('the first step only reads, says what it must show, and has the manifest of
     'kubectl get storageclass/gp3',
     'kubectl get priorityclass/high',
   ])
-  expect(check?.checklist?.map(({ expected }) => expected)).toEqual([
+  expect(check?.checklist?.map(({ expectedOutput }) => expectedOutput)).toEqual([
     'You should see your EKS cluster and 3 nodes or more.',
     'You should see the driver ebs.csi.aws.com (Auto Mode: ebs.csi.eks.amazonaws.com).',
     'You should see the storage class gp3.',

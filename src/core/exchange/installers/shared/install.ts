@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { HostCheck } from '../../../checks/host-checks.ts'
 import type { Config } from '../../../config.ts'
-import type { Shortage } from '../../../cluster/failures/shortage.ts'
+import type { NodeShortage } from '../../../cluster/failures/shortage.ts'
 import { computeFootprint } from '../../../cluster/footprint/footprint.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -12,11 +12,11 @@ import { readPlannedNodeGrowth } from '../../../cluster/assumptions/node-plan.ts
 import type { InstallContributions } from '../../../cluster/needs/prerequisites.ts'
 import { buildConnectCommand, buildWorkerTokenCommand } from './commands.ts'
 import { type PlatformConnection, buildPlatformConnection } from './connect-platform.ts'
-import { buildDeployIntoSteps } from './deploy-into.ts'
+import { buildGitOpsRegistrationSteps } from './deploy-into.ts'
 import { buildCommitAndStageSteps, canInstallFromGit, type FilesToInstall } from './install-stage-steps.ts'
 import type { HostlessInstaller } from './hostless-step.ts'
 import { type InstallCommands, type InstallContext, buildInstallStages } from './install-files.ts'
-import { buildHostCheckInstallStep, needsNamespace, buildPrepareSteps } from './host-steps.ts'
+import { buildHostCheckInstallStep, mustCreateNamespaceFirst, buildPrepareSteps } from './host-steps.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
 import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
@@ -27,13 +27,13 @@ import type { DownloadFormat } from './target.ts'
 /** The virtual cluster to install. */
 export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
-  readonly effective: JsonObject
+  readonly effectiveValues: JsonObject
   /** What the host cluster must have. */
   readonly manualHostChecks: readonly HostCheck[]
   /** Features that take several settings, such as OIDC. Each may add install steps. */
   readonly setUps?: readonly InstallContributions[]
   /** Pods that will wait for a node. */
-  readonly nodeShortage?: Shortage | null
+  readonly nodeShortage?: NodeShortage | null
   /**
    * Whether the virtual cluster is part of a fleet whose tool would upgrade an existing release of the same
    * name.
@@ -47,10 +47,10 @@ export function buildInstallSteps(
   request: InstallRequest,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
-  const { config, effective } = request
+  const { config, effectiveValues } = request
   const chartMinor = parseMinorNumber(config.chart) ?? 0
   const licensing = buildPlatformConnection(format, {
-    values: effective,
+    values: effectiveValues,
     chartMinor,
     release: config.release,
   })
@@ -82,7 +82,7 @@ export function buildInstallSteps(
     buildConnectStep(request, shell),
     ...buildJoinNodesSteps(request, shell),
     ...buildSetUpSteps(request, shell, { isInVirtualCluster: true }),
-    ...buildDeployIntoSteps(format.writeWorkloadDeployment, request, shell),
+    ...buildGitOpsRegistrationSteps(format.writeWorkloadDeployment, request, shell),
   ]
 }
 
@@ -92,7 +92,10 @@ export function buildInstallSteps(
  */
 function buildInstallContext(request: InstallRequest, licensing: PlatformConnection | null): InstallContext {
   const isLicenceSecretInNamespace = licensing?.secret?.namespace === request.config.release.namespace
-  const context = { ...request, isNamespaceCreated: needsNamespace(request) || isLicenceSecretInNamespace }
+  const context = {
+    ...request,
+    isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
+  }
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -123,14 +126,17 @@ function buildStandaloneOrDockerSteps(
 ): readonly InstallStep[] {
   const { saveValuesOnServerCommand = '' } = installer
   const runsOnServer = saveValuesOnServerCommand !== ''
-  const pastedValues = runsOnServer ? (delivery?.input ?? '') : ''
+  const pastedValues = runsOnServer ? (delivery?.stdinText ?? '') : ''
   const hasPastedValues = pastedValues !== ''
   const valuesFileName = hasPastedValues ? null : 'values.yaml'
   return buildHostlessInstallSteps(installer, config, chart, valuesFileName).map(
     ({ commands, ...step }): InstallStep => {
       const needsValues = step.id === 'install'
       if (needsValues && hasPastedValues) {
-        const script = buildScriptWithInput({ readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text }, 'posix')
+        const script = buildScriptWithInput(
+          { readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text },
+          'posix',
+        )
         return { ...step, readsFiles: false, script }
       }
       const script = buildShellScript(commands.text, runsOnServer ? 'posix' : shell)
@@ -156,7 +162,7 @@ function buildLicenceStep(licensing: PlatformConnection, request: InstallRequest
   const { title, reason, note, secret } = licensing
   const { namespace, isUpgrade } = request.config.release
   const commands = licensing.commands.map(({ text }) => text)
-  const doesNamespaceExist = isUpgrade || needsNamespace(request)
+  const doesNamespaceExist = isUpgrade || mustCreateNamespaceFirst(request)
   if (secret?.namespace === namespace && !doesNamespaceExist) {
     commands.unshift(formatCommandText('kubectl create namespace', namespace))
   }
@@ -169,21 +175,21 @@ function buildLicenceStep(licensing: PlatformConnection, request: InstallRequest
  * cluster.
  */
 function buildSetUpSteps(
-  { setUps = [], effective, config }: InstallRequest,
+  { setUps = [], effectiveValues, config }: InstallRequest,
   shell: Shell,
   { isInVirtualCluster }: { readonly isInVirtualCluster: boolean },
 ): readonly InstallStep[] {
   return setUps
-    .flatMap((setUp) => setUp.listPostInstallSteps?.(effective, config) ?? [])
+    .flatMap((setUp) => setUp.listPostInstallSteps?.(effectiveValues, config) ?? [])
     .filter((step) => step.runsInVirtualCluster === isInVirtualCluster)
     .map(({ id, title, note, commands }) => createInstallStep({ id, title, note }, commands, shell))
 }
 
 function explainShortage({
-  starts: canApiStart,
-  survives: survivesNodeFailure,
-  needed: neededNodeCount,
-}: Shortage): string {
+  canApiStart,
+  canApiSurviveNodeFailure: survivesNodeFailure,
+  neededNodeCount,
+}: NodeShortage): string {
   const wouldMoreNodesHelp = neededNodeCount !== null
   const waitNote = wouldMoreNodesHelp
     ? t`These pods wait until more nodes join.`
@@ -197,7 +203,7 @@ function describeRunningPods(count: number): string {
   return count === 2 ? t`2 pods, both Running` : t`${count} pods, all Running`
 }
 
-function describePendingPods(podCount: number, { pods: pendingPods, starts: canApiStart }: Shortage): string {
+function describePendingPods(podCount: number, { pendingPods, canApiStart }: NodeShortage): string {
   const pendingCount = pendingPods.length
   // Without the API, the other pods restart or are never created.
   if (!canApiStart) return t`${pendingCount} Pending`
@@ -205,8 +211,8 @@ function describePendingPods(podCount: number, { pods: pendingPods, starts: canA
 }
 
 function buildWaitStep(installer: InstallCommands, request: InstallRequest, shell: Shell): InstallStep {
-  const { config, manifests, effective, nodeShortage } = request
-  const podCount = computeFootprint(manifests, effective).pods
+  const { config, manifests, effectiveValues, nodeShortage } = request
+  const podCount = computeFootprint(manifests, effectiveValues).pods
   const expectedPods = nodeShortage
     ? describePendingPods(podCount, nodeShortage)
     : describeRunningPods(podCount)
@@ -233,10 +239,13 @@ const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep
   )
 
 /** With private nodes, no workload runs until one has joined. Auto nodes join by themselves. */
-function buildJoinNodesSteps({ effective, config }: InstallRequest, shell: Shell): readonly InstallStep[] {
+function buildJoinNodesSteps(
+  { effectiveValues, config }: InstallRequest,
+  shell: Shell,
+): readonly InstallStep[] {
   const mustJoinNodesManually =
-    read.isTrue(effective, ['privateNodes', 'enabled']) &&
-    read.list(effective, ['privateNodes', 'autoNodes']).length === 0
+    read.isTrue(effectiveValues, ['privateNodes', 'enabled']) &&
+    read.list(effectiveValues, ['privateNodes', 'autoNodes']).length === 0
   if (!mustJoinNodesManually || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`
   return [

@@ -6,11 +6,11 @@ import type { JsonObject } from '../../../text/json.ts'
 import { dumpManifests } from '../../../text/values/write-yaml.ts'
 import { hostileText } from './hostile-text.arbitrary.ts'
 import { madeFiles } from './made-files.fixture.ts'
-import { kustomizeTarget, manifestFilesTarget, manifestsTarget } from './manifests.ts'
+import { kustomizeFormat, filePerObjectFormat, singleManifestFileFormat } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { DownloadFormat, DownloadInput } from './target.ts'
 
-const all: readonly DownloadFormat[] = [manifestsTarget, manifestFilesTarget, kustomizeTarget]
+const all: readonly DownloadFormat[] = [singleManifestFileFormat, filePerObjectFormat, kustomizeFormat]
 
 const notes = (target: Pick<DownloadFormat, 'buildFiles'>, input: DownloadInput): string => {
   const result = target.buildFiles(input)
@@ -34,14 +34,16 @@ const budget: JsonObject = {
 
 test('a single file is equal to the output of helm template', async () => {
   const input = await targetInput()
-  expect(madeFiles(manifestsTarget, input)['my-vcluster.yaml']).toBe(dumpManifests(input.view.manifests))
+  expect(madeFiles(singleManifestFileFormat, input)['my-vcluster.yaml']).toBe(
+    dumpManifests(input.view.manifests),
+  )
 })
 
 test('separate files have the same objects in the same order', async () => {
   const input = await targetInput()
-  const files = Object.entries(madeFiles(manifestFilesTarget, input))
+  const files = Object.entries(madeFiles(filePerObjectFormat, input))
   expect(files.map(([, text]) => load(text, helmYamlOptions))).toEqual(
-    loadAll(madeFiles(manifestsTarget, input)['my-vcluster.yaml'] ?? '', helmYamlOptions),
+    loadAll(madeFiles(singleManifestFileFormat, input)['my-vcluster.yaml'] ?? '', helmYamlOptions),
   )
   expect(files.map(([name]) => name)).toEqual(files.map(([name]) => name).toSorted())
   expect(files[0]?.[0]).toBe('manifests/01-serviceaccount-vc-my-vcluster.yaml')
@@ -66,7 +68,7 @@ test.each(all)('$title: mentions hooks', async (target) => {
 })
 
 const kustomization = async (overrides: JsonObject): Promise<JsonObject> =>
-  load(madeFiles(kustomizeTarget, await targetInput({ overrides }))['kustomization.yaml'] ?? '') as JsonObject
+  load(madeFiles(kustomizeFormat, await targetInput({ overrides }))['kustomization.yaml'] ?? '') as JsonObject
 
 describe('namespaces', () => {
   test('the kustomization sets the namespace of objects without one', async () =>
@@ -81,18 +83,18 @@ describe('namespaces', () => {
 
   test('kubectl gets --namespace only if no object conflicts with it', async () => {
     const alone = await targetInput({ overrides: budget })
-    expect(notes(manifestsTarget, alone)).toContain(
+    expect(notes(singleManifestFileFormat, alone)).toContain(
       'kubectl apply --filename=my-vcluster.yaml --namespace=vcluster-my-vcluster',
     )
     const overrides = { ...budget, ...configMap({ name: 'a', namespace: 'b' }) }
-    const mixed = notes(manifestsTarget, await targetInput({ overrides }))
+    const mixed = notes(singleManifestFileFormat, await targetInput({ overrides }))
     expect(mixed).toMatch(/kubectl apply --filename=my-vcluster\.yaml$/m)
     expect(mixed).toContain('PodDisruptionBudget')
   })
 
   test('a numeric namespace is recognised, although the chart prints a number', async () => {
     const input = await targetInput({ release: { namespace: '123' } })
-    expect(notes(manifestsTarget, input)).toContain(
+    expect(notes(singleManifestFileFormat, input)).toContain(
       'kubectl apply --filename=my-vcluster.yaml --namespace=123',
     )
   })
@@ -108,7 +110,7 @@ describe('file names of objects', async () => {
   const objectFileNames = (objects: readonly JsonObject[]): readonly string[] => {
     const rendered = objects.map((candidate) => ({ source: 'templates/a.yaml', object: candidate }))
     return Object.keys(
-      madeFiles(manifestFilesTarget, { ...input, view: { ...input.view, manifests: rendered } }),
+      madeFiles(filePerObjectFormat, { ...input, view: { ...input.view, manifests: rendered } }),
     )
   }
 

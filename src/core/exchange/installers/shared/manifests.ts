@@ -6,12 +6,12 @@ import { dumpYaml, formatSourceComment } from '../../../text/values/write-yaml.t
 import { toYamlFileName } from '../../../tool-names.ts'
 import { buildKubectlApplyCommands, buildKustomizeCommands, inspectNamespaces } from './apply.ts'
 import {
-  manualTargetDefaults,
+  manualInstallFormatDefaults,
   singleFileInstallCommands,
   folderInstallCommands,
   kustomizeInstallCommands,
 } from './by-hand.ts'
-import { type DownloadFormat, type TargetFile, type DownloadInput, type DownloadResult } from './target.ts'
+import { type DownloadFormat, type DownloadFile, type DownloadInput, type DownloadResult } from './target.ts'
 import { listInstallWarnings } from './install-warnings.ts'
 
 // The three download formats that contain the rendered objects instead of a Helm release: all objects in one
@@ -29,8 +29,8 @@ const maxKindOrNameLength = 80
 const minFileNumberDigits = 2
 
 /** All objects in one file, as `helm template` prints them. */
-export const manifestsTarget: DownloadFormat = {
-  ...manualTargetDefaults,
+export const singleManifestFileFormat: DownloadFormat = {
+  ...manualInstallFormatDefaults,
   install: singleFileInstallCommands,
   get title() {
     return t`Manifests, one file`
@@ -39,8 +39,8 @@ export const manifestsTarget: DownloadFormat = {
   buildFiles: (input) => buildDownloadIfRendered(input, buildSingleFileDownload),
 }
 
-export const manifestFilesTarget: DownloadFormat = {
-  ...manualTargetDefaults,
+export const filePerObjectFormat: DownloadFormat = {
+  ...manualInstallFormatDefaults,
   install: folderInstallCommands,
   get title() {
     return t`Manifests, one file per object`
@@ -49,8 +49,8 @@ export const manifestFilesTarget: DownloadFormat = {
   buildFiles: (input) => buildDownloadIfRendered(input, buildFilePerObjectDownload),
 }
 
-export const kustomizeTarget: DownloadFormat = {
-  ...manualTargetDefaults,
+export const kustomizeFormat: DownloadFormat = {
+  ...manualInstallFormatDefaults,
   install: kustomizeInstallCommands,
   folderInZip: 'kustomize/',
   title: 'Kustomize',
@@ -188,7 +188,7 @@ function isHelmHook({ object }: RenderedManifest): boolean {
  * Builds one file per object, such as `manifests/01-serviceaccount-vc-my-vcluster.yaml`. The number makes the
  * file names unique and keeps Helm's order.
  */
-function buildObjectFiles(manifests: readonly RenderedManifest[]): readonly TargetFile[] {
+function buildObjectFiles(manifests: readonly RenderedManifest[]): readonly DownloadFile[] {
   const digitCount = Math.max(minFileNumberDigits, String(manifests.length).length)
   return manifests.map((manifest, index) => {
     const fileNumber = String(index + 1).padStart(digitCount, '0')

@@ -9,7 +9,7 @@ import {
   type ShellWord,
 } from '../../../text/shell/command.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { type InstalledChart, getInstalledChartVersion } from './commands.ts'
+import { type ChartVersionOrDetails, getChartVersionWord } from './commands.ts'
 
 // The interface through which upgrade plans and runbooks get the commands of an installer (Helm, Flux, Argo
 // CD, …) for a release that already runs.
@@ -35,7 +35,7 @@ interface InstalledRelease {
 
 /** A release with changed values. */
 interface ChangedRelease extends InstalledRelease {
-  readonly chart: InstalledChart
+  readonly chart: ChartVersionOrDetails
   /** The values file, for tools without files of their own. */
   readonly file: ShellWord
   /** Further values files, which override `file`. Leaving one out would reset its settings. */
@@ -149,12 +149,12 @@ export const buildApplyObjectFileCommand = (installer: InstallerDetails): Printe
 
 /** Creates the common operations of a tool whose command upgrades a release with values files. */
 export const createValuesFileOperations = (
-  upgrade: (release: Release, chart: InstalledChart, ...files: readonly ShellWord[]) => PrintedCommand,
+  upgrade: (release: Release, chart: ChartVersionOrDetails, ...files: readonly ShellWord[]) => PrintedCommand,
 ): Pick<InstallerOperations, 'takesValuesFile' | 'pauseAndResume' | 'apply'> => ({
   takesValuesFile: true,
   pauseAndResume: null,
   apply({ installer, release, chart, file, overridingValuesFiles = [] }) {
-    const version = getInstalledChartVersion(chart)
+    const version = getChartVersionWord(chart)
     const isVersionLiteral = typeof version === 'string'
     // `false` means that the user's command has inputs which we could not read. Unset counts as known.
     if (installer.areInputsKnown === false)

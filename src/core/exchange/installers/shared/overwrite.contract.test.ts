@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
-import { saveStandaloneSettingsCommand, buildStandaloneUpgradeCommand } from '../standalone/commands.ts'
-import { terraformOverride } from '../terraform/install.ts'
+import { saveStandaloneValuesCommand, buildStandaloneUpgradeCommand } from '../standalone/commands.ts'
+import { terraformOverrideCommands } from '../terraform/install.ts'
 
 // Standalone runs only on Linux, and its commands use options of GNU.
 test.runIf(process.platform === 'linux')(
@@ -11,7 +11,7 @@ test.runIf(process.platform === 'linux')(
       { 'a.yaml': 'a', 'b.yaml': 'b' },
       { curl: ':', sh: ':', systemctl: 'echo "$1"' },
     )
-    machine.run(`${saveStandaloneSettingsCommand} <<END\nfirst\nEND`)
+    machine.run(`${saveStandaloneValuesCommand} <<END\nfirst\nEND`)
     const outputs = ['a.yaml', 'missing.yaml', 'b.yaml'].map(
       (file) => machine.run(buildStandaloneUpgradeCommand('shop', '0.36.1', file).text).out,
     )
@@ -27,8 +27,8 @@ test.runIf(process.platform === 'linux')(
 test('the first member for Terraform touches no file of the user, and leaves none behind', () => {
   const files = { 'main.tf': 'mine', 'override.tf': 'mine', 'values.yaml': 'mine' }
   const machine = scratchMachine(files)
-  machine.run(terraformOverride.write(['values.yaml'], '0.36.1'))
+  machine.run(terraformOverrideCommands.write(['values.yaml'], '0.36.1'))
   expect(machine.run('cat *_override.tf').out).toMatch(/\$\{path.module\}\/values.yaml[^]*"replicas" = 1/)
-  machine.run(terraformOverride.remove())
+  machine.run(terraformOverrideCommands.remove())
   expect(machine.files()).toEqual(files)
 })

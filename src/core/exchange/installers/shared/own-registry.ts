@@ -3,19 +3,19 @@ import type { MirroredImage } from '../../../cluster/topology/images.ts'
 import type { Config } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { chartSource, type InstalledChart } from './commands.ts'
+import { chartSource, type ChartVersionOrDetails } from './commands.ts'
 
 // Supports installations without internet access, where the images and the chart come from the user's own
 // registry.
 
-/** The form of `InstalledChart` that is an object, and not only a version string. */
-type ChartDetails = Exclude<InstalledChart, string>
+/** The form of `ChartVersionOrDetails` that is an object, and not only a version string. */
+type ChartDetails = Exclude<ChartVersionOrDetails, string>
 
 /**
  * Returns the URL of the charts in the user's registry, `oci://HOST/charts`. Returns null unless the values
  * suggest an offline installation: they must set a registry for all images, and turn telemetry off.
  */
-export function findOfflineChartFolder({ overrides }: Pick<Config, 'overrides'>): string | null {
+export function findOfflineChartRepositoryUrl({ overrides }: Pick<Config, 'overrides'>): string | null {
   const registry = read.string(overrides, splitDottedPath('controlPlane.advanced.defaultImageRegistry'))
   const isOffline = registry !== '' && read.object(overrides, ['telemetry'])['enabled'] === false
   if (!isOffline) return null
@@ -24,12 +24,12 @@ export function findOfflineChartFolder({ overrides }: Pick<Config, 'overrides'>)
 }
 
 /** Returns the chart with the URL of the user's registry. The URL is null for the public repository. */
-export function addChartLocation(
+export function toChartWithRepositoryUrl(
   config: Pick<Config, 'overrides'>,
-  chartOrVersion: InstalledChart,
+  chartOrVersion: ChartVersionOrDetails,
 ): ChartDetails {
   const chart = typeof chartOrVersion === 'string' ? { chartVersion: chartOrVersion } : chartOrVersion
-  return { ...chart, folder: findOfflineChartFolder(config) }
+  return { ...chart, folder: findOfflineChartRepositoryUrl(config) }
 }
 
 /**
@@ -44,7 +44,7 @@ export function formatMirrorCommands(
   const commands = images.map(({ from, to }) =>
     formatCommandText('docker buildx imagetools create', ['--tag', to], from),
   )
-  const offlineRepositoryUrl = findOfflineChartFolder(config)
+  const offlineRepositoryUrl = findOfflineChartRepositoryUrl(config)
   // A chart package that the user has provided cannot be pulled from the public repository.
   const shouldCopyChart = offlineRepositoryUrl !== null && !userChart
   if (shouldCopyChart) {

@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../../chart/catalog/catalog.ts'
 import { helmYamlOptions } from '../../../text/go/yaml-schema.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { argoTool } from '../argo-cd/index.ts'
-import { clusterApiTool } from '../cluster-api/index.ts'
+import { argoCdInstaller } from '../argo-cd/index.ts'
+import { clusterApiInstaller } from '../cluster-api/index.ts'
 import { fluxTool } from '../flux/index.ts'
-import { terraformTool } from '../terraform/index.ts'
+import { terraformInstaller } from '../terraform/index.ts'
 import { madeFiles } from './made-files.fixture.ts'
-import { kustomizeTarget } from './manifests.ts'
+import { kustomizeFormat } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
 import { endsOf } from '../../../../testing/test-depth.setup.ts'
 
@@ -58,11 +58,11 @@ const withSecret: JsonObject = {
 
 describe.each(endsOf(chartMinorsNewestFirst))('chart %s', (chart) => {
   test.each([{}, overrides, withNull])('Argo CD', async (values) => {
-    const files = madeFiles(argoTool, await targetInput({ chart, overrides: values }))
+    const files = madeFiles(argoCdInstaller, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([['Application', []]])
   })
   test.each([{}, overrides, withNull])('Cluster API', async (values) => {
-    const files = madeFiles(clusterApiTool, await targetInput({ chart, overrides: values }))
+    const files = madeFiles(clusterApiInstaller, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([
       ['Namespace', []],
       ['Cluster', []],
@@ -110,7 +110,7 @@ describe('Flux', () => {
 })
 
 test('Kustomize', async () => {
-  const files = madeFiles(kustomizeTarget, await targetInput({ overrides }))
+  const files = madeFiles(kustomizeFormat, await targetInput({ overrides }))
   expect(judge(files['kustomization.yaml'] ?? '')).toEqual([['Kustomization', []]])
 })
 
@@ -126,7 +126,7 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
     arguments: Record<string, string>
   }
   const text =
-    madeFiles(terraformTool, await targetInput({ overrides: withSecret, split: true }))['main.tf'] ?? ''
+    madeFiles(terraformInstaller, await targetInput({ overrides: withSecret, split: true }))['main.tf'] ?? ''
   const body = /resource "helm_release" "vcluster" \{\n([\s\S]*)\n\}\n$/.exec(text)?.[1] ?? ''
   const given = [...body.matchAll(/^ {2}(\w+) += (\S)/gm)].map(([, name = '', first = '']) => [
     name,
@@ -138,8 +138,8 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
 })
 
 test('the schemas reject what the tools reject', async () => {
-  const text = madeFiles(argoTool, await targetInput())['my-vcluster.yaml'] ?? ''
+  const text = madeFiles(argoCdInstaller, await targetInput())['my-vcluster.yaml'] ?? ''
   expect(judge(text.replace('targetRevision', 'revision'))[0]?.[1]).not.toEqual([])
-  const named = madeFiles(argoTool, await targetInput({ release: { name: 'My Name' } }))
+  const named = madeFiles(argoCdInstaller, await targetInput({ release: { name: 'My Name' } }))
   expect(judge(named['My-Name.yaml'] ?? '')[0]?.[1]).not.toEqual([])
 })

@@ -3,8 +3,8 @@ import type { Fleet } from '../../../config.ts'
 import { formatCommandText, redirectFromFile } from '../../../text/shell/command.ts'
 import type { Shell } from '../../../text/shell/script.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
-import { actionsSecret, isPrivateFile, privateFolder, secretValuesFile } from './private-files.ts'
-import type { SecretsInstruction, DownloadFormat, TargetFile } from './target.ts'
+import { githubSecretName, isInSecretsFolder, secretsFolder, secretValuesFile } from './private-files.ts'
+import type { SecretsInstruction, DownloadFormat, DownloadFile } from './target.ts'
 
 // The install steps for secret values. Files that contain secrets are in a folder that Git ignores.
 
@@ -12,7 +12,7 @@ interface Installation {
   readonly target: Pick<DownloadFormat, 'adaptSecretsInstruction'>
   /** Whether there is one virtual cluster, several, or one for each pull request. */
   readonly kind: Fleet['kind']
-  readonly files: readonly TargetFile[]
+  readonly files: readonly DownloadFile[]
   readonly shell: Shell
 }
 
@@ -20,8 +20,8 @@ interface Installation {
  * Lists one step, which gets the secret files to the installer without a commit. Without secret files, the
  * list is empty.
  */
-export function buildSecretsSteps(installation: Installation): readonly InstallStep[] {
-  const hasSecretFiles = installation.files.some(({ name }) => isPrivateFile(name))
+export function listStepsToStoreSecrets(installation: Installation): readonly InstallStep[] {
+  const hasSecretFiles = installation.files.some(({ name }) => isInSecretsFolder(name))
   if (!hasSecretFiles) return []
   return [toInstallStep('secrets', chooseSecretsInstruction(installation), installation.shell)]
 }
@@ -30,11 +30,11 @@ export function buildSecretsSteps(installation: Installation): readonly InstallS
  * Lists one step, which asks the user to replace the placeholders of omitted secrets. If no file has a
  * placeholder, the list is empty.
  */
-export function buildFillInSecretsSteps(
+export function listStepsToReplacePlaceholders(
   { files, shell }: Installation,
   placeholder: string,
 ): readonly InstallStep[] {
-  const secretFiles = files.filter(({ name }) => isPrivateFile(name))
+  const secretFiles = files.filter(({ name }) => isInSecretsFolder(name))
   // If there are secret files, the remaining files have the placeholder only in comments.
   const filesToSearch = secretFiles.length > 0 ? secretFiles : files
   const fileNames = filesToSearch.filter(({ text }) => text.includes(placeholder)).map(({ name }) => name)
@@ -57,9 +57,11 @@ function chooseSecretsInstruction({
 }: Installation): SecretsInstruction {
   const defaultInstruction = {
     title: t`Keep the secrets out of Git`,
-    note: t`Git ignores ${privateFolder}. Keep a copy in a safe place: every upgrade needs it.`,
+    note: t`Git ignores ${secretsFolder}. Keep a copy in a safe place: every upgrade needs it.`,
     // If all files are in the secrets folder, the later commands must run there.
-    commands: files.every(({ name }) => isPrivateFile(name)) ? formatCommandText('cd', privateFolder) : '',
+    commands: files.every(({ name }) => isInSecretsFolder(name))
+      ? formatCommandText('cd', secretsFolder)
+      : '',
   }
   if (downloadFormat.adaptSecretsInstruction)
     return downloadFormat.adaptSecretsInstruction(defaultInstruction)
@@ -67,7 +69,7 @@ function chooseSecretsInstruction({
     return {
       title: t`Save the secret values in GitHub`,
       note: t`The workflow reads them from this Actions secret. Anyone who can push a branch can use it.`,
-      commands: formatCommandText('gh secret set', actionsSecret, redirectFromFile(secretValuesFile)),
+      commands: formatCommandText('gh secret set', githubSecretName, redirectFromFile(secretValuesFile)),
     }
   return defaultInstruction
 }

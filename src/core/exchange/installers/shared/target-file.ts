@@ -1,5 +1,5 @@
 /** A file to copy or download; the name may include folders, with `/`. */
-export interface TargetFile {
+export interface DownloadFile {
   readonly name: string
   readonly text: string
   readonly language: 'yaml' | 'hcl' | 'shell' | 'markdown' | 'text'

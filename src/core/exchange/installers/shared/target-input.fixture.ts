@@ -1,10 +1,10 @@
 import { type Release, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { loadVersion } from '../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../chart/load-version.ts'
 import type { DerivedView } from '../../../derive-values.ts'
 import { redact } from '../../../cluster/secrets/redact.ts'
-import { targetIds, getTarget } from '../targets.ts'
+import { downloadFormatIds, getDownloadFormat } from '../targets.ts'
 import type { DownloadInput } from './target.ts'
 
 interface Choices {
@@ -26,7 +26,7 @@ export async function targetInput(
     split = false,
     ociChart = null,
   } = choices
-  const version = await loadVersion(chart)
+  const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   const config = { ...defaultConfig, chart, release: { ...defaultConfig.release, ...release }, overrides }
   const view = derive(config, version)
@@ -39,7 +39,7 @@ export async function targetInput(
   }
 }
 
-export const targets = targetIds.map((id) => ({ ...getTarget(id), id }))
+export const targets = downloadFormatIds.map((id) => ({ ...getDownloadFormat(id), id }))
 
 /** Values that suggest a host cluster without internet access. */
 export const offlineValues: JsonObject = {

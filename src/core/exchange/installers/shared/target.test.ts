@@ -13,10 +13,10 @@ import { anyTree } from '../../../text/values/tree.arbitrary.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpValuesYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
-import { argoTool } from '../argo-cd/index.ts'
-import { clusterApiTool } from '../cluster-api/index.ts'
+import { argoCdInstaller } from '../argo-cd/index.ts'
+import { clusterApiInstaller } from '../cluster-api/index.ts'
 import { fluxTool } from '../flux/index.ts'
-import { getTarget } from '../targets.ts'
+import { getDownloadFormat } from '../targets.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { DownloadInput } from './target.ts'
@@ -38,7 +38,7 @@ const ofKind = (text: string | undefined, kind: string): JsonObject | undefined 
 /** The values passed to Helm by Argo CD, Flux or Cluster API. */
 function delivered(input: DownloadInput): Record<string, Json> {
   const application = load(
-    madeFiles(argoTool, input)['my-vcluster.yaml'] ?? '',
+    madeFiles(argoCdInstaller, input)['my-vcluster.yaml'] ?? '',
     helmYamlOptions,
   ) as JsonObject
   const source = getAtPath(application, ['spec', 'source', 'helm'])
@@ -46,9 +46,9 @@ function delivered(input: DownloadInput): Record<string, Json> {
     typeof value === 'string' ? asHelm(value) : null
   const release = madeFiles(fluxTool, input)['my-vcluster.yaml']
   const configMap = ofKind(release, 'ConfigMap')
-  const vcluster = ofKind(madeFiles(clusterApiTool, input)['my-vcluster.yaml'], 'VCluster')
+  const vcluster = ofKind(madeFiles(clusterApiInstaller, input)['my-vcluster.yaml'], 'VCluster')
   return {
-    file: asHelm(madeFiles(getTarget('values'), input)['values.yaml']),
+    file: asHelm(madeFiles(getDownloadFormat('values'), input)['values.yaml']),
     argocd: getAtPath(source ?? {}, ['valuesObject']) ?? text(getAtPath(source ?? {}, ['values'])) ?? {},
     flux: configMap
       ? text(getAtPath(configMap, ['data', 'values.yaml']))
@@ -104,11 +104,11 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
   const input = await targetInput({
     overrides: { logging: null, sync: { toHost: { pods: { enabled: null } } } },
   })
-  expect(madeFiles(argoTool, input)['my-vcluster.yaml']).not.toContain('valuesObject')
+  expect(madeFiles(argoCdInstaller, input)['my-vcluster.yaml']).not.toContain('valuesObject')
   const release = ofKind(madeFiles(fluxTool, input)['my-vcluster.yaml'], 'HelmRelease')
   expect(getAtPath(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
-  expect(madeFiles(argoTool, plain)['my-vcluster.yaml']).toContain('valuesObject')
+  expect(madeFiles(argoCdInstaller, plain)['my-vcluster.yaml']).toContain('valuesObject')
 })
 
 describe('the text of the values file', () => {
@@ -116,11 +116,11 @@ describe('the text of the values file', () => {
     const valuesText = '# mine\nlogging:\n  encoding: json # loud\n'
     const input = await targetInput({ overrides: { logging: { encoding: 'json' } } })
     const view = { ...input.view, valuesYaml: valuesText }
-    expect(madeFiles(getTarget('values'), { ...input, view })['values.yaml']).toBe(valuesText)
+    expect(madeFiles(getDownloadFormat('values'), { ...input, view })['values.yaml']).toBe(valuesText)
   })
 
   test('without values is a comment that Helm reads as empty', async () => {
-    const text = madeFiles(getTarget('values'), await targetInput())['values.yaml']
+    const text = madeFiles(getDownloadFormat('values'), await targetInput())['values.yaml']
     expect(text).toMatch(/^# /)
     expect(asHelm(text)).toEqual({})
   })

@@ -4,12 +4,12 @@ import type { Json, JsonObject } from '../../../text/json.ts'
 import type { DerivedView } from '../../../derive-values.ts'
 import type { RedactedValues } from '../../../cluster/secrets/redact.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import type { DeployIntoWriter } from './deploy-into.ts'
+import type { ClusterRegistrationWriter } from './deploy-into.ts'
 import type { HostlessInstaller } from './hostless-step.ts'
 import type { InstallCommands } from './install-files.ts'
-import type { TargetFile } from './target-file.ts'
+import type { DownloadFile } from './target-file.ts'
 
-export type { TargetFile }
+export type { DownloadFile }
 
 // A download format is a set of files that installs a virtual cluster: the files for an installer such as
 // Helm or Flux, or plain manifests. This file has its interface, and small helpers that the formats share.
@@ -33,7 +33,7 @@ export interface DownloadInput {
 
 /** The files of a format, the main one first, and notes to read before use; or why there are none. */
 export type DownloadResult =
-  | { readonly ok: true; readonly files: readonly TargetFile[]; readonly notes: readonly string[] }
+  | { readonly ok: true; readonly files: readonly DownloadFile[]; readonly notes: readonly string[] }
   | { readonly ok: false; readonly message: string }
 
 /** How the files in the private folder reach a tool. */
@@ -65,7 +65,7 @@ export interface DownloadFormat {
    */
   readonly valuesSource?: 'input' | 'file'
   /** Set if it can also deploy workloads into the virtual cluster. */
-  readonly writeWorkloadDeployment?: DeployIntoWriter
+  readonly writeWorkloadDeployment?: ClusterRegistrationWriter
   /** Its commands run the Helm CLI. */
   readonly runsHelm?: true
   /** Its files can name a chart in an OCI registry of the user's choice. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../apply.ts'
+import { applyPatch } from '../../../apply.ts'
 import { defaultConfig, type Release } from '../../../config.ts'
 import { buildBundleFiles } from '../bundle.ts'
-import { buildTargetFiles, getTarget } from '../targets.ts'
+import { buildDownloadFiles, getDownloadFormat } from '../targets.ts'
 import { targetInput, targets } from './target-input.fixture.ts'
 import { findHostlessInstaller } from './target.ts'
 
@@ -56,7 +56,7 @@ test('every target has its own ID and files', async () => {
   }
 })
 
-test.each(targets.filter(({ id }) => !findHostlessInstaller(getTarget(id))))(
+test.each(targets.filter(({ id }) => !findHostlessInstaller(getDownloadFormat(id))))(
   '$title warns about names that will be rejected',
   async (target) => {
     const notes = async (release: Partial<Release>): Promise<number> => {
@@ -70,10 +70,10 @@ test.each(targets.filter(({ id }) => !findHostlessInstaller(getTarget(id))))(
 test('the Flux file for an upgrade keeps the Namespace and the storage of Helm', async () => {
   const installer = { tool: 'flux', name: 'a', namespace: 'flux-system', storageNamespace: 'team' } as const
   const input = await targetInput({ release: { isUpgrade: true } })
-  const config = apply(input.config, {
+  const config = applyPatch(input.config, {
     cluster: { previous: { chart: defaultConfig.chart, values: {}, installer } },
   })
-  expect(JSON.stringify(buildTargetFiles('flux', { ...input, config }))).toMatch(
+  expect(JSON.stringify(buildDownloadFiles('flux', { ...input, config }))).toMatch(
     /kind: Namespace.*prune: disabled.*storageNamespace: team/,
   )
 })

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { InstallerDetails, ConfigPatch, Release } from '../../../config.ts'
-import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from '../../../../diagnosis/index.ts'
+import {
+  type DiagnosisInput,
+  diagnoseInput,
+  loadDiagnosisReferenceData,
+} from '../../../../diagnosis/index.ts'
 import { planBetween } from '../../../operate/plan/plan-between.fixture.ts'
 import { runbookCase } from '../../../operate/runbook/runbook-case.fixture.ts'
 import { type RunbookBlock, type Runbook, buildRunbook } from '../../../operate/runbook/runbook.ts'
@@ -34,11 +38,11 @@ async function diagnosed(text: string, tool: InstallerId, chartVersion?: string)
   const question: DiagnosisInput = {
     text,
     values: null,
-    files: ['values.yaml'],
+    valuesFileNames: ['values.yaml'],
     release,
     chartVersion,
     installer: installerFor(tool),
-    runbookFor: () => own,
+    buildRunbook: () => own,
   }
   const diagnosis = diagnoseInput(question, await loadDiagnosisReferenceData())
   if (diagnosis.kind !== 'cause') throw new Error(`no cause: ${diagnosis.kind}`)

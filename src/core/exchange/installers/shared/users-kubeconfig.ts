@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
-import { apiFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
+import { apiServerMountedFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
 import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText, redirectToFile, type ShellOption } from '../../../text/shell/command.ts'
@@ -66,7 +66,7 @@ function findServerUrl(values: JsonObject): string | null {
 }
 
 function formatNote(values: JsonObject, serverUrl: string | null): string {
-  const hasCustomIssuerCa = readApiServerFlag(values, apiFiles.issuerCa.flag) !== ''
+  const hasCustomIssuerCa = readApiServerFlag(values, apiServerMountedFiles.issuerCa.flagName) !== ''
   const hasGroupsClaim = readApiServerFlag(values, '--oidc-groups-claim') !== ''
   const sentences = [
     t`Run this while connected. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,

@@ -12,27 +12,27 @@ const give = (target: 'helm' | 'vcluster', whole: JsonObject, hasSecrets = false
   )
 
 test.each(['helm', 'vcluster'] as const)('%s gets no values if nothing is changed', (target) =>
-  expect(give(target, {})).toEqual<ValuesDelivery>({ options: [], input: '', inFile: null }),
+  expect(give(target, {})).toEqual<ValuesDelivery>({ options: [], stdinText: '', reasonForFile: null }),
 )
 
 test('Helm reads them from its input', () =>
   expect(give('helm', { a: 1 })).toEqual<ValuesDelivery>({
     options: [['--values', '-']],
-    input: 'a: 1\n',
-    inFile: null,
+    stdinText: 'a: 1\n',
+    reasonForFile: null,
   }))
 
 test('secrets stay in a file', () =>
   expect(give('helm', { a: 'b' }, true)).toEqual<ValuesDelivery>({
     options: [['--values', markAsReadFile('values.yaml')]],
-    input: '',
-    inFile: 'secret',
+    stdinText: '',
+    reasonForFile: 'secret',
   }))
 
 test.each([false, true])('the vCluster CLI always gets a file; with secrets: %s', (hasSecrets) =>
   expect(give('vcluster', { a: 1 }, hasSecrets)).toEqual<ValuesDelivery>({
     options: [['--values', markAsReadFile('values.yaml')]],
-    input: '',
-    inFile: 'always',
+    stdinText: '',
+    reasonForFile: 'always',
   }),
 )

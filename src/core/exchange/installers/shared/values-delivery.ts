@@ -8,12 +8,12 @@ import type { DownloadValues } from './download-values.ts'
 export interface ValuesDelivery {
   readonly options: readonly ShellOption[]
   /** The text that the command reads, with a newline at the end; empty if it reads none. */
-  readonly input: string
+  readonly stdinText: string
   /**
    * Why the command names a file instead of containing the values: the tool `always` needs one, the values
    * have a `secret`, or their text is `unsuitable` for pasting. Null if it needs no file.
    */
-  readonly inFile: 'always' | 'secret' | 'unsuitable' | null
+  readonly reasonForFile: 'always' | 'secret' | 'unsuitable' | null
 }
 
 /**
@@ -37,11 +37,11 @@ export function chooseValuesDelivery(
   hasSecrets: boolean,
 ): ValuesDelivery {
   const fileOptions = buildValuesFileOptions(...files.map(({ name }) => name))
-  if (Object.keys(allValues).length === 0) return { options: [], input: '', inFile: null }
-  if (toolReadsFrom === 'file') return { options: fileOptions, input: '', inFile: 'always' }
-  if (hasSecrets) return { options: fileOptions, input: '', inFile: 'secret' }
+  if (Object.keys(allValues).length === 0) return { options: [], stdinText: '', reasonForFile: null }
+  if (toolReadsFrom === 'file') return { options: fileOptions, stdinText: '', reasonForFile: 'always' }
+  if (hasSecrets) return { options: fileOptions, stdinText: '', reasonForFile: 'secret' }
   // Only secrets go into a second file, so here the first file has all values.
   const stdinText = prepareForPasting(files[0].text)
-  if (!isPasteable(stdinText)) return { options: fileOptions, input: '', inFile: 'unsuitable' }
-  return { options: [['--values', '-']], input: stdinText, inFile: null }
+  if (!isPasteable(stdinText)) return { options: fileOptions, stdinText: '', reasonForFile: 'unsuitable' }
+  return { options: [['--values', '-']], stdinText, reasonForFile: null }
 }

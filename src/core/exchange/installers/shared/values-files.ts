@@ -1,5 +1,5 @@
 import { formatInstallScript, type InstallCommands } from './install-files.ts'
-import { type TargetFile, type DownloadInput } from './target.ts'
+import { type DownloadFile, type DownloadInput } from './target.ts'
 import { buildDownloadValues } from './download-values.ts'
 
 /**
@@ -10,7 +10,7 @@ export function buildInstallScriptFiles(
   installCommands: InstallCommands,
   scriptName: string,
   input: DownloadInput,
-): readonly [TargetFile, ...TargetFile[]] {
+): readonly [DownloadFile, ...DownloadFile[]] {
   const { config, catalog, view: renderResult } = input
   const valuesFiles = buildDownloadValues(input).files
   const scriptText = formatInstallScript(installCommands, {

@@ -12,7 +12,11 @@ import {
   formatShellWord,
 } from '../../../text/shell/command.ts'
 import { joinCommandLines, chainCommands, shellCode } from '../../../text/shell/compose.ts'
-import { type InstalledChart, getInstalledChartVersion, buildWorkerTokenCommand } from '../shared/commands.ts'
+import {
+  type ChartVersionOrDetails,
+  getChartVersionWord,
+  buildWorkerTokenCommand,
+} from '../shared/commands.ts'
 import { type HostlessInstallInput, type HostlessStep, buildNodeCheckStep } from '../shared/hostless-step.ts'
 import type { InstallerOperations } from '../shared/operations.ts'
 
@@ -20,14 +24,14 @@ import type { InstallerOperations } from '../shared/operations.ts'
 // a host cluster. Source of all commands and file paths: loft-sh/vcluster-docs deploy/control-plane/binary,
 // version 0.38.
 
-export const standaloneSettingsFile = '/etc/vcluster/vcluster.yaml'
+export const standaloneValuesFilePath = '/etc/vcluster/vcluster.yaml'
 export const standaloneDataFolder = '/var/lib/vcluster'
 const systemdUnit = 'vcluster.service'
 
 const latestReleaseUrlPath = 'latest/download'
 
-function formatReleaseUrlPath(chart: InstalledChart): ShellWord {
-  return concatShellWords('download/v', getInstalledChartVersion(chart))
+function formatReleaseUrlPath(chart: ChartVersionOrDetails): ShellWord {
+  return concatShellWords('download/v', getChartVersionWord(chart))
 }
 
 /**
@@ -56,9 +60,9 @@ export const buildSystemctlCommand = (verb: 'restart' | 'start' | 'stop' | 'is-a
 const makeFolderCommand = buildShellCommand('mkdir', ['--parents'], '/etc/vcluster')
 
 /** The command that saves its standard input as the values file of the machine. */
-export const saveStandaloneSettingsCommand = joinCommandLines(
+export const saveStandaloneValuesCommand = joinCommandLines(
   makeFolderCommand,
-  buildShellCommand('tee', standaloneSettingsFile, redirectToFile('/dev/null')),
+  buildShellCommand('tee', standaloneValuesFilePath, redirectToFile('/dev/null')),
 ).text
 
 /**
@@ -69,7 +73,7 @@ const buildCopyValuesCommand = (file: ShellWord): PrintedCommand =>
     'cp',
     ['--backup', 'numbered'],
     markAsReadFile(file),
-    markAsWrittenFile(standaloneSettingsFile),
+    markAsWrittenFile(standaloneValuesFilePath),
   )
 
 /** Options of the install script that get the licence from vCluster Platform. */
@@ -192,7 +196,7 @@ export const buildStandaloneInstallSteps = (input: HostlessInstallInput): readon
  */
 export const buildStandaloneUpgradeCommand = (
   name: string,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   file: ShellWord,
   ...options: readonly string[]
 ): PrintedCommand =>

@@ -4,8 +4,8 @@ import { buildHostlessFiles } from '../shared/hostless-install.ts'
 import type { HostlessInstaller } from '../shared/hostless-step.ts'
 import type { InstallerSupport } from '../tool.ts'
 import {
-  saveStandaloneSettingsCommand,
-  standaloneSettingsFile,
+  saveStandaloneValuesCommand,
+  standaloneValuesFilePath,
   standaloneOperations,
   buildStandaloneInstallSteps,
   buildStandaloneUpgradeCommand,
@@ -18,18 +18,18 @@ const installCommands: HostlessInstaller = {
     const scriptOptions = usesFips(values) ? ['--fips'] : []
     return buildStandaloneUpgradeCommand(clusterName, chart, valuesFileName, ...scriptOptions)
   },
-  saveValuesOnServerCommand: saveStandaloneSettingsCommand,
+  saveValuesOnServerCommand: saveStandaloneValuesCommand,
 }
 
 /**
  * Describes Standalone as an installer: a script installs vCluster as a service on the first control-plane
  * machine, without a host cluster.
  */
-export const standaloneTool: InstallerSupport = {
+export const standaloneInstaller: InstallerSupport = {
   names: { title: 'Standalone' },
   description: () => t`A script that runs vCluster directly on Linux machines, without a host cluster.`,
   buildFiles(input) {
-    const usageNote = t`Run it as root on the machine, which keeps the values in ${standaloneSettingsFile}.`
+    const usageNote = t`Run it as root on the machine, which keeps the values in ${standaloneValuesFilePath}.`
     return buildHostlessFiles(installCommands, 'standalone-install.sh', input, usageNote)
   },
   folderInZip: null, // The zip with all download formats leaves Standalone out.

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { madeFiles } from '../shared/made-files.fixture.ts'
 import { offlineValues, targetInput } from '../shared/target-input.fixture.ts'
-import { terraformTool } from './index.ts'
+import { terraformInstaller } from './index.ts'
 
 test('an install reads the values file next to it', async () => {
-  const files = madeFiles(terraformTool, await targetInput())
+  const files = madeFiles(terraformInstaller, await targetInput())
   expect(files['main.tf']).toContain(`resource "helm_release" "vcluster" {
   name             = "my-vcluster"
   repository       = "https://charts.loft.sh"
@@ -28,11 +28,11 @@ test('plans do not show secret values', async () => {
     overrides: { platform: { token: 'abc' } },
     split: true,
   })
-  expect(madeFiles(terraformTool, input)['main.tf']).toContain(`
+  expect(madeFiles(terraformInstaller, input)['main.tf']).toContain(`
     file("\${path.module}/values.yaml"),
     sensitive(file("\${path.module}/do-not-commit/secrets.values.yaml")),
 `)
-  expect(terraformTool.buildFiles(input)).toMatchObject({
+  expect(terraformInstaller.buildFiles(input)).toMatchObject({
     notes: expect.arrayContaining([expect.stringContaining('state contains the secret values')]),
   })
 })
@@ -42,7 +42,7 @@ test.each([
   [true, 'If Terraform does not manage the release yet'],
 ])('explains when to import the release (upgrade: %s)', async (isUpgrade, occasion) => {
   const input = await targetInput({ release: { name: 'shop', namespace: 'team', isUpgrade } })
-  expect(terraformTool.buildFiles(input)).toMatchObject({
+  expect(terraformInstaller.buildFiles(input)).toMatchObject({
     files: [{ language: 'hcl', text: expect.stringContaining(`create_namespace = ${!isUpgrade}`) }, {}],
     notes: [
       expect.stringContaining('Configure the provider'),
@@ -52,12 +52,12 @@ test.each([
 })
 
 test("without internet access, the chart comes from the user's registry", async () =>
-  expect(madeFiles(terraformTool, await targetInput({ overrides: offlineValues }))['main.tf']).toMatch(
+  expect(madeFiles(terraformInstaller, await targetInput({ overrides: offlineValues }))['main.tf']).toMatch(
     /source += "hashicorp\/helm"[^]*repository += "oci:\/\/registry.example\/charts"/,
   ))
 
 test('a name is a literal, never a template', async () => {
   const name = '"${file("/etc/passwd")}"'
-  const text = madeFiles(terraformTool, await targetInput({ release: { name } }))['main.tf']
+  const text = madeFiles(terraformInstaller, await targetInput({ release: { name } }))['main.tf']
   expect(text).toContain('name             = "\\"$${file(\\"/etc/passwd\\")}\\""')
 })

@@ -1,18 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
 import { formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartSource } from '../shared/commands.ts'
-import { findOfflineChartFolder } from '../shared/own-registry.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import { type DownloadInput, type DownloadResult } from '../shared/target.ts'
-import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
+import { quoteHcl, formatTerraformValuesLine } from './hcl-quote.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 import { buildDownloadValues } from '../shared/download-values.ts'
 
 // Writes the Terraform files that install one virtual cluster.
 
-export const terraformFile = 'main.tf'
+export const terraformFileName = 'main.tf'
 
-export const terraformRequirements = `terraform {
+export const terraformRequirementsBlock = `terraform {
   required_version = ">= 1.0"
 
   required_providers {
@@ -32,20 +32,20 @@ export const explainFailedTerraformInstall = (importCommand: string): string =>
   t`After a failed installation, Terraform may report “cannot re-use a name”. Import the release, then apply again: ${importCommand}`
 
 /** Source: hashicorp/terraform-provider-helm issue 1287. */
-export const warnOfSecretsInTerraformState = (): string =>
+export const explainSecretsInTerraformState = (): string =>
   t`The Terraform state contains the secret values in plain text. Since provider 2.10, plans may also print them, under metadata: keep both private.`
 
 /**
  * Returns the text of `main.tf`. With `reset_values`, an upgrade never reuses the old values. `timeout`
  * doubles the provider's default of 300 seconds.
  */
-function formatMainFile({ config, catalog }: DownloadInput, valuesFiles: readonly TargetFile[]): string {
+function formatMainFile({ config, catalog }: DownloadInput, valuesFiles: readonly DownloadFile[]): string {
   const { name, namespace, isUpgrade } = config.release
-  return `${terraformRequirements}
+  return `${terraformRequirementsBlock}
 
 resource "helm_release" "vcluster" {
   name             = ${quoteHcl(name)}
-  repository       = ${quoteHcl(findOfflineChartFolder(config) ?? chartSource.repository)}
+  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(config) ?? chartSource.repository)}
   chart            = ${quoteHcl(chartSource.chart)}
   version          = ${quoteHcl(catalog.chartVersion)}
   namespace        = ${quoteHcl(namespace)}
@@ -54,7 +54,7 @@ resource "helm_release" "vcluster" {
   timeout          = 600
 
   values = [
-${valuesFiles.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
+${valuesFiles.map((file) => formatTerraformValuesLine(file.name)).join('\n')}
   ]
 }
 `
@@ -67,8 +67,8 @@ ${valuesFiles.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
  */
 export function buildTerraformFiles(input: DownloadInput): DownloadResult {
   const { files: valuesFiles, secretValues } = buildDownloadValues(input)
-  const mainFile: TargetFile = {
-    name: terraformFile,
+  const mainFile: DownloadFile = {
+    name: terraformFileName,
     text: formatMainFile(input, valuesFiles),
     language: 'hcl',
   }
@@ -85,6 +85,6 @@ export function buildTerraformFiles(input: DownloadInput): DownloadResult {
       ? t`If Terraform does not manage the release yet, import it first: ${importCommand}`
       : explainFailedTerraformInstall(importCommand),
   ]
-  if (secretValues) notes.push(warnOfSecretsInTerraformState())
+  if (secretValues) notes.push(explainSecretsInTerraformState())
   return { ok: true, files: [mainFile, ...valuesFiles], notes }
 }

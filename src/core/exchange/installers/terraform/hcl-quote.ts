@@ -1,4 +1,4 @@
-import { isPrivateFile } from '../shared/private-files.ts'
+import { isInSecretsFolder } from '../shared/private-files.ts'
 
 // Writes strings and file references in HCL, the language of Terraform.
 
@@ -47,8 +47,8 @@ function escapeExpressionStart(signs: string): string {
  * Returns a line of the `values` list, with its indentation and comma, that reads a file relative to
  * `main.tf`. A file with secrets is marked `sensitive`, so plans do not print it under `values`.
  */
-export function formatTerraformValuesItem(fileName: string): string {
+export function formatTerraformValuesLine(fileName: string): string {
   const fileCall = `file("\${path.module}/${fileName}")`
-  const expression = isPrivateFile(fileName) ? `sensitive(${fileCall})` : fileCall
+  const expression = isInSecretsFolder(fileName) ? `sensitive(${fileCall})` : fileCall
   return `    ${expression},`
 }

@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import { fleetFolder } from '../fleet/writer.ts'
 import type { InstallerSupport } from '../tool.ts'
-import { terraformFile, buildTerraformFiles } from './files.ts'
-import { terraformInstall } from './install.ts'
+import { terraformFileName, buildTerraformFiles } from './files.ts'
+import { terraformInstallCommands } from './install.ts'
 import { terraformOperations } from './operate.ts'
 import { writeTerraformFleet } from './several.ts'
 
@@ -10,12 +10,12 @@ import { writeTerraformFleet } from './several.ts'
  * Describes Terraform as an installer: the files that we write for it, and how it installs one virtual
  * cluster or a fleet of several.
  */
-export const terraformTool: InstallerSupport = {
-  names: { title: 'Terraform', mainFile: terraformFile },
+export const terraformInstaller: InstallerSupport = {
+  names: { title: 'Terraform', mainFile: terraformFileName },
   description: () => t`A helm_release resource that reads the values file.`,
   buildFiles: buildTerraformFiles,
   folderInZip: 'terraform/',
-  install: terraformInstall,
+  install: terraformInstallCommands,
   commitEffect: 'nothing', // The files belong in Git, but a commit installs nothing.
   adaptSecretsInstruction: (defaultInstruction) => ({
     ...defaultInstruction,
@@ -26,7 +26,7 @@ export const terraformTool: InstallerSupport = {
     writeNamedFleet: writeTerraformFleet,
     writePullRequestFleet: null, // Terraform gets no files for one virtual cluster per pull request.
     // All virtual clusters of a fleet are in the same Terraform file.
-    getClusterInstallerFields: () => ({ fileName: `${fleetFolder}/${terraformFile}` }),
+    getClusterInstallerFields: () => ({ fileName: `${fleetFolder}/${terraformFileName}` }),
     failsIfReleaseExists: true,
   },
   operations: terraformOperations,

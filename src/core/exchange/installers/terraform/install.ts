@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { formatCommandText, redirectToFile } from '../../../text/shell/command.ts'
-import type { InstalledChart } from '../shared/commands.ts'
+import type { ChartVersionOrDetails } from '../shared/commands.ts'
 import { getChartReplicasPath } from '../shared/first-member.ts'
 import { type InstallCommands, isValuesFile } from '../shared/install-files.ts'
-import { terraformFile } from './files.ts'
-import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
+import { terraformFileName } from './files.ts'
+import { quoteHcl, formatTerraformValuesLine } from './hcl-quote.ts'
 
 // The commands that install a virtual cluster with Terraform. Embedded etcd must start with 1 replica, which
 // a temporary override file sets.
@@ -16,15 +16,18 @@ import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
 const overrideFileName = 'first_member_override.tf'
 
 /** Returns the HCL object that sets 1 replica, such as `{ "controlPlane" = { … { "replicas" = 1 } } }`. */
-const formatOneReplicaValues = (chart: InstalledChart): string =>
+const formatOneReplicaValues = (chart: ChartVersionOrDetails): string =>
   getChartReplicasPath(chart).reduceRight((inner, key) => `{ ${quoteHcl(key)} = ${inner} }`, '1')
 
-function formatWriteOverrideCommand(valuesFileNames: readonly string[], chart: InstalledChart): string {
+function formatWriteOverrideCommand(
+  valuesFileNames: readonly string[],
+  chart: ChartVersionOrDetails,
+): string {
   const catCommand = formatCommandText('cat', redirectToFile(overrideFileName))
   return `${catCommand} <<'EOF'
 resource "helm_release" "vcluster" {
   values = [
-${valuesFileNames.map(formatTerraformValuesItem).join('\n')}
+${valuesFileNames.map(formatTerraformValuesLine).join('\n')}
     yamlencode(${formatOneReplicaValues(chart)}),
   ]
 }
@@ -36,21 +39,24 @@ function formatRemoveOverrideCommand(): string {
 }
 
 /** Returns the shell commands that write the override file and remove it again. Tests run them one by one. */
-export const terraformOverride = { write: formatWriteOverrideCommand, remove: formatRemoveOverrideCommand }
+export const terraformOverrideCommands = {
+  write: formatWriteOverrideCommand,
+  remove: formatRemoveOverrideCommand,
+}
 
 const listInitAndApplyCommands = (): readonly string[] => [
   formatCommandText('terraform init'),
   formatCommandText('terraform apply'),
 ]
 
-export const terraformInstall: InstallCommands = {
+export const terraformInstallCommands: InstallCommands = {
   install: listInitAndApplyCommands,
   installFirstEtcdMember: ({ files, chart }) => [
     formatWriteOverrideCommand(files.filter(isValuesFile), chart),
     ...listInitAndApplyCommands(),
     formatRemoveOverrideCommand(),
   ],
-  listDefaultFileNames: () => [terraformFile, 'values.yaml'],
+  listDefaultFileNames: () => [terraformFileName, 'values.yaml'],
   describeExpectedResult: () => t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
   takesOverExistingRelease: () => false,
 }

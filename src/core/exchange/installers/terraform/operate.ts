@@ -8,7 +8,7 @@ import {
   shellQuote,
 } from '../../../text/shell/command.ts'
 import { buildDeployItYourselfStep, type InstallerOperations } from '../shared/operations.ts'
-import { terraformFile } from './files.ts'
+import { terraformFileName } from './files.ts'
 
 // The commands that upgrade and remove a release which Terraform manages.
 
@@ -41,7 +41,7 @@ function insertChdirOption(commandText: string, folder: string): string {
 
 export const terraformOperations: InstallerOperations = {
   takesValuesFile: false,
-  definitionFile: { usualName: terraformFile },
+  definitionFile: { usualName: terraformFileName },
   pauseAndResume: null,
   describeRenaming: () =>
     t`Terraform uninstalls the release, which deletes all workloads, and installs a new one.`,

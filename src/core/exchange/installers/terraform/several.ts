@@ -1,9 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
-import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
-import { paths } from '../../../cluster/topology/paths.ts'
+import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { formatCommandText, formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
-import { explainAddingToFleet, buildFleetValuesFiles, listFleetSecretFiles } from '../fleet/cluster-files.ts'
+import {
+  explainAddingToFleet,
+  buildFleetValuesFiles,
+  listRelativeSecretFilePaths,
+} from '../fleet/cluster-files.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -12,13 +16,13 @@ import {
   type FleetWriter,
 } from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
-import { findOfflineChartFolder } from '../shared/own-registry.ts'
+import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import {
   explainFailedTerraformInstall,
-  terraformRequirements,
-  warnOfSecretsInTerraformState,
+  terraformRequirementsBlock,
+  explainSecretsInTerraformState,
 } from './files.ts'
-import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
+import { quoteHcl, formatTerraformValuesLine } from './hcl-quote.ts'
 import { fleetHasSeveralEtcdMembers } from '../fleet/etcd-advice.ts'
 
 // Writes the Terraform files for a fleet: several virtual clusters that share one values file, and have one
@@ -41,25 +45,25 @@ const chartVersionExpression = `regex("${chartVersionCommentPrefix}(\\\\S+)", fi
 function formatMainFile(input: FleetInput): string {
   const valuesFileNames = [
     'values.yaml',
-    ...listFleetSecretFiles(input, clusterNameExpression),
+    ...listRelativeSecretFilePaths(input, clusterNameExpression),
     clusterFileName,
   ]
-  return `${terraformRequirements}
+  return `${terraformRequirementsBlock}
 
 resource "helm_release" "vcluster" {
   for_each = toset([for name in fileset("\${path.module}/clusters", "*.yaml") : trimsuffix(name, ".yaml")])
 
   name             = each.key
-  repository       = ${quoteHcl(findOfflineChartFolder(input.config) ?? chartSource.repository)}
+  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(input.config) ?? chartSource.repository)}
   chart            = ${quoteHcl(chartSource.chart)}
   version          = ${chartVersionExpression}
-  namespace        = "${toFleetNamespace(clusterNameExpression)}"
+  namespace        = "${addVclusterPrefix(clusterNameExpression)}"
   create_namespace = true
   reset_values     = true
   timeout          = 600
 
   values = [
-${valuesFileNames.map(formatTerraformValuesItem).join('\n')}
+${valuesFileNames.map(formatTerraformValuesLine).join('\n')}
   ]
 
   # Deleting a file must not uninstall its virtual cluster.
@@ -93,7 +97,7 @@ function buildApplyStep(input: FleetInput): FleetStep {
     id: 'install',
     title: t`Apply the Terraform configuration`,
     note: fleetHasSeveralEtcdMembers(input)
-      ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
+      ? t`Several etcd members that start at the same time may form separate clusters. Set ${valuePaths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
       : explainAddingToFleet(input),
     commands: [
       formatCommandText(`${terraformInFleetFolder} init`),
@@ -104,7 +108,7 @@ function buildApplyStep(input: FleetInput): FleetStep {
 
 function listNotes(input: FleetInput): readonly string[] {
   const resourceAddress = 'helm_release.vcluster["NAME"]'
-  const namespace = toFleetNamespace('NAME')
+  const namespace = addVclusterPrefix('NAME')
   const removeFromStateCommand = formatInlineCommand(`${terraformInFleetFolder} state rm`, resourceAddress)
   const uninstallCommand = formatInlineCommand('helm uninstall', 'NAME', ['--namespace', namespace])
   const importCommand = formatInlineCommand(
@@ -114,7 +118,7 @@ function listNotes(input: FleetInput): readonly string[] {
   )
   return [
     t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
-    ...(hasSecretValues(input) ? [warnOfSecretsInTerraformState()] : []),
+    ...(hasSecretValues(input) ? [explainSecretsInTerraformState()] : []),
     t`To upgrade one virtual cluster, change the version in the first line of its file.`,
     t`After you delete a file, Terraform rejects the plan until you remove the release from its state: ${removeFromStateCommand}`,
     t`That virtual cluster keeps running until you uninstall it: ${uninstallCommand}`,

@@ -1,16 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { listFleetMemberFiles } from '../fleet/cluster-files.ts'
+import { getFleetValuesFilesField } from '../fleet/cluster-files.ts'
 import { writeFleetScript } from '../fleet/loop.ts'
 import { createPullRequestWorkflowWriter } from '../fleet/pull-request-workflow.ts'
 import type { InstallerScriptCommands } from '../fleet/writer.ts'
 import { buildVclusterCreateCommand, helmDriverOption, noConnectOption } from '../shared/commands.ts'
 import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
-import type { TargetFile } from '../shared/target-file.ts'
+import type { DownloadFile } from '../shared/target-file.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { InstallerSupport } from '../tool.ts'
-import { cliOperations } from './operate.ts'
+import { vclusterCliOperations } from './operate.ts'
 import { buildDownloadValues, ensureNonEmptyValues } from '../shared/download-values.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 
@@ -22,7 +22,7 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
  * none, and the CLI cannot pass `--reset-values`. So the file has one empty section, which counts as a value
  * but sets nothing.
  */
-const resetValuesFile: TargetFile = {
+const resetValuesFile: DownloadFile = {
   name: 'values.yaml',
   text: dumpYaml(ensureNonEmptyValues({})),
   language: 'yaml',
@@ -67,7 +67,7 @@ const formatVersionNote = (chartMinor: string): string =>
   t`Use CLI version ${chartMinor}, because the CLI checks the values against the settings of its own version.`
 
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
-export const cliTool: InstallerSupport = {
+export const vclusterCliInstaller: InstallerSupport = {
   names: { title: 'vCluster CLI', isCommand: true, validatesValues: true },
   description: () => t`One command of the vCluster CLI, with the values file.`,
   folderInZip: '', // The files are at the top level of the zip with all download formats.
@@ -82,9 +82,9 @@ export const cliTool: InstallerSupport = {
       return writeFleetScript(fleetScriptCommands, input, [formatVersionNote(chartMinor)])
     },
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
-    getClusterInstallerFields: listFleetMemberFiles,
+    getClusterInstallerFields: getFleetValuesFilesField,
   },
-  operations: cliOperations,
+  operations: vclusterCliOperations,
   buildFiles(input) {
     const { config, catalog } = input
     const [scriptFile, ...valuesFiles] = buildInstallScriptFiles(installCommands, 'vcluster-create.sh', input)

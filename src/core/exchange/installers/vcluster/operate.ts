@@ -4,7 +4,7 @@ import { type PrintedCommand, buildShellCommand, type ShellWord } from '../../..
 import {
   buildVclusterCreateCommand,
   helmDriverOption,
-  type InstalledChart,
+  type ChartVersionOrDetails,
   noConnectOption,
   buildValuesFileOptions,
 } from '../shared/commands.ts'
@@ -17,15 +17,15 @@ import { type InstallerOperations, createValuesFileOperations } from '../shared/
  * win). The options are the same in 0.20 to 0.36 (loft-sh/vcluster pkg/cli/flags/create/create.go at these
  * tags); the CLI creates the namespace automatically.
  */
-export const buildVclusterCliCommand = (
+export const buildVclusterCreateWithValuesFiles = (
   release: Release,
-  chart: InstalledChart,
+  chart: ChartVersionOrDetails,
   ...valuesFileNames: readonly ShellWord[]
 ): PrintedCommand =>
   buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...valuesFileNames), [noConnectOption])
 
-export const cliOperations: InstallerOperations = {
-  ...createValuesFileOperations(buildVclusterCliCommand),
+export const vclusterCliOperations: InstallerOperations = {
+  ...createValuesFileOperations(buildVclusterCreateWithValuesFiles),
   allowsHelmCommands: true,
   removesSyncedNamespaces: true,
   // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created,

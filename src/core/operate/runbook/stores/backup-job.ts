@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { backupAppLabel } from '../../../chart/generators/backup-job.ts'
 import { buildBackupTrialCommands } from '../../../cluster/needs/backup-job.ts'
-import { findBackupJob } from '../../../cluster/topology/host-manifests.ts'
+import { readBackupJobSettings } from '../../../cluster/topology/host-manifests.ts'
 import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import {
   type PrintedCommand,
@@ -23,7 +23,7 @@ import {
   runWithWorkFolder,
   getWorkFilePath,
 } from './procedure.ts'
-import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
+import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
 
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
@@ -65,7 +65,7 @@ export function buildScheduledBackupChecks(context: RunbookContext): readonly Ru
  */
 export function buildScheduledBackupDownload(context: RunbookContext): readonly RunbookBlock[] {
   const cronJob = findBackupCronJob(context)
-  const backupSettings = findBackupJob(context.view.effective)
+  const backupSettings = readBackupJobSettings(context.view.effectiveValues)
   if (!cronJob || !backupSettings) return []
 
   const isS3 = backupSettings.storage === 's3'
@@ -97,8 +97,8 @@ function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupRead
   // `:s3:BUCKET/PATH/` is how rclone names a folder in S3.
   const folder = `:s3:${bucketPath}/${namespace}/`
   return {
-    listBackupsCommand: buildImageCommand(image, 'rclone', 'lsf', folder),
-    printBackupCommand: buildImageCommand(
+    listBackupsCommand: buildExecCommandForImage(image, 'rclone', 'lsf', folder),
+    printBackupCommand: buildExecCommandForImage(
       image,
       'rclone',
       'cat',
@@ -111,8 +111,8 @@ function buildVolumeReaderCommands(): BackupReaderCommands {
   const image = 'busybox'
   const folder = '/backups'
   return {
-    listBackupsCommand: buildImageCommand(image, 'ls', folder),
-    printBackupCommand: buildImageCommand(
+    listBackupsCommand: buildExecCommandForImage(image, 'ls', folder),
+    printBackupCommand: buildExecCommandForImage(
       image,
       'cat',
       concatShellWords(`${folder}/`, backupToRestoreVariable),

@@ -1,4 +1,4 @@
-import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
+import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
 import type { PrintedCommand } from '../../../text/shell/command.ts'
 import { buildShellAssertion, buildFailFastSubshell } from '../../../text/shell/compose.ts'
 import type { RunbookContext } from '../runbook-context.ts'
@@ -6,7 +6,7 @@ import { kubectl } from '../write.ts'
 import { buildHelperPod } from './helper-pod.ts'
 import { buildWaitForNoPodsCommand } from './procedure.ts'
 import { listStoreClaims } from './volumes.ts'
-import { retainWorkloadVolumes } from './workload-volumes.ts'
+import { buildRetainVolumesCommands } from './workload-volumes.ts'
 
 // A damaged SQLite database makes `vcluster restore` fail. This file builds the script that moves the
 // database out of the way.
@@ -28,16 +28,16 @@ const moveFilesScript = [
  * Builds the script that moves the SQLite files into another folder of their volume. Returns null unless the
  * distribution k8s keeps SQLite on a volume claim.
  */
-export function moveDatabaseAside(context: RunbookContext): PrintedCommand | null {
+export function buildMoveDatabaseScript(context: RunbookContext): PrintedCommand | null {
   const { controlPlane, topology, distro } = context
   const [claimName] = listStoreClaims(context)
   if (topology.store !== 'sqlite' || distro !== 'k8s' || claimName === undefined) return null
 
   const helperPod = buildHelperPod(context, controlPlane, claimName, dataFolder)
-  const moveFilesCommand = buildImageCommand('busybox', 'sh', '-ec', moveFilesScript, dataFolder)
+  const moveFilesCommand = buildExecCommandForImage('busybox', 'sh', '-ec', moveFilesScript, dataFolder)
   return buildFailFastSubshell(
     buildControlPlaneStoppedCheck(context),
-    ...retainWorkloadVolumes(context),
+    ...buildRetainVolumesCommands(context),
     buildWaitForNoPodsCommand(context, controlPlane),
     ...helperPod.startCommands,
     kubectl(context, 'exec', helperPod.kindAndName, moveFilesCommand),

@@ -134,7 +134,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
 }
 
 function findDatabase({ view }: RunbookContext): Database | null {
-  const dataSource = getAtPath(view.effective, dataSourcePath)
+  const dataSource = getAtPath(view.effectiveValues, dataSourcePath)
   return typeof dataSource === 'string' ? parseDatabaseAddress(dataSource) : null
 }
 

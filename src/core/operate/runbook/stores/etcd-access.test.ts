@@ -11,7 +11,10 @@ const callsOf = ({ text }: PrintedCommand): string =>
   scratchMachine({}, storePrograms).run(text).calls.join('\n')
 
 test('the usual access to deployed etcd is that of the chart', async () => {
-  expect(findEtcdAccess(await factsOf('deployed etcd'))).toMatchObject({ ...deployed, hasOwnImage: false } satisfies EtcdAccess)
+  expect(findEtcdAccess(await factsOf('deployed etcd'))).toMatchObject({
+    ...deployed,
+    mayLackEtcdctl: false,
+  } satisfies EtcdAccess)
 })
 
 test('embedded etcd is reached through the pods of the control plane, if there are any', async () => {
@@ -24,7 +27,10 @@ test('embedded etcd is reached through the pods of the control plane, if there a
         }),
       ),
     )
-  expect(await withReplicas(1)).toMatchObject({ ...embedded, ref: 'statefulset/shop' } satisfies EtcdAccess)
+  expect(await withReplicas(1)).toMatchObject({
+    ...embedded,
+    statefulSetRef: 'statefulset/shop',
+  } satisfies EtcdAccess)
   expect([await withReplicas(0), findEtcdAccess(await factsOf({}))]).toEqual([null, null])
 })
 
@@ -33,8 +39,10 @@ test.each(['caFile', 'certFile', 'keyFile'])(
   async (field) => {
     const facts = await factsOf('external etcd')
     const path = ['controlPlane', 'backingStore', 'etcd', 'external', 'tls', field]
-    const effective = setAtPath(facts.view.effective, path, '/elsewhere')
-    expect(findEtcdAccess({ ...facts, view: { ...facts.view, effective } })?.secrets).toBeNull()
+    const effective = setAtPath(facts.view.effectiveValues, path, '/elsewhere')
+    expect(
+      findEtcdAccess({ ...facts, view: { ...facts.view, effectiveValues: effective } })?.tlsSecrets,
+    ).toBeNull()
   },
 )
 
@@ -45,11 +53,11 @@ test.each([
   ['through a port of the given member', embedded, 'pod/a', ['port-forward pod/a']],
   [
     'outside an image of the user',
-    { ...deployed, hasOwnImage: true } satisfies EtcdAccess,
+    { ...deployed, mayLackEtcdctl: true } satisfies EtcdAccess,
     null,
     ['port-forward statefulset/shop-etcd'],
   ],
-  ['directly for an external etcd', { ...deployed, ref: null } satisfies EtcdAccess, null, null],
+  ['directly for an external etcd', { ...deployed, statefulSetRef: null } satisfies EtcdAccess, null, null],
 ])('etcdctl runs %s', (_, etcd, member, way) => {
   const health = etcdctl(member ? { ...etcd, memberPodRef: member } : etcd, 'endpoint health')
   const calls = callsOf(health)

@@ -19,7 +19,7 @@ import {
 } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { createWorkFolder, removeWorkFolder, runWithWorkFolder, getWorkFilePath } from './procedure.ts'
-import { buildImageCommand, listImagePrograms } from '../../../chart/facts/image-programs.ts'
+import { buildExecCommandForImage, listImagePrograms } from '../../../chart/facts/image-programs.ts'
 
 // Builds etcdctl commands for the etcd of a virtual cluster, whether it is embedded in the control plane,
 // deployed by the chart, or external.
@@ -34,21 +34,21 @@ interface TlsFiles<Item> {
 /** An etcd, and how commands reach it. */
 export interface EtcdAccess extends CommandTarget {
   /** `statefulset/NAME`; null for an external etcd. */
-  readonly ref: string | null
+  readonly statefulSetRef: string | null
   /**
    * `pod/NAME` of the member that commands talk to. Without it, kubectl picks a ready pod of the StatefulSet.
    */
   readonly memberPodRef?: ShellWord
   readonly endpoint: string
   /** The Secrets with the TLS files; null if only the user has these files. */
-  readonly secrets: TlsFiles<SecretKey> | null
+  readonly tlsSecrets: TlsFiles<SecretKey> | null
   /**
    * The container of deployed etcd, and the paths of the TLS files in it. It is not set for embedded or
    * external etcd.
    */
-  readonly container?: { readonly name: string; readonly files: TlsFiles<string> }
+  readonly deployedContainer?: { readonly name: string; readonly files: TlsFiles<string> }
   /** The image of deployed etcd is not one that is known to contain etcdctl. */
-  readonly hasOwnImage?: boolean
+  readonly mayLackEtcdctl?: boolean
 }
 
 type EtcdctlArgs = readonly (ShellWord | ShellOption)[]
@@ -88,11 +88,11 @@ export function getDeployedEtcdAccess(
   return {
     config: runbookContext.config,
     context: runbookContext.context,
-    ref: etcdWorkload.kindAndName,
+    statefulSetRef: etcdWorkload.kindAndName,
     endpoint: formatLoopbackUrl(findEtcdClientPort(runbookContext)),
-    secrets: findTlsSecrets(etcdWorkload, filePaths),
-    container: { name: etcdWorkload.containerName, files: filePaths },
-    hasOwnImage: !knownPrograms.includes('etcdctl'),
+    tlsSecrets: findTlsSecrets(etcdWorkload, filePaths),
+    deployedContainer: { name: etcdWorkload.containerName, files: filePaths },
+    mayLackEtcdctl: !knownPrograms.includes('etcdctl'),
   }
 }
 
@@ -107,10 +107,13 @@ export function getDefaultEtcdAccess(target: CommandTarget, isEmbedded: boolean)
   return {
     config: target.config,
     context: target.context,
-    ref: `statefulset/${name}-etcd`,
+    statefulSetRef: `statefulset/${name}-etcd`,
     endpoint: formatLoopbackUrl('2379'),
-    secrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
-    container: { name: 'etcd', files: mapTlsFiles(fileNames, (fileName) => `/run/config/pki/${fileName}`) },
+    tlsSecrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
+    deployedContainer: {
+      name: 'etcd',
+      files: mapTlsFiles(fileNames, (fileName) => `/run/config/pki/${fileName}`),
+    },
   }
 }
 
@@ -124,9 +127,9 @@ function getEmbeddedEtcdAccess(target: CommandTarget): EtcdAccess {
   return {
     config: target.config,
     context: target.context,
-    ref: `statefulset/${name}`,
+    statefulSetRef: `statefulset/${name}`,
     endpoint: formatLoopbackUrl('2379'),
-    secrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
+    tlsSecrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
   }
 }
 
@@ -136,14 +139,20 @@ function getExternalEtcdAccess({
   view,
   controlPlane,
 }: RunbookContext): EtcdAccess {
-  const settings = read.object(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
+  const settings = read.object(view.effectiveValues, ['controlPlane', 'backingStore', 'etcd', 'external'])
   const address = read.scalarAsString(settings, ['endpoint']).replace(/^https:\/\//, '')
   const secrets = findTlsSecrets(controlPlane, {
     authority: read.scalarAsString(settings, ['tls', 'caFile']),
     certificate: read.scalarAsString(settings, ['tls', 'certFile']),
     privateKey: read.scalarAsString(settings, ['tls', 'keyFile']),
   })
-  return { config, context: kubeContext, ref: null, endpoint: `https://${address}`, secrets }
+  return {
+    config,
+    context: kubeContext,
+    statefulSetRef: null,
+    endpoint: `https://${address}`,
+    tlsSecrets: secrets,
+  }
 }
 
 /**
@@ -151,27 +160,37 @@ function getExternalEtcdAccess({
  * otherwise on the user's machine.
  */
 export function etcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs): PrintedCommand {
-  const { container } = access
-  const canRunInPod = container !== undefined && !access.hasOwnImage
-  if (!canRunInPod || access.ref === null)
-    return runWithEtcdConnection(access, localEtcdctl(access, verb, ...args))
+  const { deployedContainer } = access
+  const canRunInPod = deployedContainer !== undefined && !access.mayLackEtcdctl
+  if (!canRunInPod || access.statefulSetRef === null)
+    return wrapWithEtcdConnection(access, buildLocalEtcdctlCommand(access, verb, ...args))
 
   const image = 'etcd'
-  const connectionOptions = buildConnectionOptions(access, args, container.files)
-  const commandInPod = buildImageCommand(image, 'etcdctl', ...verb.split(' '), ...args, ...connectionOptions)
+  const connectionOptions = buildConnectionOptions(access, args, deployedContainer.files)
+  const commandInPod = buildExecCommandForImage(
+    image,
+    'etcdctl',
+    ...verb.split(' '),
+    ...args,
+    ...connectionOptions,
+  )
   return kubectl(
     access,
     'exec',
-    access.memberPodRef ?? access.ref,
-    ['--container', container.name],
+    access.memberPodRef ?? access.statefulSetRef,
+    ['--container', deployedContainer.name],
     commandInPod,
   )
 }
 
 /** Builds an etcdctl command for the user's machine. It works only inside `wrapWithEtcdConnection`. */
-export function localEtcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs): PrintedCommand {
+export function buildLocalEtcdctlCommand(
+  access: EtcdAccess,
+  verb: string,
+  ...args: EtcdctlArgs
+): PrintedCommand {
   // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
-  const filePaths = mapTlsFiles(localFileNames, access.secrets ? getWorkFilePath : markAsReadFile)
+  const filePaths = mapTlsFiles(localFileNames, access.tlsSecrets ? getWorkFilePath : markAsReadFile)
   return buildShellCommand(`etcdctl ${verb}`, ...args, ...buildConnectionOptions(access, args, filePaths))
 }
 
@@ -179,12 +198,12 @@ export function localEtcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlA
  * Wraps commands in a script that downloads the TLS files into a temporary work folder, and forwards a port
  * to etcd unless it is external. The script cleans up both at its end.
  */
-export function runWithEtcdConnection(
+export function wrapWithEtcdConnection(
   access: EtcdAccess,
   ...commands: readonly PrintedCommand[]
 ): PrintedCommand {
   const downloadCommands = buildTlsDownloadCommands(access)
-  const forwardTarget = access.memberPodRef ?? access.ref
+  const forwardTarget = access.memberPodRef ?? access.statefulSetRef
   if (forwardTarget === null) return runWithWorkFolder(...downloadCommands, ...commands)
 
   const port = access.endpoint.split(':').at(-1) ?? ''
@@ -202,8 +221,8 @@ export function runWithEtcdConnection(
 }
 
 /** Asks the user for the TLS files; empty if Secrets have them. */
-export function askForEtcdCertificates(access: EtcdAccess): readonly RunbookBlock[] {
-  if (access.secrets) return []
+export function buildEtcdCertificatesPrompt(access: EtcdAccess): readonly RunbookBlock[] {
+  if (access.tlsSecrets) return []
   const fileNames = Object.values(localFileNames).join(', ')
   return [
     runbookBlock.text(
@@ -213,7 +232,7 @@ export function askForEtcdCertificates(access: EtcdAccess): readonly RunbookBloc
 }
 
 function buildTlsDownloadCommands(access: EtcdAccess): readonly PrintedCommand[] {
-  if (!access.secrets) return []
+  if (!access.tlsSecrets) return []
   const buildDownload = ({ secret, key }: SecretKey, fileName: string): PrintedCommand =>
     kubectl(
       access,
@@ -223,9 +242,9 @@ function buildTlsDownloadCommands(access: EtcdAccess): readonly PrintedCommand[]
       redirectToFile(getWorkFilePath(fileName)),
     )
   return [
-    buildDownload(access.secrets.authority, localFileNames.authority),
-    buildDownload(access.secrets.certificate, localFileNames.certificate),
-    buildDownload(access.secrets.privateKey, localFileNames.privateKey),
+    buildDownload(access.tlsSecrets.authority, localFileNames.authority),
+    buildDownload(access.tlsSecrets.certificate, localFileNames.certificate),
+    buildDownload(access.tlsSecrets.privateKey, localFileNames.privateKey),
   ]
 }
 

@@ -49,13 +49,13 @@ export function buildReplaceMemberBlocks(
       ),
     )
   }
-  const { container } = access
-  const isDeployedEtcd = container !== undefined
+  const { deployedContainer } = access
+  const isDeployedEtcd = deployedContainer !== undefined
   if (!isDeployedEtcd)
     blocks.push(runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`))
 
   const replaceCommands = isDeployedEtcd
-    ? buildRejoinCommands(selectEtcdMember(access, healthyPod), container.name)
+    ? buildRejoinCommands(selectEtcdMember(access, healthyPod), deployedContainer.name)
     : buildDeleteDataCommands(access)
   const replaceScript = buildFailFastSubshell(
     assignShellVariable('member', brokenPod ?? wordWithShellVariables('$BROKEN')),
@@ -92,7 +92,7 @@ function buildRejoinCommands(access: EtcdAccess, containerName: string): readonl
   const { name, namespace } = access.config.release
   const peerUrl = concatShellWords('https://', brokenPodName, `.${name}-etcd-headless.${namespace}:2380`)
   // Deployed etcd always has a StatefulSet. Only an external etcd has none.
-  const statefulSetRef = access.ref ?? ''
+  const statefulSetRef = access.statefulSetRef ?? ''
   const { joinPatch, undoPatch } = buildJoinPatches(containerName)
   return [
     etcdctl(access, 'endpoint health'),

@@ -15,13 +15,13 @@ import { read } from '../../../text/values/tree.ts'
 import { readContainerArgument, type NamedWorkload, type RunbookContext } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import {
-  runWithEtcdConnection,
+  wrapWithEtcdConnection,
   getDeployedEtcdAccess,
   type EtcdAccess,
   findEtcdAccess,
   etcdctl,
-  localEtcdctl,
-  askForEtcdCertificates,
+  buildLocalEtcdctlCommand,
+  buildEtcdCertificatesPrompt,
 } from './etcd-access.ts'
 import { buildHelperPod } from './helper-pod.ts'
 import {
@@ -40,7 +40,7 @@ import {
   runWithWorkFolder,
   getWorkFilePath,
 } from './procedure.ts'
-import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
+import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
 
 // The runbook's commands to back up and restore deployed or external etcd with etcdctl and etcdutl. Each
 // script keeps its intermediate files in a temporary work folder.
@@ -88,18 +88,21 @@ export function buildEtcdBackupBlocks(
   saveValuesCommands: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] {
   const snapshotFile = getWorkFilePath('snapshot')
-  const backupScript = runWithEtcdConnection(
+  const backupScript = wrapWithEtcdConnection(
     access,
     // Without a member that answers, `snapshot save` would wait for its whole timeout.
-    localEtcdctl(access, 'endpoint status'),
-    localEtcdctl(access, 'snapshot save', markAsWrittenFile(snapshotFile), ['--command-timeout', '5m']),
+    buildLocalEtcdctlCommand(access, 'endpoint status'),
+    buildLocalEtcdctlCommand(access, 'snapshot save', markAsWrittenFile(snapshotFile), [
+      '--command-timeout',
+      '5m',
+    ]),
     buildTrialRestore(snapshotFile),
     ...buildRenameToBackupCommands(access, snapshotFile, '.db'),
     ...saveValuesCommands,
   )
   return [
     runbookBlock.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
-    ...askForEtcdCertificates(access),
+    ...buildEtcdCertificatesPrompt(access),
     runbookBlock.titledCommand(t`Save and verify a snapshot of etcd`, backupScript, formatBackupSafetyNote()),
   ]
 }
@@ -218,13 +221,18 @@ function buildCopyToVolumeCommands(
     'member',
     etcdWorkload.pods,
     ...helperPod.startCommands,
-    kubectl(context, 'exec', helperPod.kindAndName, buildImageCommand('busybox', 'rm', '-rf', stagingFolder)),
+    kubectl(
+      context,
+      'exec',
+      helperPod.kindAndName,
+      buildExecCommandForImage('busybox', 'rm', '-rf', stagingFolder),
+    ),
     kubectl(context, 'cp', unpackedFolder, `${helperPod.name}:${stagingFolder}`),
     kubectl(
       context,
       'exec',
       helperPod.kindAndName,
-      buildImageCommand('busybox', 'sh', '-ec', swapDataScript, dataFolder),
+      buildExecCommandForImage('busybox', 'sh', '-ec', swapDataScript, dataFolder),
     ),
   )
   return [copyLoop, helperPod.deleteCommand]

@@ -22,7 +22,7 @@ import {
 } from '../../../text/shell/compose.ts'
 import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
-import { retainWorkloadVolumes } from './workload-volumes.ts'
+import { buildRetainVolumesCommands } from './workload-volumes.ts'
 
 // The shell commands that the backup and restore procedures of all backing stores share. A `Word` is one
 // argument of a shell command, which may contain variables. The "work folder" is a temporary folder for the
@@ -197,7 +197,7 @@ export const buildStartWorkloadCommands = (
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
 export const buildStopControlPlaneForRestore = (facts: RunbookContext): readonly PrintedCommand[] => [
-  ...retainWorkloadVolumes(facts),
+  ...buildRetainVolumesCommands(facts),
   kubectl(facts, 'annotate', facts.controlPlane.kindAndName, `${restoringAnnotation}=true`, ['--overwrite']),
   ...buildStopWorkloadCommands(facts, facts.controlPlane),
 ]

@@ -44,7 +44,7 @@ const syncerMappingsCheck = buildShellAssertion(
  * Builds commands that fail if the downloaded snapshot is damaged or empty. A snapshot that ends early is
  * detected only if it should have the syncer's mappings.
  */
-export function requireCompleteArchive({
+export function buildArchiveCheckCommands({
   expectsSyncerMappings,
 }: ExpectedContent): readonly PrintedCommand[] {
   const checksumCheck = buildShellCommand('gzip -t', markAsReadFile(archiveVariable))
@@ -61,7 +61,7 @@ export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): reado
     ),
     runbookBlock.titledCommand(
       t`Check that the snapshot is complete`,
-      [archiveDeclaration, ...requireCompleteArchive(expectedContent)],
+      [archiveDeclaration, ...buildArchiveCheckCommands(expectedContent)],
       expectedContent.expectsSyncerMappings
         ? t`You should see a number above 0. Otherwise, the snapshot is incomplete, and restoring it would delete workloads.`
         : t`Without an error, the file is intact. It may still lack objects.`,
@@ -73,7 +73,7 @@ export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): reado
  * Asks for the address and the downloaded file in one block, so that the file of an earlier attempt is not
  * checked in place of this snapshot.
  */
-export const askForSnapshot = (): RunbookBlock =>
+export const buildSnapshotAddressPrompt = (): RunbookBlock =>
   runbookBlock.command(
     joinCommandLines(declarePlaceholderVariable('BACKUP', 'NAME'), archiveDeclaration),
     t`Replace NAME with the address that the backup printed. Download that snapshot from the bucket or registry, and replace FILE.`,

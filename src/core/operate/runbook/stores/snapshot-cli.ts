@@ -27,8 +27,8 @@ import {
 // clusters on a host cluster and Standalone.
 
 /** How the vCluster CLI is called for the snapshots of one virtual cluster. */
-export interface SnapshotCommands {
-  readonly run: (
+export interface SnapshotCli {
+  readonly buildCommand: (
     verb: 'snapshot' | 'snapshot create' | 'snapshot get' | 'restore',
     url: ShellWord,
     ...options: readonly ShellOption[]
@@ -36,10 +36,10 @@ export interface SnapshotCommands {
   /**
    * Since 0.30, the control plane takes snapshots in the background, and `snapshot get` reads their status.
    */
-  readonly hasStatus: boolean
-  readonly name: string
+  readonly canQuerySnapshotStatus: boolean
+  readonly releaseName: string
   /** Prints why a snapshot failed. */
-  readonly showFailure: PrintedCommand
+  readonly showFailureCommand: PrintedCommand
 }
 
 /**
@@ -47,11 +47,11 @@ export interface SnapshotCommands {
  * `$SNAPSHOTS`.
  */
 export function buildTakeSnapshotBlocks(
-  cli: SnapshotCommands,
+  cli: SnapshotCli,
   saveValuesCommands: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] {
   const snapshotScript = buildFailFastSubshell(
-    ...buildSetUrlCommands(cli.name),
+    ...buildSetUrlCommands(cli.releaseName),
     ...buildCreateAndWaitCommands(cli),
     printBackupNameCommand,
     ...saveValuesCommands,
@@ -73,11 +73,11 @@ export function buildTakeSnapshotBlocks(
  * Builds a command that fails if the snapshot to restore cannot be found. It then repeats the query with
  * `--debug`, which alone shows the reason, such as a denied access.
  */
-export function requireSnapshot(cli: SnapshotCommands): PrintedCommand {
+export function buildSnapshotExistsCheck(cli: SnapshotCli): PrintedCommand {
   return buildShellAssertion(
     buildCompletedTest(cli, backupToRestoreVariable),
     'no completed snapshot was found. Check its address and your login.',
-    cli.run('snapshot get', backupToRestoreVariable, ['--debug']),
+    cli.buildCommand('snapshot get', backupToRestoreVariable, ['--debug']),
   )
 }
 
@@ -93,20 +93,20 @@ function buildSetUrlCommands(releaseName: string): readonly PrintedCommand[] {
 }
 
 /** Builds commands that create the snapshot, and return when it has completed or failed. */
-function buildCreateAndWaitCommands(cli: SnapshotCommands): readonly PrintedCommand[] {
-  if (!cli.hasStatus) return [cli.run('snapshot', newBackupVariable)]
+function buildCreateAndWaitCommands(cli: SnapshotCli): readonly PrintedCommand[] {
+  if (!cli.canQuerySnapshotStatus) return [cli.buildCommand('snapshot', newBackupVariable)]
   // The CLI reports a failed snapshot as "No snapshot found".
   const finishedTest = pipeCommands(
-    cli.run('snapshot get', newBackupVariable),
+    cli.buildCommand('snapshot get', newBackupVariable),
     buildShellCommand('grep -E', 'Completed|No snapshot found'),
   )
   return [
-    cli.run('snapshot create', newBackupVariable),
+    cli.buildCommand('snapshot create', newBackupVariable),
     buildRetryLoop(finishedTest),
     buildShellAssertion(
       buildCompletedTest(cli, newBackupVariable),
       'the snapshot has failed.',
-      cli.showFailure,
+      cli.showFailureCommand,
     ),
   ]
 }
@@ -115,6 +115,6 @@ function buildCreateAndWaitCommands(cli: SnapshotCommands): readonly PrintedComm
  * Builds a command that succeeds only for a completed snapshot. `snapshot get` alone does not wait, and
  * succeeds even if there is no snapshot (loft-sh/vcluster pkg/snapshot/request.go@v0.36.1).
  */
-function buildCompletedTest(cli: SnapshotCommands, url: ShellWord): PrintedCommand {
-  return pipeCommands(cli.run('snapshot get', url), buildShellCommand('grep', 'Completed'))
+function buildCompletedTest(cli: SnapshotCli, url: ShellWord): PrintedCommand {
+  return pipeCommands(cli.buildCommand('snapshot get', url), buildShellCommand('grep', 'Completed'))
 }

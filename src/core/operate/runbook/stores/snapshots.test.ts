@@ -5,7 +5,7 @@ import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.
 import { listProgramCalls, type RunbookBlock } from '../write.ts'
 import { snapshotProcedures } from './snapshots.ts'
 import { commandsIn, factsOf, storePrograms, wordsIn } from './stand-ins.fixture.ts'
-import { moveDatabaseAside } from './damaged-database.ts'
+import { buildMoveDatabaseScript } from './damaged-database.ts'
 
 const { backUp, restore } = snapshotProcedures
 const run = (blocks: readonly RunbookBlock[], programs: Texts = {}) =>
@@ -84,11 +84,11 @@ test.each([
   ['k3s', '0.32'],
   ['SQLite in an emptyDir', '0.36'],
 ])('%s on %s has no state.db to move aside', async (store, chart) => {
-  expect(moveDatabaseAside(await factsOf(store, chart))).toBeNull()
+  expect(buildMoveDatabaseScript(await factsOf(store, chart))).toBeNull()
 })
 
 test('the database is moved in the claim of the user, with the files of its log', async () => {
-  const { text = '' } = moveDatabaseAside(await factsOf('SQLite on a given claim')) ?? {}
+  const { text = '' } = buildMoveDatabaseScript(await factsOf('SQLite on a given claim')) ?? {}
   const files = { 'state.db': 'a', 'state.db-shm': 'b', 'state.db-wal': 'c' }
   const inFolder = (folder: string) =>
     Object.fromEntries(Object.entries(files).map(([name, content]) => [`${folder}/${name}`, content]))

@@ -16,8 +16,12 @@ import {
   buildStartControlPlaneAfterRestore,
   buildStopControlPlaneForRestore,
 } from './procedure.ts'
-import { buildArchiveCheckBlocks, askForSnapshot, requireCompleteArchive } from './snapshot-archive.ts'
-import { buildTakeSnapshotBlocks, requireSnapshot, type SnapshotCommands } from './snapshot-cli.ts'
+import {
+  buildArchiveCheckBlocks,
+  buildSnapshotAddressPrompt,
+  buildArchiveCheckCommands,
+} from './snapshot-archive.ts'
+import { buildTakeSnapshotBlocks, buildSnapshotExistsCheck, type SnapshotCli } from './snapshot-cli.ts'
 
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
@@ -44,7 +48,7 @@ export const snapshotProcedures: BackupProcedures = {
     runbookBlock.text(describeRestore(context)),
     runbookBlock.warning(describeCheckLimits(context)),
     ...buildBlockedPortsWarning(context),
-    askForSnapshot(),
+    buildSnapshotAddressPrompt(),
     runbookBlock.titledCommand(
       t`Replace all data with the snapshot`,
       buildRestoreScript(context),
@@ -54,14 +58,17 @@ export const snapshotProcedures: BackupProcedures = {
   ],
 }
 
-function getSnapshotCli(context: RunbookContext): SnapshotCommands {
+function getSnapshotCli(context: RunbookContext): SnapshotCli {
   const { config, minor, context: kubeContext } = context
   const { name, namespace } = config.release
   return {
-    name,
-    hasStatus: minor >= firstMinorWithSnapshotStatus,
-    showFailure: kubectl(context, 'get', 'events', ['--field-selector', 'reason=SnapshotRequestFailed']),
-    run: (verb, url, ...options) => {
+    releaseName: name,
+    canQuerySnapshotStatus: minor >= firstMinorWithSnapshotStatus,
+    showFailureCommand: kubectl(context, 'get', 'events', [
+      '--field-selector',
+      'reason=SnapshotRequestFailed',
+    ]),
+    buildCommand: (verb, url, ...options) => {
       const allOptions: ShellOption[] = [...options, ['--namespace', namespace]]
       // Without `--driver`, the CLI would use the one that "vcluster use driver" chose. Source:
       // loft-sh/vcluster cmd/vclusterctl/cmd.
@@ -99,14 +106,14 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
 
 /** Builds commands that check the downloaded copy and, if the CLI can, the snapshot at its address. */
 function buildSnapshotChecks(context: RunbookContext): readonly PrintedCommand[] {
-  const archiveChecks = requireCompleteArchive({
+  const archiveChecks = buildArchiveCheckCommands({
     expectsSyncerMappings: snapshotListsSyncerMappings(context),
   })
   const cli = getSnapshotCli(context)
-  if (!cli.hasStatus) return archiveChecks
+  if (!cli.canQuerySnapshotStatus) return archiveChecks
   // An earlier attempt may have stopped the control plane, and the CLI must still find it.
   const { addIfStopped } = buildPausedAnnotationCommands(context)
-  return [...archiveChecks, ...addIfStopped, requireSnapshot(cli)]
+  return [...archiveChecks, ...addIfStopped, buildSnapshotExistsCheck(cli)]
 }
 
 /**
@@ -121,7 +128,7 @@ function buildCliRestoreCommands(context: RunbookContext): readonly PrintedComma
   return [
     setFailureTrap,
     ...pausedAnnotation.add,
-    getSnapshotCli(context).run('restore', backupToRestoreVariable),
+    getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
     ...pausedAnnotation.remove,
     clearFailureTrap,
   ]
@@ -183,7 +190,7 @@ function describeRestore({ topology, controlPlane }: RunbookContext): string {
 }
 
 function describeCheckLimits(context: RunbookContext): string {
-  return getSnapshotCli(context).hasStatus
+  return getSnapshotCli(context).canQuerySnapshotStatus
     ? t`The block checks that the snapshot exists, and that your copy of it is not empty or truncated. It cannot detect a corrupt object.`
     : t`The block checks that your copy of the snapshot is not empty or truncated, but cannot detect a corrupt object. This version cannot verify the address: check it in the registry or bucket.`
 }

@@ -52,7 +52,7 @@ const chosenVolumeDeclaration = declarePlaceholderVariable('VOLUME', 'VOLUME')
  * run in a subshell that stops at the first error. Empty with private nodes, whose volumes are not in the
  * host cluster.
  */
-export function retainWorkloadVolumes(context: RunbookContext): readonly PrintedCommand[] {
+export function buildRetainVolumesCommands(context: RunbookContext): readonly PrintedCommand[] {
   if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return []
   // vCluster keeps its Lease in the namespace into which it syncs workloads.
   const workloadNamespace = getSecretAndLeaseNames(context).leaseNamespace

@@ -22,7 +22,7 @@ const maxCachedRegexes = 500
 /** Matches `$$`, `$name` and `${name}`, where the name may be a number. */
 const groupReferencePattern = /\$(?:\$|[\p{L}\p{Nd}_]+|\{[\p{L}\p{Nd}_]+\})/gu
 
-export class Regex {
+export class GoRegex {
   private readonly source: string
   private readonly compiledRegex: CompiledRegex
   private readonly chargeSteps: ChargeSteps
@@ -128,7 +128,7 @@ export class Regex {
 }
 
 /** Escapes a string to match it literally, like Go's `regexp.QuoteMeta`. */
-export const quoteMeta = (text: string): string => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
+export const escapeForGoRegex = (text: string): string => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
 
 function compileCached(source: string): CompiledRegex {
   const cachedRegex = compiledRegexesBySource.get(source)

@@ -84,13 +84,13 @@ export const buildHelmReleaseObject = ({ name, namespace, isUpgrade }: Release):
 })
 
 /** A file of a package, by its path in the chart's folder. */
-export interface PackedFile {
+export interface ChartPackageFile {
   readonly name: string
   readonly data: Uint8Array
 }
 
 /** `.Files`: the chart's files except templates, values and subcharts. */
-export function buildFilesObject(files: readonly PackedFile[]): GoObject {
+export function buildFilesObject(files: readonly ChartPackageFile[]): GoObject {
   const readFile = (name: string): Uint8Array =>
     files.find((file) => file.name === name)?.data ?? new Uint8Array()
   const formatAsYamlMap = (encode: (data: Uint8Array) => string): string =>

@@ -38,15 +38,15 @@ import type {
  * - `zero` yields nil, on which reading a field fails;
  * - `error` fails at once.
  */
-export type MissingKey = 'default' | 'zero' | 'error'
+export type MissingKeyMode = 'default' | 'zero' | 'error'
 
 /** What an evaluator needs from the rendering that it is part of. */
-export interface Environment extends TemplateEngineServices {
+export interface EvaluatorEnvironment extends TemplateEngineServices {
   readonly budget: WorkBudget
   /** The offset of the current statement in its template, for messages. */
-  at: number
-  readonly missingKey: MissingKey
-  functionNamed(name: string): GoFunction | undefined
+  statementOffset: number
+  readonly missingKey: MissingKeyMode
+  findFunction(name: string): GoFunction | undefined
 }
 
 /**
@@ -86,11 +86,11 @@ const noArguments: CallArguments = { expressions: [], pipedArgument: null }
  * values.
  */
 export class Evaluator {
-  protected readonly environment: Environment
+  protected readonly environment: EvaluatorEnvironment
   private readonly scope: TemplateVariableScope
   private output = ''
 
-  constructor(environment: Environment, data: GoValue) {
+  constructor(environment: EvaluatorEnvironment, data: GoValue) {
     this.environment = environment
     this.scope = new TemplateVariableScope(data)
   }
@@ -117,11 +117,11 @@ export class Evaluator {
   private runStatement(dot: GoValue, statement: Statement): ControlFlow {
     this.environment.budget.chargeSteps(1)
     if (statement.type === 'text') {
-      this.write(this.writtenText(statement))
+      this.write(this.renderTextStatement(statement))
       return 'done'
     }
     if (statement.type === 'break' || statement.type === 'continue') return statement.type
-    this.environment.at = statement.offset
+    this.environment.statementOffset = statement.offset
     if (statement.type === 'action') {
       this.runAction(dot, statement.pipeline)
       return 'done'
@@ -139,14 +139,14 @@ export class Evaluator {
     const isAssignment = pipeline.variableNames.length > 0
     if (isAssignment) return
     this.environment.budget.chargeForValue(value)
-    this.write(this.printed(value))
+    this.write(this.formatActionValue(value))
   }
 
-  protected writtenText({ text }: TextStatement): string {
+  protected renderTextStatement({ text }: TextStatement): string {
     return text
   }
 
-  protected printed(value: GoValue): string {
+  protected formatActionValue(value: GoValue): string {
     return formatActionOutput(value)
   }
 
@@ -166,7 +166,7 @@ export class Evaluator {
 
   private runRange(dot: GoValue, branch: BranchStatement): ControlFlow {
     const collection = this.evaluateCommands(dot, branch.pipeline.commands)
-    const entries = this.entries(collection)
+    const entries = this.listRangeEntries(collection)
     if (entries.length === 0) return this.runStatements(dot, branch.elseBody)
     const outerVariableCount = this.scope.variableCount
     for (const [key, item] of entries) {
@@ -183,7 +183,7 @@ export class Evaluator {
    * Returns the keys and items of a `range`: a list with its indices, a map by its sorted keys, or the whole
    * numbers below an integer.
    */
-  protected entries(collection: GoValue): readonly (readonly [key: GoValue, item: GoValue])[] {
+  protected listRangeEntries(collection: GoValue): readonly (readonly [key: GoValue, item: GoValue])[] {
     const value = unwrapGoObject(collection)
     if (value === undefined || value === null) return []
     if (isGoList(value)) return value.map((item, index) => [new GoInt(index, 'int'), item])
@@ -310,7 +310,7 @@ export class Evaluator {
 
   private evaluateFunctionByName(dot: GoValue, name: string, callArguments: CallArguments): GoValue {
     if (name === 'and' || name === 'or') return this.evaluateAndOr(dot, name, callArguments)
-    const goFunction = this.environment.functionNamed(name)
+    const goFunction = this.environment.findFunction(name)
     if (!goFunction) throw createGoError(`function "${name}" not defined`)
     return this.evaluateCall(dot, name, goFunction, callArguments)
   }
@@ -328,13 +328,13 @@ export class Evaluator {
     if (deeplyReadingFunctions.has(name)) {
       for (const value of values) budget.chargeForValue(value as GoValue)
     }
-    const result = this.result(name, goFunction, values)
+    const result = this.applyGoFunction(name, goFunction, values)
     if (typeof result === 'string') budget.chargeForString(result.length)
     else if (isGoList(result)) budget.chargeSteps(result.length)
     return result
   }
 
-  protected result(_name: string, goFunction: GoFunction, values: readonly unknown[]): GoValue {
+  protected applyGoFunction(_name: string, goFunction: GoFunction, values: readonly unknown[]): GoValue {
     return goFunction.call(values, this.environment)
   }
 
@@ -345,7 +345,9 @@ export class Evaluator {
       values.push(this.evaluateArgument(dot, expression, getParameterType(goFunction, index)))
     }
     if (pipedArgument)
-      values.push(this.convert(pipedArgument.value, getParameterType(goFunction, expressions.length)))
+      values.push(
+        this.convertToParameterType(pipedArgument.value, getParameterType(goFunction, expressions.length)),
+      )
     return values
   }
 
@@ -357,11 +359,11 @@ export class Evaluator {
     }
     const canBeNil = type === 'any' || type === 'map'
     if (expression.type === 'nil' && !canBeNil) throw createGoError(`cannot assign nil to ${type}`)
-    return this.convert(this.evaluateExpression(dot, expression), type)
+    return this.convertToParameterType(this.evaluateExpression(dot, expression), type)
   }
 
   /** Throws Go's error if the value does not fit the parameter. */
-  protected convert(value: GoValue, type: ParameterType): unknown {
+  protected convertToParameterType(value: GoValue, type: ParameterType): unknown {
     return convertArgument(value, type)
   }
 
@@ -388,7 +390,7 @@ function nilToNoValue(value: GoValue): GoValue {
   return value ?? undefined
 }
 
-function readMapField(map: GoMap, name: string, missingKey: MissingKey): GoValue {
+function readMapField(map: GoMap, name: string, missingKey: MissingKeyMode): GoValue {
   if (!Object.hasOwn(map, name)) {
     if (missingKey === 'error') throw createGoError(`map has no entry for key "${name}"`)
     if (missingKey === 'default') return undefined

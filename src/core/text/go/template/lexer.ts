@@ -1,5 +1,5 @@
 import { isValidCodePoint } from '../encodings.ts'
-import { trimBlankEnd } from '../line-breaks.ts'
+import { trimTrailingAsciiWhitespace } from '../line-breaks.ts'
 import { createGoError } from './value.ts'
 
 // Splits a Go template into tokens. An action is the part between `{{` and `}}`. With a "trim marker", `{{- `
@@ -33,7 +33,7 @@ export interface Token {
   /** For a literal, this is its decoded content, and for a field, its name without the dot. */
   readonly text: string
   /** The position in the template. Only `actionStart` and `text` have it. */
-  readonly at?: number
+  readonly offset?: number
 }
 
 interface ActionEnd {
@@ -119,13 +119,13 @@ export function tokenizeTemplate(source: string): Token[] {
   while (textStart < source.length) {
     const actionOffset = source.indexOf('{{', textStart)
     if (actionOffset < 0) {
-      tokens.push({ kind: 'text', text: source.slice(textStart), at: textStart })
+      tokens.push({ kind: 'text', text: source.slice(textStart), offset: textStart })
       break
     }
     const delimiter = matchAtOffset(actionStartPattern, source, actionOffset) ?? '{{'
     const rawText = source.slice(textStart, actionOffset)
-    const text = hasTrimMarker(delimiter) ? trimBlankEnd(rawText) : rawText
-    if (text !== '') tokens.push({ kind: 'text', text, at: textStart })
+    const text = hasTrimMarker(delimiter) ? trimTrailingAsciiWhitespace(rawText) : rawText
+    if (text !== '') tokens.push({ kind: 'text', text, offset: textStart })
     const action = readActionOrComment(source, actionOffset + delimiter.length)
     tokens.push(...action.tokens)
     textStart = action.trimsFollowingText ? skipWhitespace(source, action.endOffset) : action.endOffset
@@ -149,7 +149,7 @@ function readComment(source: string, commentStart: number): Action {
 }
 
 function readAction(source: string, contentStart: number): Action {
-  const tokens: Token[] = [{ kind: 'actionStart', text: '{{', at: contentStart }]
+  const tokens: Token[] = [{ kind: 'actionStart', text: '{{', offset: contentStart }]
   let offset = contentStart
   let parenthesisDepth = 0
   let actionEnd = matchActionEnd(source, offset)

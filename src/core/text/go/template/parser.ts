@@ -109,11 +109,11 @@ class Parser {
     const body: Statement[] = []
     for (let token = this.take(); token.kind !== 'endOfTemplate'; token = this.take()) {
       if (token.kind === 'text') {
-        body.push({ type: 'text', text: token.text, offset: token.at ?? 0 })
+        body.push({ type: 'text', text: token.text, offset: token.offset ?? 0 })
         continue
       }
       // Any other token is the `{{` of an action.
-      this.actionOffset = token.at ?? 0
+      this.actionOffset = token.offset ?? 0
       this.skipSpace()
       const keyword = this.peek().kind === 'keyword' ? this.take().text : null
       if (keyword === 'end' || keyword === 'else') {

@@ -1,5 +1,5 @@
 import { HelmError } from '../helm-error.ts'
-import { Evaluator, type Environment, type MissingKey } from './evaluate.ts'
+import { Evaluator, type EvaluatorEnvironment, type MissingKeyMode } from './evaluate.ts'
 import type { GoFunctionTable } from './function.ts'
 import { templateFunctions } from './functions/index.ts'
 import { isBlankTemplate, parseGoTemplate } from './parser.ts'
@@ -87,17 +87,17 @@ export interface RunContext {
   /** Functions besides those of Helm. */
   readonly functions?: GoFunctionTable
   /** Helm uses `zero`, which applies if none is set. */
-  readonly missingKey?: MissingKey
+  readonly missingKey?: MissingKeyMode
   /**
    * Creates the evaluator of a template, in place of the usual one. `file` is null for a template in the
    * values.
    */
-  evaluator?(environment: Environment, data: GoValue, file: SourceFile | null): Evaluator
+  createEvaluator?(environment: EvaluatorEnvironment, data: GoValue, file: SourceFile | null): Evaluator
   /**
    * Supplies the output for an `include` of a template that is not in the set. Returns undefined if it does
    * not know the name either.
    */
-  named?(name: string, data: GoValue): string | undefined
+  renderUnknownTemplate?(name: string, data: GoValue): string | undefined
 }
 
 /** State shared by all executions of one run. */
@@ -110,9 +110,9 @@ interface SharedState {
 }
 
 /** One run of templates, which implements `include` and `tpl`. */
-export class TemplateRun implements Environment {
+export class TemplateRun implements EvaluatorEnvironment {
   /** The offset of the current statement, for messages. */
-  at = 0
+  statementOffset = 0
   private readonly templates: TemplateSet
   private readonly shared: SharedState
 
@@ -140,29 +140,29 @@ export class TemplateRun implements Environment {
     return now
   }
 
-  get missingKey(): MissingKey {
+  get missingKey(): MissingKeyMode {
     return this.shared.context.missingKey ?? 'zero'
   }
 
-  functionNamed(name: string): GoFunction | undefined {
+  findFunction(name: string): GoFunction | undefined {
     return templateFunctions.get(name) ?? this.shared.context.functions?.[name]
   }
 
   include(name: string, data: GoValue): string {
     const template = this.templates.get(name)
     if (template) return this.execute(template, data)
-    const text = this.shared.context.named?.(name, data)
+    const text = this.shared.context.renderUnknownTemplate?.(name, data)
     if (text === undefined) throw createGoError(`no template "${name}" associated with template "gotpl"`)
     return text
   }
 
   /** Helm's `tpl`: the string can use all templates; its own definitions are not visible to others. */
   renderString(text: string, data: GoValue): string {
-    return removeNoValueMarkers(this.renderPlain(text, data))
+    return removeMissingValuePlaceholders(this.renderKeepingPlaceholders(text, data))
   }
 
   /** Renders a string as Go itself does, with the placeholder `<no value>` for each missing value. */
-  renderPlain(text: string, data: GoValue): string {
+  renderKeepingPlaceholders(text: string, data: GoValue): string {
     if (!text.includes('{{')) return text
     const { body, definedTemplates } = this.parseCached(text)
     const run = definedTemplates.size === 0 ? this : this.extendTemplates(definedTemplates)
@@ -190,23 +190,24 @@ export class TemplateRun implements Environment {
     this.shared.includeDepth++
     if (this.shared.includeDepth > maxIncludeDepth)
       throw createUnsupportedError('nesting of templates this deep')
-    const callerOffset = this.at
+    const callerOffset = this.statementOffset
     const output = this.evaluateWithErrorLocation(template, data)
-    this.at = callerOffset
+    this.statementOffset = callerOffset
     this.shared.includeDepth--
     return output
   }
 
   private evaluateWithErrorLocation({ body, file }: Template, data: GoValue): string {
     try {
-      const evaluator = this.shared.context.evaluator?.(this, data, file) ?? new Evaluator(this, data)
+      const evaluator = this.shared.context.createEvaluator?.(this, data, file) ?? new Evaluator(this, data)
       return evaluator.run(body)
     } catch (error) {
-      if (file && needsLocation(error)) throw addLocation(error, formatFileAndLine(file, this.at))
+      if (file && needsLocation(error))
+        throw addLocation(error, formatFileAndLine(file, this.statementOffset))
       throw error
     }
   }
 }
 
 /** Removes `<no value>`, which Go prints for a missing value. Helm does the same. */
-export const removeNoValueMarkers = (text: string): string => text.replaceAll('<no value>', '')
+export const removeMissingValuePlaceholders = (text: string): string => text.replaceAll('<no value>', '')

@@ -1,6 +1,6 @@
 import { t } from '../../../../../i18n/index.ts'
 import { findSimilarName } from '../../../../chart/catalog/fields.ts'
-import type { Availability, Options } from '../../../../chart/facts/kubernetes-options.ts'
+import type { OptionAvailability, KubernetesOptionTable } from '../../../../chart/facts/kubernetes-options.ts'
 
 // Looks up whether a Kubernetes version has an option, which is a command-line flag or a feature gate, and
 // words the message if it does not. `kubeMinor` is the Kubernetes version of the virtual cluster (34 for
@@ -18,7 +18,7 @@ interface UnsupportedOption {
 }
 
 /** Checks whether the table lists all options of this Kubernetes version. */
-export function isTableCompleteForVersion(table: Options, kubeMinor: number | null): boolean {
+export function isTableCompleteForVersion(table: KubernetesOptionTable, kubeMinor: number | null): boolean {
   return kubeMinor !== null && table.oldest <= kubeMinor && kubeMinor <= table.latest
 }
 
@@ -26,7 +26,11 @@ export function isTableCompleteForVersion(table: Options, kubeMinor: number | nu
  * Checks whether this Kubernetes version has the option. Without a version, it is enough that any version has
  * it.
  */
-export function isOptionSupported(table: Options, name: string, kubeMinor: number | null): boolean {
+export function isOptionSupported(
+  table: KubernetesOptionTable,
+  name: string,
+  kubeMinor: number | null,
+): boolean {
   const availability = table.byName.get(name)
   return availability !== undefined && isAvailable(availability, kubeMinor)
 }
@@ -35,7 +39,11 @@ export function isOptionSupported(table: Options, name: string, kubeMinor: numbe
  * Returns the name that a misspelt option probably means. Returns null if none is similar, or if the name
  * exists in another version.
  */
-export function guessIntendedOption(table: Options, name: string, kubeMinor: number | null): string | null {
+export function guessIntendedOption(
+  table: KubernetesOptionTable,
+  name: string,
+  kubeMinor: number | null,
+): string | null {
   if (table.byName.has(name)) return null
   const availableNames = [...table.byName]
     .filter(([, availability]) => isAvailable(availability, kubeMinor))
@@ -44,7 +52,7 @@ export function guessIntendedOption(table: Options, name: string, kubeMinor: num
 }
 
 /** Returns a sentence such as `--port was removed in Kubernetes 1.24, so apiServer will not start.` */
-export function describeUnsupportedOption(table: Options, option: UnsupportedOption): string {
+export function describeUnsupportedOption(table: KubernetesOptionTable, option: UnsupportedOption): string {
   const reason = explainLackOfSupport(table, option)
   return option.isFatal
     ? t`${reason}, so ${option.component} will not start.`
@@ -52,7 +60,7 @@ export function describeUnsupportedOption(table: Options, option: UnsupportedOpt
 }
 
 function explainLackOfSupport(
-  table: Options,
+  table: KubernetesOptionTable,
   { name, nameAsWritten, kubeMinor, isFatal }: UnsupportedOption,
 ): string {
   const { first: firstMinor = 0, last: lastMinor } = table.byName.get(name) ?? {}
@@ -64,7 +72,7 @@ function explainLackOfSupport(
   return t`Kubernetes 1.${table.oldest} to 1.${table.latest} do not know ${nameAsWritten}`
 }
 
-function isAvailable(availability: Availability, kubeMinor: number | null): boolean {
+function isAvailable(availability: OptionAvailability, kubeMinor: number | null): boolean {
   if (kubeMinor === null) return true
   const { first: firstMinor = 0, last: lastMinor = Infinity } = availability
   return firstMinor <= kubeMinor && kubeMinor <= lastMinor

@@ -1,4 +1,4 @@
-import { paths } from '../../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../../text/json.ts'
 import { getAtPath, read } from '../../../../text/values/tree.ts'
 import type { RuleContext } from '../../../engine/rule.ts'
@@ -47,7 +47,7 @@ export function findMissingFileCause(context: RuleContext, filePath: string): Mi
 /** Of the user's mounts that contain the file, the deepest one counts. */
 function findDeepestMount(values: JsonObject, filePath: string): JsonObject | undefined {
   const [deepestMount] = read
-    .objectList(values, paths.addVolumeMounts)
+    .objectList(values, valuePaths.addVolumeMounts)
     .filter((mount) => readMountPath(mount) !== '' && isInFolder(filePath, readMountPath(mount)))
     .toSorted((a, b) => readMountPath(b).length - readMountPath(a).length)
   return deepestMount
@@ -65,7 +65,9 @@ function findCauseInMount(
   filePath: string,
 ): MissingFileCause | null {
   const volumeName = read.string(mount, ['name'])
-  const volume = read.objectList(context.values, paths.addVolumes).find(({ name }) => name === volumeName)
+  const volume = read
+    .objectList(context.values, valuePaths.addVolumes)
+    .find(({ name }) => name === volumeName)
   // `subPathExpr` chooses the mounted part of the volume with environment variables, whose values we do not
   // know.
   if (!volume || 'subPathExpr' in mount) return null
@@ -88,7 +90,7 @@ function mayVolumeHaveFile(context: RuleContext, volume: JsonObject, pathInVolum
 
 function hasOtherContainers(values: JsonObject): boolean {
   return ['initContainers', 'sidecarContainers'].some(
-    (key) => read.list(values, [...paths.controlPlaneStatefulSet, key]).length > 0,
+    (key) => read.list(values, [...valuePaths.controlPlaneStatefulSet, key]).length > 0,
   )
 }
 
@@ -121,7 +123,7 @@ function refersToMissingAnnotation(values: JsonObject, item: JsonObject): boolea
   const fieldPath = read.string(item, ['fieldRef', 'fieldPath'])
   const key = annotationReferencePattern.exec(fieldPath)?.groups?.['key']
   if (key === undefined) return false
-  const annotations = read.object(values, [...paths.controlPlaneStatefulSet, 'pods', 'annotations'])
+  const annotations = read.object(values, [...valuePaths.controlPlaneStatefulSet, 'pods', 'annotations'])
   return !(key in annotations)
 }
 

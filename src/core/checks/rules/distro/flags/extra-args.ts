@@ -1,6 +1,6 @@
-import { readArgs, takesNextItemAsValue } from '../../../../cluster/topology/args.ts'
+import { joinFlagsWithValues, takesNextItemAsValue } from '../../../../cluster/topology/args.ts'
 import { resolveDistro } from '../../../../cluster/topology/distro.ts'
-import { paths } from '../../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../../config.ts'
 import type { JsonObject, Json, JsonArray, Path } from '../../../../text/json.ts'
 import { splitDottedPath, read } from '../../../../text/values/tree.ts'
@@ -57,7 +57,7 @@ export function readComponentFlags(
   if (!isComponentEnabled(values, component) || mayStartOtherProgram(values, component)) return []
 
   const flags: ComponentFlag[] = []
-  for (const { flag: text, index } of readArgs(items)) {
+  for (const { joinedArgument: text, index } of joinFlagsWithValues(items)) {
     if (typeof text !== 'string') continue
     const name = flagNamePattern.exec(text)?.groups?.['name']
     if (name === undefined) continue
@@ -69,19 +69,19 @@ export function readComponentFlags(
 function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
   if (component === 'scheduler') return schedulerSwitches.some((path) => read.isTrue(values, path))
   // The API server and the controller manager run unless they are switched off.
-  return read.switchAsString(values, [...paths.k8sDistro, component, 'enabled']) !== 'false'
+  return read.switchAsString(values, [...valuePaths.k8sDistro, component, 'enabled']) !== 'false'
 }
 
 /**
  * Checks whether the component has a custom command that does not start a program such as `kube-apiserver`.
  */
 function mayStartOtherProgram(values: JsonObject, component: KubernetesComponent): boolean {
-  const [program] = read.list(values, [...paths.k8sDistro, component, 'command'])
+  const [program] = read.list(values, [...valuePaths.k8sDistro, component, 'command'])
   return typeof program === 'string' && !program.includes('kube-')
 }
 
 export function buildExtraArgsPath(component: KubernetesComponent): Path {
-  return [...paths.k8sDistro, component, 'extraArgs']
+  return [...valuePaths.k8sDistro, component, 'extraArgs']
 }
 
 /**

@@ -84,7 +84,7 @@ export const featureGateRules: readonly Rule[] = [
     id: 'feature-gate-unknown',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity(context) {
-      const kubeMinor = resolveTenantKubernetesVersion(context).minor
+      const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
       return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
     },
     skipIfAmbiguous: 'distro',
@@ -110,7 +110,7 @@ export const featureGateRules: readonly Rule[] = [
 function checkLockedGates(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
   const flags = readComponentFlags(context, component)
   if (flags.length === 0) return []
-  const kubeMinor = resolveTenantKubernetesVersion(context).minor
+  const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
   if (kubeMinor === null) return []
   const version = { kubeMinor, emulatedMinor: readEmulatedMinor(flags) ?? kubeMinor }
   return flags.flatMap((flag) => checkLockedGatesInFlag(context, flag, version))
@@ -163,7 +163,7 @@ function checkUnknownGates(context: RuleContext): readonly RawFinding[] {
     .flatMap((component) => readComponentFlags(context, component))
     .flatMap((flag) => parseGates(flag).map((gate) => ({ flag, gate })))
   if (gatesWithFlags.length === 0) return []
-  const kubeMinor = resolveTenantKubernetesVersion(context).minor
+  const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
   return gatesWithFlags
     .filter(({ gate }) => plainGateNamePattern.test(gate.name))
     .filter(({ gate }) => !isOptionSupported(getFeatureGates(), gate.name, kubeMinor))

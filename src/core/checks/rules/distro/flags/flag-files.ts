@@ -1,5 +1,5 @@
 import { t } from '../../../../../i18n/index.ts'
-import { paths } from '../../../../cluster/topology/paths.ts'
+import { valuePaths } from '../../../../cluster/topology/paths.ts'
 import type { JsonArray, JsonObject } from '../../../../text/json.ts'
 import { read } from '../../../../text/values/tree.ts'
 import { editList, fix, toValidObjectName } from '../../../engine/fixes.ts'
@@ -161,8 +161,8 @@ function describeMissingFile(dashedName: string, filePath: string, cause: Missin
 
 /** A custom image or command may provide the file without a volume. */
 function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
-  if (read.list(values, [...paths.controlPlaneStatefulSet, 'command']).length > 0) return true
-  const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
+  if (read.list(values, [...valuePaths.controlPlaneStatefulSet, 'command']).length > 0) return true
+  const repositoryPath = [...valuePaths.controlPlaneStatefulSet, 'image', 'repository']
   const repository =
     read.string(values, repositoryPath) || read.string(catalog.defaults, repositoryPath) || 'vcluster'
   return !officialRepositoryPattern.test(repository)
@@ -183,14 +183,14 @@ function buildMountFix(context: RuleContext, flag: ComponentFlag, filePath: stri
   const mount = { name, mountPath: filePath, subPath: fileName, readOnly: true }
   return fix.toConfirm(
     usesConfigMap ? t`Mount it from the ConfigMap ${name}` : t`Mount it from the Secret ${name}`,
-    editList.append(context, paths.addVolumes, volume),
-    editList.append(context, paths.addVolumeMounts, mount),
+    editList.append(context, valuePaths.addVolumes, volume),
+    editList.append(context, valuePaths.addVolumeMounts, mount),
   )
 }
 
 /** Names a new volume after its flag, and appends a number if that name is taken. */
 function chooseVolumeName(values: JsonObject, flag: ComponentFlag): string {
-  const takenNames = read.objectList(values, paths.addVolumes).map((volume) => volume['name'])
+  const takenNames = read.objectList(values, valuePaths.addVolumes).map((volume) => volume['name'])
   const baseName = toValidObjectName(flag.name).slice(0, maxVolumeBaseNameLength)
   return takenNames.includes(baseName) ? `${baseName}-${takenNames.length}` : baseName
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { apply } from '../../../../apply.ts'
+import { applyPatch } from '../../../../apply.ts'
 import { type Config, defaultConfig } from '../../../../config.ts'
 import { derive } from '../../../../derive.ts'
 import type { JsonObject } from '../../../../text/json.ts'
-import { loadVersion } from '../../../../chart/load-version.ts'
+import { loadChartOfMinor } from '../../../../chart/load-version.ts'
 import { getAtPath } from '../../../../text/values/tree.ts'
 import { buildExtraArgsPath } from './extra-args.ts'
 
-const version = await loadVersion('0.36')
+const version = await loadChartOfMinor('0.36')
 if (!version) throw new Error('no chart 0.36')
 
 const configOf = (tag: string, k8s: JsonObject): Config => ({
@@ -54,6 +54,6 @@ test.each([
   ['--oidc-client=a=b', ['--oidc-client-id=a=b']],
 ])('fixes %s', (flag, flags) => {
   const config = configOf('v1.36.0', api(flag))
-  const { overrides } = apply(config, found(config)[0]?.fix?.patch ?? {})
+  const { overrides } = applyPatch(config, found(config)[0]?.fix?.patch ?? {})
   expect(getAtPath(overrides, buildExtraArgsPath('apiServer'))).toEqual(flags)
 })

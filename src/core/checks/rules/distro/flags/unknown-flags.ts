@@ -1,7 +1,7 @@
 import { t } from '../../../../../i18n/index.ts'
 import { isCertainTypo } from '../../../../chart/catalog/fields.ts'
 import { resolveTenantKubernetesVersion } from '../../../../cluster/topology/kubernetes-version.ts'
-import { type Options, componentOptions } from '../../../../chart/facts/kubernetes-options.ts'
+import { type KubernetesOptionTable, flagTableLoaders } from '../../../../chart/facts/kubernetes-options.ts'
 import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { fix } from '../../../engine/fixes.ts'
 import {
@@ -69,7 +69,7 @@ export const unknownFlagRule: Rule = {
 function findUnknownFlags(context: RuleContext): readonly UnknownFlag[] {
   const flags = kubernetesComponents.flatMap((component) => readComponentFlags(context, component))
   if (flags.length === 0) return []
-  const kubeMinor = resolveTenantKubernetesVersion(context).minor
+  const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
   const unknownFlags = flags
     .filter(({ component, name }) => !isOptionSupported(loadKnownFlags(component), name, kubeMinor))
     .slice(0, maxFlagFindings)
@@ -79,8 +79,8 @@ function findUnknownFlags(context: RuleContext): readonly UnknownFlag[] {
 }
 
 /** Returns the table that says which Kubernetes versions have each flag of the component. */
-function loadKnownFlags(component: KubernetesComponent): Options {
-  const loadTable = componentOptions[component]
+function loadKnownFlags(component: KubernetesComponent): KubernetesOptionTable {
+  const loadTable = flagTableLoaders[component]
   return loadTable()
 }
 

@@ -1,4 +1,4 @@
-import { quoteMeta, Regex } from '../../regex/regex.ts'
+import { escapeForGoRegex, GoRegex } from '../../regex/regex.ts'
 import { defineGoFunction, addMustPrefixedAliases, type GoFunctionTable } from '../function.ts'
 import { nilList, type GoValue, type TemplateEngineServices } from '../value.ts'
 import { createGoStringList } from './strings.ts'
@@ -39,23 +39,23 @@ export const regexFunctions: GoFunctionTable = addMustPrefixedAliases(
     regexSplit: defineGoFunction(['string', 'string', 'int'], ([pattern, text, maxCount], engine) =>
       maxCount === 0 ? nilList : createGoStringList(createRegex(pattern, engine).split(text, maxCount)),
     ),
-    regexQuoteMeta: defineGoFunction(['string'], ([text]) => quoteMeta(text)),
+    regexQuoteMeta: defineGoFunction(['string'], ([text]) => escapeForGoRegex(text)),
   },
   namesWithMustAlias,
 )
 
 /** Creates a regular expression whose searches count towards the template's work limit. */
-function createRegex(pattern: string, { budget }: TemplateEngineServices): Regex {
-  return new Regex(pattern, (steps) => budget.chargeSteps(steps))
+function createRegex(pattern: string, { budget }: TemplateEngineServices): GoRegex {
+  return new GoRegex(pattern, (steps) => budget.chargeSteps(steps))
 }
 
-function findFirstText(regex: Regex, text: string): string {
+function findFirstText(regex: GoRegex, text: string): string {
   const [match] = regex.findMatches(text, 1)
   return match ? text.slice(match.start, match.end) : ''
 }
 
 /** A negative `maxCount` means no limit. */
-function findAllTexts(regex: Regex, text: string, maxCount: number): GoValue {
+function findAllTexts(regex: GoRegex, text: string, maxCount: number): GoValue {
   const matchedTexts = regex.findMatches(text, maxCount).map(({ start, end }) => text.slice(start, end))
   return matchedTexts.length === 0 ? nilList : createGoStringList(matchedTexts)
 }

@@ -24,7 +24,7 @@ function createVersionObject(version: SemanticVersion): GoObject {
       Major: defineConstant(new GoInt(version.major, 'int64')),
       Minor: defineConstant(new GoInt(version.minor, 'int64')),
       Patch: defineConstant(new GoInt(version.patch, 'int64')),
-      Prerelease: defineConstant(version.pre),
+      Prerelease: defineConstant(version.prerelease),
       Metadata: defineConstant(version.build),
       Original: defineConstant(version.original),
       String: defineConstant(formatSemanticVersion(version)),
