@@ -484,8 +484,8 @@ const sharedCore = (file: string): boolean =>
   [
     'core/text/json.ts',
     'core/text/basics.ts',
-    'core/text/keep-last.ts',
-    'core/text/once-for.ts',
+    'core/text/memoize-recent.ts',
+    'core/text/memoize-per-object.ts',
     'core/config.ts',
     'core/tool-names.ts',
     'core/apply.ts',
@@ -611,7 +611,9 @@ test('the page changes its config only by dispatching actions', () => {
     dispatch,
     writer,
   ])
-  expect(importersOf('wizard/actions/choose.ts').filter((file) => !file.startsWith('wizard/'))).toEqual([])
+  expect(
+    importersOf('wizard/actions/change-answer.ts').filter((file) => !file.startsWith('wizard/')),
+  ).toEqual([])
 })
 
 /** Dynamic imports count towards cycles only in the page. */

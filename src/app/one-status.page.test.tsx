@@ -17,7 +17,7 @@ import {
 import { allPresets } from '../wizard/steps/start/presets.ts'
 import { generateStartingPointFile } from '../wizard/steps/start/write.ts'
 import type { WizardState } from './base/state/store.ts'
-import { combineSafeFixes } from './findings/fix-several.ts'
+import { combineSafeFixes } from './findings/combine-safe-fixes.ts'
 import { openPage } from './page.fixture.tsx'
 import { chooseDiagramHeadline, isUnableToRun } from './diagram/headline.ts'
 import { computeStepStatuses } from './shell/step-status.ts'

@@ -6,7 +6,7 @@ import {
   recordOmittedContent,
   type Config,
 } from '../core/index.ts'
-import { withDetectedPreset } from '../wizard/steps/start/recognise.ts'
+import { withDetectedPreset } from '../wizard/steps/start/detect-preset.ts'
 import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
 import { listRecentDrafts } from './base/state/drafts.ts'
@@ -23,7 +23,7 @@ import {
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState } from './base/state/store.ts'
 import './base/loading/zod-config.ts'
-import { saveDraftAndStartNew } from './drafts/keep-drafts.ts'
+import { saveDraftAndStartNew } from './drafts/save-drafts.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration. The module is loaded

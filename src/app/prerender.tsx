@@ -6,7 +6,7 @@ import {
   type VisitorDefaults,
   visitorDefaultsElementId,
   initialiseVisitorDefaults,
-} from './base/loading/first-start.ts'
+} from './base/loading/visitor-defaults.ts'
 import { type PrecomputedResults, setPrecomputedResults } from './base/loading/precomputed-results.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'

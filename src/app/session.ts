@@ -7,13 +7,13 @@ import {
 } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
-import { initialiseVisitorDefaults } from './base/loading/first-start.ts'
+import { initialiseVisitorDefaults } from './base/loading/visitor-defaults.ts'
 import { isLinkFragment, parseLegacyViewHash } from './base/routing/link-fragment.ts'
 import { readFragment, readOwnHistoryEntry, navigate, replaceUrlFragment } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
-import { setRestoredConfigInfo } from './base/state/resumed.ts'
+import { setRestoredConfigInfo } from './base/state/restored-config.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import {
   buildDraftUrlStorageKey,
@@ -24,9 +24,9 @@ import {
 } from './base/state/storage.ts'
 import { loadRulesAndTemplates, waitForState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
-import { startSavingDrafts } from './drafts/keep-drafts.ts'
+import { startSavingDrafts } from './drafts/save-drafts.ts'
 import { identifyTab } from './drafts/tab-identity.ts'
-import { startSavingTabState } from './drafts/keep-saving.ts'
+import { startSavingTabState } from './drafts/autosave.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 

@@ -17,7 +17,7 @@ import {
   describeDefaultValue,
   describeSettingType,
   describeSettingVersions,
-} from '../wizard/help/setting-words.ts'
+} from '../wizard/help/describe-setting.ts'
 import { documentedRules } from './documented-rules.ts'
 import { formatColumns } from './safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../core/index.ts'
 import type * as Api from './api.d.ts'
-import type { WithStderrLines } from './operations/notes.ts'
+import type { WithStderrLines } from './operations/stderr-lines.ts'
 import { createTextInput } from './operations/text-input.ts'
 import { parseOptionsObject } from './options/parse.ts'
 import type { OptionTable } from './options/table.ts'

@@ -17,7 +17,7 @@ import {
 } from '../core/text/requests/fields.ts'
 import { type AnswerError, toAnswerError, renderRequestFields } from './render-batch.ts'
 import { helmTemplateDefaults, type ExitCode, type Io } from './command.ts'
-import { answerJsonLines } from './lines.ts'
+import { answerJsonLines } from './batch-lines.ts'
 import { isProbablyInstalled } from './lint/check-values.ts'
 import { toLogSafeJson, toPrintableLine } from './safe-text.ts'
 import { loadRelease } from './load-release.ts'
@@ -27,7 +27,7 @@ import { defineCommand } from './options/define-command.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
 import { reportAndUnwrapImport } from './print-remarks.ts'
-import { buildConfigWithoutValues } from './lint/release-context.ts'
+import { buildConfigWithoutValues } from './lint/config-without-values.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 

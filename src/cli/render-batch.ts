@@ -10,7 +10,7 @@ import {
 } from '../core/text/requests/fields.ts'
 import type { Rendered } from './api.d.ts'
 import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
-import { answerJsonLines, type BatchLineError } from './lines.ts'
+import { answerJsonLines, type BatchLineError } from './batch-lines.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 
 // `render --batch`: each line of JSON has values and a chart version, and is answered with the objects that

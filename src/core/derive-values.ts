@@ -9,8 +9,8 @@ import type { JsonObject } from './text/json.ts'
 import type { ValueToFill } from './checks/values-to-fill.ts'
 import type { OpenQuestion } from './checks/engine/questions.ts'
 import type { Finding } from './checks/engine/rule.ts'
-import type { AcceptedFinding } from './checks/team/team-check.ts'
-import { memoizeRecent } from './text/keep-last.ts'
+import type { AcceptedFinding } from './checks/team/team-policy.ts'
+import { memoizeRecent } from './text/memoize-recent.ts'
 import { computeEffectiveValues, minimiseOverrides } from './text/values/coalesce.ts'
 
 /** Everything that the page and the command line show for a config. `derive` computes it. */

@@ -10,7 +10,7 @@ import {
 import { keepIfValidWord } from './command-words.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
-import { isOutputOfVirtualCluster } from './target-cluster.ts'
+import { isOutputOfVirtualCluster } from './diagnosed-cluster.ts'
 
 // The commands that confirm and repair the cause of a problem need details of the user's installation: names,
 // the kubectl context and the values files. This file collects them from the pasted text and from what the

@@ -1,8 +1,8 @@
 import type { ProblemDetails } from './causes/problem-details.ts'
 import type { DiagnosisReferenceData } from './reference-data.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
-import type { DiagnosisInput } from './question.ts'
-import type { DiagnosedCluster } from './target-cluster.ts'
+import type { DiagnosisInput } from './input.ts'
+import type { DiagnosedCluster } from './diagnosed-cluster.ts'
 
 // The state that is passed around while a diagnosis looks for the cause of a problem in pasted output.
 

@@ -1,12 +1,12 @@
-import type { CommandChangeScope } from '../core/text/shell/changes.ts'
+import type { CommandChangeScope } from '../core/text/shell/change-scope.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { meetsSettingConditions } from './causes/conditions.ts'
 import { adaptConditionPaths, type ValuesFileFacts, listValueConditions } from './causes/file-facts.ts'
 import { findChangeScopeOfTemplate } from './command-context.ts'
 import { fillPlaceholdersInPattern, type PlaceholderValues } from './command-placeholders.ts'
-import { isRankedBefore } from './symptoms/stages.ts'
+import { isRankedBefore } from './symptoms/precedence-groups.ts'
 import type { Cause, RepairStep, Symptom } from './symptoms/symptom.ts'
-import type { DiagnosedCluster } from './target-cluster.ts'
+import type { DiagnosedCluster } from './diagnosed-cluster.ts'
 
 // A diagnosis prints commands that change a cluster only if the cause of the problem is proven. This file
 // decides whether the pasted text or the user's values prove a cause, and which repair steps may be shown

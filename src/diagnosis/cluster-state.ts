@@ -1,5 +1,5 @@
 import { t } from '../i18n/index.ts'
-import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/owned-objects.ts'
+import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/object-membership.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 
 // Summarises which pods, nodes and releases in the pasted output are ready, in lines such as "Control plane

@@ -11,7 +11,7 @@ import {
 import { fillNamePlaceholders, type PlaceholderValues } from './command-placeholders.ts'
 import { replaceUnknownNamesWithSelectors } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
-import type { CommandChangeScope } from '../core/text/shell/changes.ts'
+import type { CommandChangeScope } from '../core/text/shell/change-scope.ts'
 import { wrapRawShellText } from '../core/text/shell/compose.ts'
 import {
   type EtcdAccess,

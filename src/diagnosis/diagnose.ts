@@ -4,7 +4,7 @@ import type { ParsedDiagnosisInput } from './case.ts'
 import { findFallbackSymptomId } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import { findClustersInOutput } from './evidence/clusters.ts'
-import { removeOtherClusters } from './evidence/owned-objects.ts'
+import { removeOtherClusters } from './evidence/object-membership.ts'
 import { addRequestedCluster } from './evidence/owner.ts'
 import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
 import type { Diagnosis, InconclusiveDiagnosis, KnownCauseDiagnosis, SeenSymptom } from './diagnosis.ts'
@@ -13,18 +13,18 @@ import { parsePastedOutput } from './evidence/evidence.ts'
 import { repairOcrErrors } from './evidence/failure-patterns.ts'
 import { findDeploymentMode } from './evidence/deployment-mode.ts'
 import { findUnexplainedFailures } from './causes/failures.ts'
-import { describeSymptom, explainProblem } from './findings.ts'
+import { describeSymptom, explainProblem } from './explain-problem.ts'
 import {
   findProblems,
   type ObservedProblem,
   createProblemAtLine,
   type OutputWithClusters,
 } from './causes/problems.ts'
-import type { DiagnosisInput } from './question.ts'
+import type { DiagnosisInput } from './input.ts'
 import { findSymptomMatches } from './causes/symptom-matches.ts'
 import { describeUnknownFailure, type UnknownFailure, readUnknownFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
-import { isRankedBefore } from './symptoms/stages.ts'
+import { isRankedBefore } from './symptoms/precedence-groups.ts'
 import { isMerelyResultOfFault, explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 

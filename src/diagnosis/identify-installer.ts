@@ -2,7 +2,7 @@ import type { InstallerDetails, InstallerId } from '../core/index.ts'
 import { installerTraitsById } from '../core/tool-names.ts'
 import { keepIfValidWord } from './command-words.ts'
 import type { PastedObject } from './evidence/evidence.ts'
-import type { DiagnosisInput } from './question.ts'
+import type { DiagnosisInput } from './input.ts'
 import { unknownNameWords } from './template-words.ts'
 
 // Works out which installer (Helm, Flux, Argo CD or another tool) the commands of a diagnosis are written

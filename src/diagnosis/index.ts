@@ -13,6 +13,6 @@ export type {
 export { type DiagnosisReferenceData, loadDiagnosisReferenceData } from './reference-data.ts'
 export { detectDeploymentModeFromValues } from '../core/cluster/topology/without-host.ts'
 export type { Excerpt } from './excerpt.ts'
-export type { DiagnosisInput } from './question.ts'
+export type { DiagnosisInput } from './input.ts'
 export type { SettingAtFault } from './setting.ts'
 export type { PrintedRepairStep } from './steps.ts'

@@ -1,6 +1,6 @@
 import { redact } from '../core/cluster/secrets/redact.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
-import { listScalars } from '../core/text/values/leaves.ts'
+import { listScalars } from '../core/text/values/list-scalars.ts'
 import { maskSecrets } from './mask-secrets.ts'
 import { combineAlternatives } from './regexp-parts.ts'
 import type { SettingAtFault } from './setting.ts'

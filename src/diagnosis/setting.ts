@@ -3,7 +3,7 @@ import type { Lifetime, KnownSettingsTree } from '../core/chart/catalog/lifetime
 import type { Json, JsonObject, Path } from '../core/text/json.ts'
 import { doesNameSuggestSecret } from '../core/cluster/secrets/names.ts'
 import { getAtPath } from '../core/text/values/tree.ts'
-import { walkSettingKeys } from '../core/text/values/walk-keys.ts'
+import { walkSettingKeys } from '../core/text/values/walk-setting-keys.ts'
 import { secretMask, maskSecrets } from './mask-secrets.ts'
 
 // Finds the setting of vcluster.yaml that an error message names, and looks up its value and the chart

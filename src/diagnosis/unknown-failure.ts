@@ -1,7 +1,7 @@
 import { t } from '../i18n/index.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
-import type { DiagnosisInput } from './question.ts'
+import type { DiagnosisInput } from './input.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
 import { findChoicesMatchingDescription, type SymptomChoice } from './choices.ts'

@@ -5,7 +5,7 @@ import {
   findAutoFoldRanges,
   findVisibleLine,
   isFoldHidingLine,
-} from './blocks.ts'
+} from './fold-ranges.ts'
 import {
   createEditor,
   type Editor,

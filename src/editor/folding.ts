@@ -1,4 +1,4 @@
-import { type FoldRange, isFoldHidingLine } from './blocks.ts'
+import { type FoldRange, isFoldHidingLine } from './fold-ranges.ts'
 import type { Editor } from './create-editor.ts'
 
 // Reads and sets the folds of a Monaco editor, by saving and restoring the state of its folding controller,

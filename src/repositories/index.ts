@@ -12,7 +12,7 @@ export {
   compareRepositories,
   type RepositoryDifference,
 } from './upgrades/compare-repositories.ts'
-export type { RepositoryVersion } from './upgrades/repository-state.ts'
+export type { RepositoryVersion } from './upgrades/repository-snapshot.ts'
 export {
   type ReleaseIdentity,
   type IdentityChange,
@@ -23,9 +23,9 @@ export {
   describeReplacement,
 } from './upgrades/identity.ts'
 export { hasExternalPlaceholder } from '../core/text/values/placeholders.ts'
-export { addsSecretToCommittableFile } from './edit/exposes-secret.ts'
+export { addsSecretToCommittableFile } from './edit/committable-secrets.ts'
 export { listManualInstructions } from './edit/describe-edits.ts'
-export { findPlaceOfSetting, type PlaceWithValues, listPlacesWithValues } from './edit/places.ts'
+export { findPlaceOfSetting, type PlaceWithValues, listPlacesWithValues } from './edit/values-places.ts'
 export { listClustersInFiles, computeEditedFiles, type EditedFilesResult } from './edit/write-back.ts'
 export {
   compareWithRunningClusters,

@@ -10,7 +10,7 @@ import { fillReceivedWithLocalSecrets } from '../../wizard/summary/keep-secrets.
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { dispatch, dispatchEdit } from '../base/state/dispatch.ts'
-import { setUserFiles } from '../base/state/own-files.ts'
+import { setUserFiles } from '../base/state/user-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { readChosenFilesOrFolder } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'

@@ -5,7 +5,7 @@ import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel, PanelRow } from '../../ui/Panel.tsx'
-import { useUserFiles } from '../base/state/own-files.ts'
+import { useUserFiles } from '../base/state/user-files.ts'
 
 // Several virtual clusters can share a values file. These components let the user apply a change to only the
 // selected one or to all of them, and say what it does to the others.

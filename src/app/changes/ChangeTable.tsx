@@ -1,8 +1,8 @@
 import type { Path } from '../../core/index.ts'
 import { BreakAfterDots, VisuallyHidden } from '../../ui/Text.tsx'
-import { formatQuantityWithSpace } from '../../wizard/form/words.ts'
+import { formatQuantityWithSpace } from '../../wizard/form/format-values.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
-import { findSettingTitle } from '../base/text/setting-name.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 

@@ -8,7 +8,7 @@ import {
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { type CommandStep, CommandSteps } from '../../ui/Commands.tsx'
-import { findSettingTitle } from '../base/text/setting-name.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 import { messages } from './messages.ts'
 import { downloadChangedUserFiles } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'

@@ -7,7 +7,7 @@ import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
-import { findSettingTitle } from '../base/text/setting-name.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 import { openReplacementCluster } from '../import/open-release.ts'
 import styles from './RequiredFixes.module.css'
 

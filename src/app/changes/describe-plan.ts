@@ -5,7 +5,7 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { describePlanRestarts, type Plan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import { findSettingTitle } from '../base/text/setting-name.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 
 // Writes the summary above an upgrade plan: which settings change, and what restarts. It describes the plan
 // and not the form, because a plan may correct values, or stop the control plane for a backup.

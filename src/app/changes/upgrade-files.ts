@@ -6,8 +6,8 @@ import { emptyInstallerReport } from '../../repositories/fields/installer-report
 import { downloadFile } from '../../ui/ExportButtons.tsx'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { warnIfExportOmitsInputs } from '../export/report-invalid-inputs.ts'
-import { downloadZip } from '../export/save-zip.ts'
+import { warnIfExportOmitsInputs } from '../export/warn-after-export.ts'
+import { downloadZip } from '../export/download-zip.ts'
 import { getUserFileChangePlan } from './use-file-change.ts'
 import { buildCurrentInstallerReport } from './use-installer-report.ts'
 

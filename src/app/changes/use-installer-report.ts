@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { holdExportsDuringLoad } from '../../ui/pending-loads.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import { canOfferFilePatch, useUserFiles } from '../base/state/own-files.ts'
+import { canOfferFilePatch, useUserFiles } from '../base/state/user-files.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 
 // Reports how the fields of the user's installer, such as those of a Flux HelmRelease, affect the change to a

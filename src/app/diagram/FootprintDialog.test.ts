@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { computeFootprint, type JsonObject } from '../../core/index.ts'
-import { listFootprintFigures, formatShortBytes } from './figures.ts'
+import { listFootprintFigures, formatShortBytes } from './format-footprint.ts'
 import { describeNodeAndZoneNeeds } from './footprint-sentences.ts'
 
 const etcd = (pod: JsonObject, replicas = 3): ReturnType<typeof computeFootprint> => {

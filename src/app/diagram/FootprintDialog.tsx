@@ -1,7 +1,7 @@
 import type { Footprint } from '../../core/index.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { formatShortBytes, formatShortNumber } from './figures.ts'
+import { formatShortBytes, formatShortNumber } from './format-footprint.ts'
 import { describeNodeAndZoneNeeds, describeUncountedResources } from './footprint-sentences.ts'
 import styles from './FootprintDialog.module.css'
 import { footprintMessages as messages } from './messages.ts'

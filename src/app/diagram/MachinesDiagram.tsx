@@ -8,7 +8,7 @@ import type { Machine, MachinePlan, Readiness } from '../../core/index.ts'
 import { type DiagramHeadline, isUnableToRun } from './headline.ts'
 import { messages } from './messages.ts'
 import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
-import { DiagramFrame } from './Picture.tsx'
+import { DiagramFrame } from './DiagramFrame.tsx'
 
 // The diagram for a virtual cluster without a host cluster: the machines of Standalone, or the containers of
 // the Docker driver. Clicking one switches it off and shows the effect.

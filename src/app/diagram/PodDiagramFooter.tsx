@@ -8,7 +8,7 @@ import {
 } from '../../wizard/steps/high-availability/failures.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import styles from './Diagram.module.css'
-import { listFootprintFigures } from './figures.ts'
+import { listFootprintFigures } from './format-footprint.ts'
 import { messages } from './messages.ts'
 import { abbreviateZoneName } from './NodeGrid.tsx'
 

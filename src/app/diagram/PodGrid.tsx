@@ -13,7 +13,7 @@ import {
 } from '../../core/cluster/failures/index.ts'
 import { isNumberedNode } from './failure-titles.ts'
 import { findLostQuorum } from './headline.ts'
-import { toggleFailedNodes } from './installation.ts'
+import { toggleFailedNodes } from './simulated-failure.ts'
 import { messages } from './messages.ts'
 import {
   abbreviateZoneName,

@@ -16,7 +16,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import { useWhatIfState } from '../base/state/what-if.ts'
-import { usePlannedInstallation } from './installation.ts'
+import { usePlannedInstallation } from './simulated-failure.ts'
 import { whatIfMessages as messages } from './messages.ts'
 import styles from './WhatIf.module.css'
 

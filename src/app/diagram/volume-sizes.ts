@@ -1,6 +1,6 @@
 import { computeFootprint, type Footprint } from '../../core/index.ts'
 import { createDeepEqualSelector } from '../base/state/store.ts'
-import { formatShortBytes } from './figures.ts'
+import { formatShortBytes } from './format-footprint.ts'
 
 // Reads the sizes of the volumes that the diagram shows. They are part of the "footprint": the resources that
 // a virtual cluster needs from the host cluster.

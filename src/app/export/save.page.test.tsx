@@ -3,7 +3,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { decodeLink, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
-import { getGeneratedFiles, useConfirmedSecretHandlings } from './delivery.ts'
+import { getGeneratedFiles, useConfirmedSecretHandlings } from './generated-files.ts'
 
 beforeEach(() => useConfirmedSecretHandlings.setState({}, true))
 

@@ -8,8 +8,8 @@ import { openDialog } from '../base/state/open-dialog.ts'
 import { listFleetNames } from '../base/state/shown-cluster.ts'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from './delivery.ts'
-import { downloadZip } from './save-zip.ts'
+import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from './generated-files.ts'
+import { downloadZip } from './download-zip.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 // Handles the download buttons. They offer the values file, the manifests, the files for the selected

@@ -10,7 +10,7 @@ import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { getTodayIsoDate } from '../base/state/version-advice.ts'
-import { startCheckingAcceptanceComments } from '../base/state/take-team.ts'
+import { startCheckingAcceptanceComments } from '../base/state/apply-team-file.ts'
 import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
 

@@ -8,7 +8,7 @@ import { getManualBackupAdvice } from '../../wizard/steps/persistence/backups.ts
 import { openRunbookChapter } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
 import { HideLicenceTagsContext } from './LicenceTag.tsx'
-import { buildFormRowKey, FormRowFields } from './Questions.tsx'
+import { buildFormRowKey, FormRowFields } from './FormRowFields.tsx'
 import styles from './StepPage.module.css'
 
 const messages = {

@@ -30,7 +30,7 @@ export function ChartPackageRow(): React.JSX.Element {
 function openSelectedPackage(fileInput: HTMLInputElement): void {
   const [packageFile] = fileInput.files ?? []
   if (packageFile) {
-    void import('../base/loading/take-package.ts').then(({ openUserChart }) => openUserChart(packageFile))
+    void import('../base/loading/open-user-chart.ts').then(({ openUserChart }) => openUserChart(packageFile))
   }
   // Clear the input, so that choosing the same file again fires another event.
   fileInput.value = ''

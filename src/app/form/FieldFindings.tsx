@@ -3,7 +3,7 @@ import type { Finding } from '../../core/index.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './FieldFindings.module.css'
-import { allSettingsViewId, listFieldFindings } from './findings-at.ts'
+import { allSettingsViewId, listFieldFindings } from './finding-placement.ts'
 
 // Shows findings (violated rules) next to the form fields that they are about. An "anchor" is the ID of a
 // field's row, usually the dotted path of its setting.

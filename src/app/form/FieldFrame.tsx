@@ -10,7 +10,7 @@ import { type Finding, type Path, type LicenceTier, findProFeatureOfSetting } fr
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { setLastFocusedField, useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
-import { type HostRequirements, HostRequirementsNote } from './Consequences.tsx'
+import { type HostRequirements, HostRequirementsNote } from './HostRequirementsNote.tsx'
 import { FindingCards, useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
 import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'

@@ -3,7 +3,7 @@ import { type ChartSetting, getAtPath } from '../../core/index.ts'
 import { buildFieldIds } from '../../ui/Field.tsx'
 import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
-import { lookUpDottedSetting } from '../base/text/setting-facts.ts'
+import { lookUpDottedSetting } from '../base/text/look-up-setting.ts'
 import { useWizard } from '../base/state/store.ts'
 import { chooseFallbackTextArea, type ControlKind, chooseControlKind } from './control-kind.ts'
 import { OptionField } from './OptionField.tsx'
@@ -12,7 +12,7 @@ import { SingleLineField } from './SingleLineField.tsx'
 import { MultilineField } from './TextAreaField.tsx'
 import styles from './FieldRow.module.css'
 import { RowsField } from './RowsField.tsx'
-import { useTextAreaAfterTyping } from './use-box.ts'
+import { useTextAreaAfterTyping } from './use-text-area-after-typing.ts'
 
 // Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
 // schema. A value that is too complex for that control gets a text area instead.

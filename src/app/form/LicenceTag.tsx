@@ -4,7 +4,7 @@ import { type LicenceTier, tierNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Tag } from '../../ui/Text.tsx'
 import styles from './LicenceTag.module.css'
-import { useTagTooltip } from './use-tip.ts'
+import { useTagTooltip } from './use-tag-tooltip.ts'
 
 // The tag that marks features which need a licence from vCluster Platform.
 

@@ -7,7 +7,7 @@ import type { ControlProps } from './controls.tsx'
 import { formatOptionLabel } from './entry-texts.ts'
 import { controlMessages } from './messages.ts'
 import { useSettingInput } from './use-setting.ts'
-import { SettingFrame } from './ValueField.tsx'
+import { SettingFrame } from './SettingFrame.tsx'
 import { FieldLayoutContext } from './field-layout.ts'
 
 // The form control that selects one of the values that Kubernetes or the chart accepts for a setting. It is a

@@ -2,13 +2,13 @@ import { useMemo } from 'react'
 import { isSameJson } from '../../core/index.ts'
 import { RowsInput } from '../../ui/RowsInput.tsx'
 import type { RowColumn, RowShape } from '../../wizard/form/row-shape.ts'
-import { findRowShape } from '../../wizard/form/rows.ts'
+import { findRowShape } from '../../wizard/form/find-row-shape.ts'
 import type { ControlProps } from './controls.tsx'
 import { controlMessages } from './messages.ts'
 import { type EditableRow, findInvalidCell, splitCellsAtSeparators } from './row-cells.ts'
 import { createRowsCodec } from './rows-codec.ts'
 import { useSettingInput } from './use-setting.ts'
-import { SettingFrame } from './ValueField.tsx'
+import { SettingFrame } from './SettingFrame.tsx'
 
 // Edits a map or a short list as rows of inputs, such as key and value. A `RowShape` describes the columns.
 

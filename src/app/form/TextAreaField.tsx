@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { Button } from '../../ui/Button.tsx'
 import { keepIndentation } from '../../ui/keep-indentation.ts'
-import { YamlInput } from '../../ui/ListInput.tsx'
+import { YamlInput } from '../../ui/FormControls.tsx'
 import { findFirstIssue } from '../base/form/field.ts'
 import type { ControlCodec } from './codecs.ts'
 import type { ControlProps } from './controls.tsx'
@@ -9,7 +9,7 @@ import { formatDefaultValue } from './entry-texts.ts'
 import { controlMessages } from './messages.ts'
 import { createTextCodec } from './text-codec.ts'
 import { useSettingInput } from './use-setting.ts'
-import { SettingFrame } from './ValueField.tsx'
+import { SettingFrame } from './SettingFrame.tsx'
 
 // The form controls that edit a chart setting in a text area.
 

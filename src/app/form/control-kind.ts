@@ -1,5 +1,5 @@
 import { isSameJson, type ChartSetting, type Json } from '../../core/index.ts'
-import { findRowShape } from '../../wizard/form/rows.ts'
+import { findRowShape } from '../../wizard/form/find-row-shape.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { canShowAsRows } from './rows-fit.ts'
 

@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
 import type { ChartSetting } from '../../core/index.ts'
 import type { FieldIds } from '../../ui/Field.tsx'
-import { CheckList, Switch } from '../../ui/ListInput.tsx'
+import { CheckList, Switch } from '../../ui/FormControls.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { createCheckboxListCodec, createSwitchCodec } from './codecs.ts'
 import { createTextCodec } from './text-codec.ts'
 import { useIsSetToNull, useSettingInput } from './use-setting.ts'
-import { SettingFrame } from './ValueField.tsx'
+import { SettingFrame } from './SettingFrame.tsx'
 
 // The simple form controls for chart settings: a switch, a list of checkboxes and a stepper. Each has a
 // codec, which converts between the value of the setting and the content of the control.

@@ -1,7 +1,7 @@
 import { type Json, getAtPath } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { StepEntry, FieldEntry, QuestionEntry } from '../../wizard/form/step.ts'
-import { describeCollectionSize, formatQuantityWithSpace } from '../../wizard/form/words.ts'
+import { describeCollectionSize, formatQuantityWithSpace } from '../../wizard/form/format-values.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { controlMessages } from './messages.ts'
 import { isEntryShown } from './shown.ts'

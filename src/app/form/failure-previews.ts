@@ -1,6 +1,6 @@
 import { deriveValuesOnly, type DerivedView, type Config } from '../../core/index.ts'
 import { buildFormState } from '../../wizard/actions/question-input.ts'
-import { countComponentReplicas } from '../../wizard/form/components.ts'
+import { countComponentReplicas } from '../../wizard/form/pod-components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
 import {

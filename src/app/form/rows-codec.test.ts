@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ChartSetting, Json } from '../../core/index.ts'
 import type { RowShape } from '../../wizard/form/row-shape.ts'
-import { findRowShape } from '../../wizard/form/rows.ts'
+import { findRowShape } from '../../wizard/form/find-row-shape.ts'
 import type { EditableRow } from './row-cells.ts'
 import { createRowsCodec } from './rows-codec.ts'
 import { canShowAsRows } from './rows-fit.ts'

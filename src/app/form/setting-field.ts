@@ -5,7 +5,7 @@ import type { FieldEntry } from '../../wizard/form/step.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { allFieldSets } from '../../wizard/steps/field-index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
-import { lookUpSetting } from '../base/text/setting-facts.ts'
+import { lookUpSetting } from '../base/text/look-up-setting.ts'
 import { toFormFieldName } from './field-name.ts'
 import { isFormLocationShown } from './shown.ts'
 

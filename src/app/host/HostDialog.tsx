@@ -13,13 +13,13 @@ import { notify } from '../base/state/notices.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { describeHost } from './describe-host.ts'
-import { ManualHostFacts } from './HostAnswers.tsx'
+import { ManualHostFacts } from './ManualHostFacts.tsx'
 import styles from './HostDialog.module.css'
-import { HostRequirementList } from './HostNeeds.tsx'
+import { HostRequirementList } from './HostRequirementList.tsx'
 import HostSummary from './HostSummary.tsx'
 import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
-import { buildAddHostFactsPatch } from './take-facts.ts'
+import { buildAddHostFactsPatch } from './host-facts-patches.ts'
 
 // The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
 // pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters

@@ -2,7 +2,7 @@ import type { FolderEntry, NamedFile } from '../../repositories/index.ts'
 import { showClusters } from '../base/state/clusters.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
-import { listFolderEntries } from '../base/loading/take-package.ts'
+import { listFolderEntries } from '../base/loading/open-user-chart.ts'
 import { messages } from './file-messages.ts'
 import { openImportText } from './import-session.ts'
 

@@ -18,9 +18,9 @@ import { openOutputTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatch } from '../base/state/dispatch.ts'
-import { setUserFiles } from '../base/state/own-files.ts'
+import { setUserFiles } from '../base/state/user-files.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { saveDraftAndStartNew } from '../drafts/keep-drafts.ts'
+import { saveDraftAndStartNew } from '../drafts/save-drafts.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.

@@ -2,7 +2,7 @@ import { decodeFile } from '../../core/index.ts'
 import { getLanguageId } from '../../i18n/index.ts'
 import { type DroppedContent, getViewDropHandler } from '../base/state/dropped.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { isChartDirectoryEntry, isChartArchive, openUserChart } from '../base/loading/take-package.ts'
+import { isChartDirectoryEntry, isChartArchive, openUserChart } from '../base/loading/open-user-chart.ts'
 import { messages } from './file-messages.ts'
 import { openImportSource, type ImportSource } from './import-session.ts'
 import { isMultiFileImport, importChosenFiles, importDroppedFolders } from './many-files.ts'
@@ -71,7 +71,7 @@ async function openDroppedFolders(folders: readonly FileSystemDirectoryEntry[]):
 }
 
 async function openTeamFile(file: File): Promise<void> {
-  const { applyTeamFileIfReadable } = await import('../base/state/take-team.ts')
+  const { applyTeamFileIfReadable } = await import('../base/state/apply-team-file.ts')
   await applyTeamFileIfReadable(file)
   openDialog({ name: 'team' })
 }

@@ -6,7 +6,7 @@ import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
-import { useExportOptions } from '../export/choices.ts'
+import { useExportOptions } from '../export/export-options.ts'
 import styles from './Install.module.css'
 import { HostSetupCommands } from './Checklist.tsx'
 import { messages } from './messages.ts'

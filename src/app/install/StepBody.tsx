@@ -1,7 +1,7 @@
 import { type InstallStep, joinScriptParts } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { HostChecklist } from './Checklist.tsx'
-import { ScriptBlock } from './Commands.tsx'
+import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 

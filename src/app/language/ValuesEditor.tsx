@@ -7,7 +7,7 @@ import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { getWizardState, useStableValue, useWizard } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { isSchemaFinding, omitProblemsCoveredByFindings } from './known-problems.ts'
+import { isSchemaFinding, omitProblemsCoveredByFindings } from './merge-problems.ts'
 import { type TextCheckResult, useLatestTextCheck } from './text-problems.ts'
 import { createValuesLanguageService } from './values-language-service.ts'
 

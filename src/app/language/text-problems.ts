@@ -4,7 +4,7 @@ import type { Catalog } from '../../core/index.ts'
 import type { TextProblem } from '../../core/checks/language/index.ts'
 import { stripBomAndCrlf } from '../../editor/text.ts'
 import { type WizardState, getWizardState, subscribe } from '../base/state/store.ts'
-import { queryEditorWorker } from './ask-language.ts'
+import { queryEditorWorker } from './query-editor-worker.ts'
 
 // Has a worker check the text of the values editor for problems, such as syntax errors and unknown keys, and
 // keeps the latest result.

@@ -8,8 +8,8 @@ import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { revealInManifests } from '../base/routing/reveal-in-output.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
-import { queryEditorWorker } from './ask-language.ts'
-import { rankFixCandidates } from './known-problems.ts'
+import { queryEditorWorker } from './query-editor-worker.ts'
+import { rankFixCandidates } from './merge-problems.ts'
 import { findTextProblems, getShownEditorText } from './text-problems.ts'
 
 // Provides the values editor with completions, hover help and quick fixes. A quick fix repairs either a

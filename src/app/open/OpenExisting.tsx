@@ -15,10 +15,10 @@ import {
 } from '../import/import-session.ts'
 import { importChosenFolder } from '../import/many-files.ts'
 import { DraftList } from './Drafts.tsx'
-import { HelmCommandsSection } from './FromCluster.tsx'
+import { HelmCommandsSection } from './HelmCommandsSection.tsx'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
-import { ReleaseDetailsForm } from './Questions.tsx'
+import { ReleaseDetailsForm } from './ReleaseDetailsForm.tsx'
 
 // The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
 // shows why the input cannot be read, or asks for the details that it lacks.

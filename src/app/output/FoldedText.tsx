@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { findAutoFoldRanges, findVisibleLine } from '../../editor/blocks.ts'
+import { findAutoFoldRanges, findVisibleLine } from '../../editor/fold-ranges.ts'
 import { stripBomAndCrlf } from '../../editor/text.ts'
 import { t } from '../../i18n/index.ts'
 import styles from './FoldedText.module.css'

@@ -1,7 +1,7 @@
 import { useCallback } from 'react'
-import { useGeneratedFiles } from '../export/delivery.ts'
+import { useGeneratedFiles } from '../export/generated-files.ts'
 import styles from './ValuesPane.module.css'
-import { useRegisterTabText } from './FileActions.tsx'
+import { useRegisterTabText } from './CopyAndDownloadButtons.tsx'
 import { TextPane } from './TextPane.tsx'
 
 /**

@@ -1,11 +1,11 @@
 import { isSameJson, formatPath, createYamlLocator, type Path } from '../../core/index.ts'
-import { findAutoFoldRanges, isFoldHidingLine } from '../../editor/blocks.ts'
+import { findAutoFoldRanges, isFoldHidingLine } from '../../editor/fold-ranges.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
 import { stripBomAndCrlf } from '../../editor/text.ts'
 import { listStepFields, valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import { getWizardState, selectValuesText, type WizardState } from '../base/state/store.ts'
 import type { ValuesDifference } from './changed-lines.ts'
-import { generatedManifestPattern } from './long-blocks.ts'
+import { generatedManifestPattern } from './generated-manifest-pattern.ts'
 
 // Computes which lines of the values file the editor should highlight and scroll to for a setting, a step of
 // the wizard, or a change. Line numbers start at 1.

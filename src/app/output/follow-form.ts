@@ -26,7 +26,7 @@ import {
   selectNormalisedValuesText,
 } from './editor-highlight.ts'
 import { messages } from './messages.ts'
-import { subscribeToUserFieldFocus } from './on-field-chosen.ts'
+import { subscribeToUserFieldFocus } from './user-field-focus.ts'
 import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a

@@ -8,10 +8,10 @@ import {
   describeDefaultValue,
   describeSettingType,
   describeSettingVersions,
-} from '../../wizard/help/setting-words.ts'
+} from '../../wizard/help/describe-setting.ts'
 import { useWizard } from '../base/state/store.ts'
 import { settingPropertyMessages as messages } from './messages.ts'
-import { useSettingVersionRanges } from './use-lifetimes.ts'
+import { useSettingVersionRanges } from './use-setting-version-ranges.ts'
 import styles from './SettingDetail.module.css'
 import { SettingTags } from './SettingTags.tsx'
 import { findWizardField, buildFallbackField } from '../../wizard/help/setting-field.ts'

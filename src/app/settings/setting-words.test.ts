@@ -16,7 +16,7 @@ import {
   describeDefaultValue,
   describeSettingType,
   describeSettingVersions,
-} from '../../wizard/help/setting-words.ts'
+} from '../../wizard/help/describe-setting.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { chooseControlKind } from '../form/control-kind.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'

@@ -10,7 +10,7 @@ const AboutDialog = createLazyComponent(
 const ChartDialog = createLazyComponent(() => import('../packages/ChartDialog.tsx'), { fallback: null })
 const HostDialog = createLazyComponent(() => import('../host/HostDialog.tsx'), { fallback: null })
 const SaveDialog = createLazyComponent(() => import('../export/SaveDialog.tsx'), { fallback: null })
-const ShareDialog = createLazyComponent(() => import('../share/ShareNote.tsx'), { fallback: null })
+const ShareDialog = createLazyComponent(() => import('../share/ShareDialog.tsx'), { fallback: null })
 const ShortcutsDialog = createLazyComponent(
   async () => ({ default: (await import('./HelpDialogs.tsx')).ShortcutsDialog }),
   { fallback: null },

@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
-import { canOfferFilePatch, useUserFiles } from '../base/state/own-files.ts'
+import { canOfferFilePatch, useUserFiles } from '../base/state/user-files.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { useWizard } from '../base/state/store.ts'
 import {
@@ -12,11 +12,11 @@ import {
   openOutputTab,
   useOutputTab,
 } from '../base/state/output-view.ts'
-import { findSingleInstallerFileName } from '../base/text/tool-file-name.ts'
+import { findSingleInstallerFileName } from '../base/text/installer-file-name.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { outputMessages as messages } from './messages.ts'
 import styles from './OutputPane.module.css'
-import { CopyAndDownloadButtons } from '../output/FileActions.tsx'
+import { CopyAndDownloadButtons } from '../output/CopyAndDownloadButtons.tsx'
 import { outputToolbarMessages } from '../output/messages.ts'
 import { ValuesEditorPlaceholder } from '../output/FirstValues.tsx'
 import {

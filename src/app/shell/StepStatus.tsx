@@ -11,7 +11,7 @@ import {
   useWizard,
 } from '../base/state/store.ts'
 import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
-import { useExportOptions } from '../export/choices.ts'
+import { useExportOptions } from '../export/export-options.ts'
 import {
   installProgramByExportFormat,
   listSeveritiesCausedByAnswers,

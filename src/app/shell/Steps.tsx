@@ -15,7 +15,7 @@ import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/lo
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCheckStatus = createLazyComponent(() => import('../host/HostCorner.tsx'), { fallback: null })
+const HostCheckStatus = createLazyComponent(() => import('../host/HostFactsSummary.tsx'), { fallback: null })
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
   waitBeforeImport: waitForRulesAndTemplates,
 })

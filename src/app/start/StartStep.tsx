@@ -15,9 +15,9 @@ import {
   setFormSectionOpen,
   useOpenTabAndSections,
 } from '../base/routing/open-field.ts'
-import { setStartStepSectionOpen, useStartStepSectionOpen } from '../base/routing/open-fact.ts'
+import { setStartStepSectionOpen, useStartStepSectionOpen } from '../base/routing/open-config-field.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
-import { useRestoredConfigInfo } from '../base/state/resumed.ts'
+import { useRestoredConfigInfo } from '../base/state/restored-config.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'

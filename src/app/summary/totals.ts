@@ -1,5 +1,5 @@
 import { computeFootprint, type DerivedView } from '../../core/index.ts'
-import { listFootprintFigures } from '../diagram/figures.ts'
+import { listFootprintFigures } from '../diagram/format-footprint.ts'
 
 /**
  * Formats the resources that `clusterCount` identical virtual clusters need together: `24 pods`, `6.4 CPU`.

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { removeTeamFile, applyTeamFileIfReadable } from '../base/state/take-team.ts'
+import { removeTeamFile, applyTeamFileIfReadable } from '../base/state/apply-team-file.ts'
 import { type LoadedTeamFile, formatTeamTitle, useTeamFile } from '../base/state/team.ts'
 import { exampleTeamFile } from './example.ts'
 import { messages } from './messages.ts'

@@ -2,8 +2,8 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { removeTeamFile } from '../base/state/take-team.ts'
-import { loadTeamRules } from '../base/loading/start-team.ts'
+import { removeTeamFile } from '../base/state/apply-team-file.ts'
+import { loadTeamRules } from '../base/loading/load-team-rules.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const standard = `title: Platform team

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { applyPatch, defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
-import { initialiseVisitorDefaults } from '../base/loading/first-start.ts'
+import { initialiseVisitorDefaults } from '../base/loading/visitor-defaults.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { DiagnosisClient } from './diagnosis-client.ts'

@@ -7,7 +7,7 @@ import { formatColumns } from '../safe-text.ts'
 import { loadRelease } from '../load-release.ts'
 import type { ConfigurationOptionValues } from '../options/common.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
-import { buildConfigWithoutValues } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 
 // The part of `cluster -f VALUES` that checks whether the host cluster has what the values need, such as a
 // storage class.

@@ -24,11 +24,11 @@ import {
   createEnumSchema,
 } from '../../core/text/requests/fields.ts'
 import { findBuiltInMinorOrNewest } from '../charts.ts'
-import { answerJsonLines, type BatchLineError } from '../lines.ts'
+import { answerJsonLines, type BatchLineError } from '../batch-lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
-import { toStoredPurpose } from './release-context.ts'
+import { toStoredPurpose } from './config-without-values.ts'
 import { allowedChoices } from '../options/common.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 

@@ -21,9 +21,9 @@ import { createCliEnvironment } from '../command.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamRules } from '../team-file.ts'
-import { type ValuesAndFolderFiles, collectFixSafetyContext } from './surroundings.ts'
-import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './unknown-namespace.ts'
-import type { ConfigWithoutValues } from './release-context.ts'
+import { type ValuesAndFolderFiles, collectFixSafetyContext } from './fix-safety-context.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assumed-namespace.ts'
+import type { ConfigWithoutValues } from './config-without-values.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.

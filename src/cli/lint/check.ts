@@ -7,9 +7,9 @@ import { loadTeamFile, type TeamFile } from '../team-file.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { HostFactsLoader } from '../host-files.ts'
 import { type TeamAndValuesFiles, checkValues } from './check-values.ts'
-import { type ConfigWithoutValues, buildConfigWithoutValues } from './release-context.ts'
+import { type ConfigWithoutValues, buildConfigWithoutValues } from './config-without-values.ts'
 import type { LintTarget } from './folder-targets.ts'
-import type { AssumedReleaseNames } from './unknown-namespace.ts'
+import type { AssumedReleaseNames } from './assumed-namespace.ts'
 import {
   isFromFolderScan,
   loadRelease,

@@ -14,8 +14,8 @@ import { createCliEnvironment } from '../command.ts'
 import { type TeamAndValuesFiles, createTeamCheck, type LintVerdict } from './check-values.ts'
 import type { FailOn } from './options.ts'
 import { createFindingFilter, type FindingFilterOptions } from './report-findings.ts'
-import { collectFixSafetyContext } from './surroundings.ts'
-import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './unknown-namespace.ts'
+import { collectFixSafetyContext } from './fix-safety-context.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assumed-namespace.ts'
 
 // Applies the safe fixes of `lint --fix` to a configuration in memory. Nothing is printed or saved here.
 

@@ -15,7 +15,7 @@ import {
   type EditedFilesResult,
 } from '../../repositories/index.ts'
 import type { ExitCode, Io } from '../command.ts'
-import { formatChangedPaths, saveFixedFile } from './repair.ts'
+import { formatChangedPaths, saveFixedFile } from './fix-values-file.ts'
 
 // `lint --fix --write` for a repository. Each fix is written to the file that sets the value. If some fixes
 // cannot be written, for example because other virtual clusters share the value, a second attempt writes the

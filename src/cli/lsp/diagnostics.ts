@@ -4,7 +4,7 @@ import { readTeamFile } from '../../core/checks/team/index.ts'
 import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
 import { getErrorMessage } from '../usage-error.ts'
 import type { DocumentFinding } from './check-text.ts'
-import { toRuleReferenceUrl } from './source-address.ts'
+import { toRuleReferenceUrl } from './rule-reference-url.ts'
 
 // Converts our findings to the diagnostics of the Language Server Protocol.
 

@@ -25,10 +25,10 @@ import type { OptionTable, OptionValues } from '../options/table.ts'
 import { type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingInValuesFile } from '../diagnosis-report.ts'
-import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { type PathOrText, readPathOrText, getInputName } from '../read-input.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
-import { buildConfigWithoutValues } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted

@@ -27,7 +27,7 @@ export async function explainTopic(words: readonly string[], chart = defaultConf
     throw new UsageError(`unknown rule ${JSON.stringify(text)}${formatSuggestionSuffix(text)}`)
 
   // Some questions are answered by a rule instead of by settings.
-  const { findRuleIdForSearchQuery } = await import('../../wizard/search/match-needs.ts')
+  const { findRuleIdForSearchQuery } = await import('../../wizard/search/match-goals.ts')
   const ruleForQuestion = findRule(findRuleIdForSearchQuery(text) ?? '')
   if (ruleForQuestion) return explainRule(ruleForQuestion)
 

@@ -12,7 +12,7 @@ import type { LintTargets } from '../lint/folder-targets.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { getInputName, type PathOrText } from '../read-input.ts'
 
 // The work behind `lint`, shared by the command, the library, the language server and the MCP server. It

@@ -8,7 +8,7 @@ import { type LoadedChange, loadChange } from '../plan/load-change.ts'
 import type { PlanChangeOptions } from '../plan/options.ts'
 import { type ReleaseReplacement, toReplacementJson, detectReleaseReplacement } from '../plan/replacement.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { stripVersionPrefix } from '../built-in-charts.ts'
 import { describeVersionsFromComments } from '../plan/header-comments.ts'
 

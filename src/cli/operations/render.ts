@@ -6,7 +6,7 @@ import { type LoadedRelease, loadRelease, type ReleaseInput } from '../load-rele
 import { hostOptions, defineReleaseOptions } from '../options/common.ts'
 import type { OptionTable } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
-import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { warnIfChartUnverified } from '../built-in-charts.ts'
 import { renderRelease } from '../render-release.ts'
 

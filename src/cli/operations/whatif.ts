@@ -23,9 +23,9 @@ import { readNodeFailure } from '../whatif/node-failure.ts'
 import type { WhatifInput } from '../whatif/options.ts'
 import { type PodsReport, buildPodsReport } from '../whatif/pods.ts'
 import { type RunningClustersReport, buildRunningClustersReport } from '../whatif/running.ts'
-import { collectStderrLines, type OperationIo, type WithStderrLines } from './notes.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { renderRelease } from '../render-release.ts'
-import { buildConfigWithoutValues } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'
 
 // The work behind `whatif`, shared by the command, the library and the MCP server. It simulates pods on the

@@ -16,7 +16,7 @@ import {
   valuesInputSchema,
 } from '../../core/text/requests/fields.ts'
 import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
-import { answerJsonLines } from '../lines.ts'
+import { answerJsonLines } from '../batch-lines.ts'
 import { toEffectJson } from './json.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 

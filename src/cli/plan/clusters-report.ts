@@ -18,7 +18,7 @@ import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/r
 import { createCliEnvironment } from '../command.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toClustersAssessmentJson } from './clusters-json.ts'
-import { mergeClusterSentences } from './notes.ts'
+import { mergeClusterSentences } from './cluster-sentences.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 

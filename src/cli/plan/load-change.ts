@@ -34,7 +34,7 @@ import {
   readSide,
 } from './sides.ts'
 import { getInputName } from '../read-input.ts'
-import { buildConfigWithoutValues } from '../lint/release-context.ts'
+import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'
 import {
   dropOverruledHeaderComments,

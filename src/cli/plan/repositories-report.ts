@@ -11,7 +11,7 @@ import {
 } from '../../repositories/index.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, toInstallerReportJson } from './json.ts'
-import { mergeClusterSentences } from './notes.ts'
+import { mergeClusterSentences } from './cluster-sentences.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 

@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { findNestedSecrets, listEscapedAndEncodedForms } from './find-secrets.ts'
-import { minSecretCharacters, SecretRedactor } from './replace-strings.ts'
+import { minSecretCharacters, SecretRedactor } from './secret-redactor.ts'
 
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and
 // replaces them wherever they appear in its output.

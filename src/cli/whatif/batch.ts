@@ -4,7 +4,7 @@ import {
   judgeApiSurvival,
 } from '../../core/cluster/failures/index.ts'
 import { uncheckedObjectSchema } from '../../core/text/requests/fields.ts'
-import { answerJsonLines, type BatchLineError } from '../lines.ts'
+import { answerJsonLines, type BatchLineError } from '../batch-lines.ts'
 
 /**
  * Answers each line of `whatif --batch`: what still works after the event, and whether the API survives the

@@ -13,7 +13,7 @@ import { loadChartOfMinor } from '../chart/load-version.ts'
 import type { Finding } from './engine/rule.ts'
 import { getAtPath, isPathPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
-import { listScalars } from '../text/values/leaves.ts'
+import { listScalars } from '../text/values/list-scalars.ts'
 import { endsOf, sampleOf, isExhaustive } from '../../testing/test-depth.setup.ts'
 import { withPreset } from '../../wizard/steps/start/switch-preset.ts'
 

@@ -4,7 +4,7 @@ import { findCorednsSyncedToHost, readAsWorkload, type Workload } from '../clust
 import type { Config, Release } from '../config.ts'
 import { getPlatformFacts } from '../chart/facts/platform.ts'
 import type { JsonObject } from '../text/json.ts'
-import { checkRequiredHostObject } from '../cluster/needs/answer-need.ts'
+import { checkRequiredHostObject } from '../cluster/needs/check-required-object.ts'
 import {
   type AnsweredCheck,
   type HostCheck,

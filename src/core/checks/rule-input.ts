@@ -12,8 +12,8 @@ import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/re
 import type { RenderedChartSummary, RuleInput } from './engine/rule.ts'
 import { analyseRunningChanges, renderReleaseForComparison } from '../cluster/running-changes.ts'
 import { isReleaseNameAssumed, resolvePurpose, resolveHostlessMode } from '../cluster/assumptions/assume.ts'
-import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/written.ts'
-import { memoizePerObject } from '../text/once-for.ts'
+import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/scalar-spelling.ts'
+import { memoizePerObject } from '../text/memoize-per-object.ts'
 
 // Prepares the input of the rules, which check a config for faults: its values, its rendered objects and
 // facts about its environment.

@@ -6,7 +6,7 @@ import { findTodoComments } from '../text/values/todo-comments.ts'
 import { parseValuesDocumentCached } from '../text/values/read-document.ts'
 import { formatPath, getAtPath } from '../text/values/tree.ts'
 import { findOmittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
-import { findEnvVariableName } from '../text/values/variable-at.ts'
+import { findEnvVariableName } from '../text/values/env-variable-name.ts'
 
 // Finds the values that the user still has to fill in before a configuration can be installed. In this file,
 // the effective values are the user's values merged with the chart defaults.

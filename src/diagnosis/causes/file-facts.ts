@@ -3,7 +3,7 @@ import { getAtPath, isPathPrefix, setAtPath } from '../../core/text/values/tree.
 import { adaptSettingPath } from '../adapt-setting.ts'
 import type { ProblemInvestigation } from '../case.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
-import type { DiagnosisInput } from '../question.ts'
+import type { DiagnosisInput } from '../input.ts'
 import type { Cause, SettingCondition, VclusterRole } from '../symptoms/symptom.ts'
 import { isDeniedPermissionRendered } from './denied-permission.ts'
 import type { ProblemDetails } from './problem-details.ts'

@@ -1,7 +1,7 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { SymptomMatch } from './match-collector.ts'
-import { getSymptomById } from './symptom-patterns.ts'
+import { getSymptomById } from './symptom-lookup.ts'
 
 // Judges the symptoms (known error messages) in a log by how they go on. A harmless message becomes a fault
 // if it is repeated for long, and a fault no longer counts if it is rare or a later line resolves it.

@@ -5,7 +5,7 @@ import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObservedProblem, OutputWithClusters } from './problems.ts'
 import { findPathOfUnknownField, findSettingInMessage, describeVersionsWithSetting } from '../setting.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
-import { isRankedBefore } from '../symptoms/stages.ts'
+import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
 // help to choose between them.

@@ -1,6 +1,6 @@
 import type { PastedObject } from '../evidence/evidence.ts'
 import { type OutputWithClusters, type ObservedProblem, createProblem } from './problems.ts'
-import { type ObjectWithCluster, listObjectsWithClusters } from '../evidence/owned-objects.ts'
+import { type ObjectWithCluster, listObjectsWithClusters } from '../evidence/object-membership.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'

@@ -2,13 +2,13 @@ import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts
 import type { JsonObject } from '../../core/text/json.ts'
 import { findLineIndex } from '../../core/text/values/positions.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { isRankedBefore } from '../symptoms/stages.ts'
+import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 import type { Symptom } from '../symptoms/symptom.ts'
 import { meetsSettingConditions } from './conditions.ts'
 import { MatchCollector, type SymptomMatch } from './match-collector.ts'
 import { addEscalatedSymptoms, keepRelevantMatches } from './match-persistence.ts'
 import { shortenSchedulerMessage } from './scheduler-reasons.ts'
-import { findCandidatePatterns, type PatternAlternative } from './symptom-patterns.ts'
+import { findCandidatePatterns, type PatternAlternative } from './symptom-lookup.ts'
 
 // Searches pasted output for the patterns of all symptoms (known error messages and states).
 

@@ -1,5 +1,5 @@
 import { measureIndent } from '../../core/text/basics.ts'
-import { findEndOfField } from './specs.ts'
+import { findEndOfField } from './configuration-lines.ts'
 
 // Splits the output of `kubectl describe` into its fields.
 

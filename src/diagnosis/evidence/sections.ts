@@ -10,7 +10,7 @@ import {
   isStartOfDescription,
 } from './section-starts.ts'
 import { createPastedObject, type PastedObject } from './seen-object.ts'
-import { clearConfigurationLines } from './specs.ts'
+import { clearConfigurationLines } from './configuration-lines.ts'
 import { isTableHeading, parseRowWithoutHeading, parseTableRow, type TableLine } from './table-rows.ts'
 
 // Splits pasted terminal output into sections, and reads the Kubernetes objects and events in them. A

@@ -1,7 +1,7 @@
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { Json } from '../../core/text/json.ts'
 import type { DefectId } from '../../core/chart/facts/defects.ts'
-import type { PrecedenceGroup } from './stages.ts'
+import type { PrecedenceGroup } from './precedence-groups.ts'
 
 // The format of the tables with which the diagnosis explains logs and command output. A symptom is a known
 // error message or state. It has possible causes, and each cause has a command to confirm it and steps to

@@ -11,7 +11,7 @@ import { read } from '../../core/text/values/tree.ts'
 import { listYamlBlocks, replaceBlocks } from '../evaluate/yaml-blocks.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { LineEdit } from './line-edits.ts'
-import { parseBlockContent, type ValuesPlace } from './places.ts'
+import { parseBlockContent, type ValuesPlace } from './values-places.ts'
 
 // Applies edits to the text of one of the user's files. An edit either replaces a whole line, or sets a key
 // in a "block": a YAML document, or the YAML in a literal string (`|`) inside one.

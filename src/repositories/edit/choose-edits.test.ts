@@ -2,7 +2,7 @@ import { assert, describe, expect, test } from 'vitest'
 import { type JsonObject, loadCatalog } from '../../core/index.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { application, filesOf, helmCommand, logs, release, type Texts, twoTeams } from './files.fixture.ts'
-import { isUnsafeFileName } from './places.ts'
+import { isUnsafeFileName } from './values-places.ts'
 import { mergeKeepingWrittenDefaults, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
 type Wanted = Omit<DesiredClusterState, 'label'>

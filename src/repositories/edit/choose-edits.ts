@@ -27,7 +27,7 @@ import {
   listWritablePlaces,
   findPlaceOfSetting,
   type ValuesPlace,
-} from './places.ts'
+} from './values-places.ts'
 import { restoreVariablesInBackupJob } from './substituted-job.ts'
 
 // Decides in which of the user's files a changed setting is written. A "place" is a block of YAML from which

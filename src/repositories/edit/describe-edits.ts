@@ -22,7 +22,7 @@ import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type Hunk, computeHunks } from '../upgrades/diff-hunks.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
 import type { EditObstacle } from './choose-edits.ts'
-import { findSettingLocation, findVersionLocation } from './deciding-lines.ts'
+import { findSettingLocation, findVersionLocation } from './instruction-locations.ts'
 import { findVersionLine } from './line-edits.ts'
 import type { BlockedEditTask } from './write-back.ts'
 

@@ -15,10 +15,10 @@ import {
   replacesVariable,
 } from './choose-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
-import { findExposedSettings } from './exposed-secrets.ts'
+import { findExposedSettings } from './find-exposed-settings.ts'
 import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
-import { isWritableFile } from './places.ts'
+import { isWritableFile } from './values-places.ts'
 
 // Drafts new texts for the user's files. A setting can often be written to several files, such as a Kustomize
 // base or its overlay. `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong,

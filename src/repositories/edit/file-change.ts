@@ -14,7 +14,7 @@ import {
   renderReleaseWithGivenPatchVersion,
 } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import { deriveInstallerDetailsFromFiles } from '../upgrades/command-files.ts'
+import { deriveInstallerDetailsFromFiles } from '../upgrades/installer-details.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type ClusterUpgradePlan, computeValuesToWrite } from './desired-states.ts'
 import type { ClusterSource } from './find-source.ts'

@@ -3,7 +3,7 @@ import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
-import { findPlaceOfSetting, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './places.ts'
+import { findPlaceOfSetting, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './values-places.ts'
 
 // Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. This module
 // tells whether an edit of such a place would also change clusters that should not get it.

@@ -3,7 +3,7 @@ import type { TracedCluster } from '../evaluate/traced-cluster.ts'
 import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
-import { isWritableFile } from './places.ts'
+import { isWritableFile } from './values-places.ts'
 
 // Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version,
 // and parameters such as `--set`. Each field of a traced cluster knows the file and line that set it.

@@ -14,7 +14,7 @@ import { analyseFileSharing } from './file-sharing.ts'
 import type { ClusterSource } from './find-source.ts'
 import { listChartsWithOutdatedLock } from './locked-charts.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
-import { isUnsafeFileName } from './places.ts'
+import { isUnsafeFileName } from './values-places.ts'
 import {
   listClustersInFiles,
   createEditTasks,

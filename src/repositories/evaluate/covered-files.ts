@@ -1,6 +1,6 @@
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { listPatchFiles } from './kustomization-includes.ts'
-import { isChartYamlFilePath, isKustomizationFile, listMatchingFilesOrFolders } from './named-paths.ts'
+import { isChartYamlFilePath, isKustomizationFile, listMatchingFilesOrFolders } from './referenced-paths.ts'
 import { isTemplateFile, toNormalizedPath, type Repository } from './repository.ts'
 
 // After a repository has been evaluated as a whole, its remaining files are read one by one. This module

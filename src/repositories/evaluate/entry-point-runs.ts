@@ -1,5 +1,5 @@
 import { type EntryPoint, findEntryPoints } from './entry-points.ts'
-import { type ApplyResult, simulateApply } from './install.ts'
+import { type ApplyResult, simulateApply } from './simulate-apply.ts'
 import { type Repository, TooMuchWorkError } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 import type { TracedMap } from './traced.ts'
@@ -37,7 +37,11 @@ export function runIndependentEntryPoints(repository: Repository): readonly Entr
   const trialRuns = runUninstalledEntryPoints(entryPoints, new Set(installedSourceIds), context)
   // A backward pass over the rest drops those that a later one installs.
   const candidatesLastFirst = trialRuns.map(({ entryPoint }) => entryPoint).toReversed()
-  const independentRuns = runUninstalledEntryPoints(candidatesLastFirst, installedSourceIds, context).toReversed()
+  const independentRuns = runUninstalledEntryPoints(
+    candidatesLastFirst,
+    installedSourceIds,
+    context,
+  ).toReversed()
 
   // Suppose that A installs B in the trial. The backward pass may drop A, or find it installed with other settings, so that nothing installs B any more. The last pass catches such a B.
   const leftoverRuns = runUninstalledEntryPoints(entryPoints, installedSourceIds, context)
@@ -74,7 +78,11 @@ function runEntryPoint(entryPoint: EntryPoint, repository: Repository): EntryPoi
   try {
     const [run, gaps] = repository.captureGaps(() => {
       const initialObjects = entryPoint.sourceIds.flatMap(entryPoint.readObjects)
-      return { entryPoint, initialObjects, ...simulateApply(initialObjects, repository, entryPoint.findOutsideObject) }
+      return {
+        entryPoint,
+        initialObjects,
+        ...simulateApply(initialObjects, repository, entryPoint.findOutsideObject),
+      }
     })
     return { ...run, gaps }
   } catch (error) {
@@ -90,5 +98,12 @@ function createAbortedRun(entryPoint: EntryPoint, reason: string): EntryPointRun
     reason,
     isOurLimitation: true,
   }))
-  return { entryPoint, initialObjects: [], installations: [], installedSourceIds: new Set(), nestedInstallers: [], gaps }
+  return {
+    entryPoint,
+    initialObjects: [],
+    installations: [],
+    installedSourceIds: new Set(),
+    nestedInstallers: [],
+    gaps,
+  }
 }

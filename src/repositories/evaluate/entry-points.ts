@@ -5,7 +5,7 @@ import { findRootCharts, renderRootChart } from './argo/root-charts.ts'
 import { buildFolder } from './build-folder.ts'
 import { findAppliedFolder, isFluxKustomization, getKustomizationPath } from './flux/sources.ts'
 import { type ClosestFolderObjectFinder, createClosestFolderObjectFinder } from './flux/object-store.ts'
-import { isInstallerObject } from './install.ts'
+import { isInstallerObject } from './simulate-apply.ts'
 import {
   indexKustomizationIncludes,
   type KustomizationIncludes,

@@ -1,7 +1,7 @@
 import { isApplicationSet, isArgoObject } from './argo/index.ts'
 import { findClustersOfAllWrapperCharts } from './argo/wrapper-charts.ts'
 import { type EntryPointRun, runIndependentEntryPoints } from './entry-point-runs.ts'
-import { type ClusterInstallation, isInstallerObject } from './install.ts'
+import { type ClusterInstallation, isInstallerObject } from './simulate-apply.ts'
 import type { Repository } from './repository.ts'
 import type { TracedCluster } from './traced-cluster.ts'
 import { toPlainJson, type TracedMap } from './traced.ts'

@@ -1,6 +1,17 @@
 import { textDefinesVcluster, hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
-import { findReachablePaths, hasFluxOrArgoApiGroup, isFolderPath, isKustomizationFile, listReferencedPaths } from './named-paths.ts'
-import { indexRepositoryReferences, readTextUnlessMarkdown, repoUrlFieldPattern, type RepositoryReferenceIndex } from './reference-index.ts'
+import {
+  findReachablePaths,
+  hasFluxOrArgoApiGroup,
+  isFolderPath,
+  isKustomizationFile,
+  listReferencedPaths,
+} from './referenced-paths.ts'
+import {
+  indexRepositoryReferences,
+  readTextUnlessMarkdown,
+  repoUrlFieldPattern,
+  type RepositoryReferenceIndex,
+} from './reference-index.ts'
 import { isTemplateFile, type Repository } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 
@@ -28,7 +39,10 @@ const unknownUrl = '?'
  * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to it.
  * @param contributingFiles the files from which virtual clusters take their name, version or values
  */
-export function findRelevantGaps(repository: Repository, contributingFiles: ReadonlySet<string>): readonly RepositoryGap[] {
+export function findRelevantGaps(
+  repository: Repository,
+  contributingFiles: ReadonlySet<string>,
+): readonly RepositoryGap[] {
   const { gaps } = repository
   if (gaps.length === 0) return []
   const index = indexRepositoryReferences(repository, contributingFiles)
@@ -36,13 +50,17 @@ export function findRelevantGaps(repository: Repository, contributingFiles: Read
   for (const gap of gaps) {
     if (isFalseAlarm(gap, index)) continue
     const { isRelevant, affectedPaths } = assessGap(gap, index)
-    if (isRelevant || isKnownToConcernVcluster(gap, index)) relevantGaps.push(completeGap(gap, affectedPaths, index))
+    if (isRelevant || isKnownToConcernVcluster(gap, index))
+      relevantGaps.push(completeGap(gap, affectedPaths, index))
   }
   return relevantGaps
 }
 
 /** The code that reported a gap may have marked it as being about vCluster. We overrule that if it also lists the gap's files, and none of them could select vCluster. */
-function isFalseAlarm({ isAboutVcluster, usedFiles }: RepositoryGap, index: RepositoryReferenceIndex): boolean {
+function isFalseAlarm(
+  { isAboutVcluster, usedFiles }: RepositoryGap,
+  index: RepositoryReferenceIndex,
+): boolean {
   if (!isAboutVcluster || !usedFiles) return false
   return !usedFiles.some((file) => maySelectVcluster(file, index))
 }
@@ -100,7 +118,10 @@ function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAss
 }
 
 /** Judges a gap in a kustomization.yaml. */
-function assessKustomizationGap({ file, line }: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
+function assessKustomizationGap(
+  { file, line }: RepositoryGap,
+  index: RepositoryReferenceIndex,
+): GapAssessment {
   const { documentText, lineText } = index.findDocument(file, line ?? 1)
   const isRemoteResource = line !== undefined && remoteAddressPattern.test(lineText)
   // A remote resource changes nothing about the releases beside it, so only its own address counts.
@@ -123,14 +144,22 @@ function assessObjectGap(gap: RepositoryGap, index: RepositoryReferenceIndex): G
   return { isRelevant, affectedPaths: references }
 }
 
-function listObjectReferences(gap: RepositoryGap, objectText: string, repository: Repository): readonly string[] {
+function listObjectReferences(
+  gap: RepositoryGap,
+  objectText: string,
+  repository: Repository,
+): readonly string[] {
   const references = listReferencedPaths(repository, gap.file, objectText)
   // The chart around a template only belongs to the gap if the template is broken.
   return gap.isOurLimitation ? references.filter((path) => !path.endsWith('Chart.yaml')) : references
 }
 
 /** Checks whether an object has "vcluster" in a place that hints at what it installs. */
-function isNamedAfterVcluster(objectText: string, references: readonly string[], index: RepositoryReferenceIndex): boolean {
+function isNamedAfterVcluster(
+  objectText: string,
+  references: readonly string[],
+  index: RepositoryReferenceIndex,
+): boolean {
   const installsLocalFolder = references.some(isFolderPath)
   // The name of this repository says nothing about what it installs, so its URL is removed.
   const textWithoutOwnUrl = objectText.replaceAll(repoUrlFieldPattern, (field) => {
@@ -143,13 +172,21 @@ function isNamedAfterVcluster(objectText: string, references: readonly string[],
 }
 
 /** The evaluation only looks into a ConfigMap or Secret when a virtual cluster takes values from it. So if one has a gap, a virtual cluster needs it. */
-function mayHoldVclusterValues(file: string, objectText: string, { contributingFiles }: RepositoryReferenceIndex): boolean {
+function mayHoldVclusterValues(
+  file: string,
+  objectText: string,
+  { contributingFiles }: RepositoryReferenceIndex,
+): boolean {
   if (hasFluxOrArgoApiGroup(objectText)) return false
   return contributingFiles.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
 /** Adds all files that belong to a gap. If it expects a folder in this very repository, that folder is really missing, which is not our limitation. */
-function completeGap(gap: RepositoryGap, affectedPaths: readonly string[], index: RepositoryReferenceIndex): RepositoryGap {
+function completeGap(
+  gap: RepositoryGap,
+  affectedPaths: readonly string[],
+  index: RepositoryReferenceIndex,
+): RepositoryGap {
   const reachedPaths = findReachablePaths(affectedPaths, index.listReferences)
   const reachedFiles = [...reachedPaths].filter((path) => index.repository.files.has(path))
   const usedFiles = [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])]

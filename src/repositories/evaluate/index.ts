@@ -7,7 +7,7 @@ import { createCoverageCheck, platformClusterApiOrK3sPattern } from './covered-f
 import { findRepositoryClusters } from './find-clusters.ts'
 import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
-import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './named-paths.ts'
+import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './referenced-paths.ts'
 import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
 import type { SkippedPathOrLink } from './unread-files.ts'

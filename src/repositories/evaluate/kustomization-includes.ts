@@ -1,6 +1,6 @@
 import { getFolderPath } from '../../core/text/basics.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'
-import { findReachablePaths } from './named-paths.ts'
+import { findReachablePaths } from './referenced-paths.ts'
 import { type Repository, toNormalizedPath } from './repository.ts'
 import { getStringList, getTracedItems, getTracedString } from './traced.ts'
 
@@ -17,17 +17,28 @@ export interface KustomizationIncludes {
 const includingFields = ['resources', 'bases', 'components', 'transformers', 'generators']
 
 /** Reads all kustomizations among `filePaths`. */
-export function indexKustomizationIncludes(repository: Repository, filePaths: readonly string[]): KustomizationIncludes {
-  const kustomizationFiles = filePaths.filter((file) => file === findKustomizationFile(repository, getFolderPath(file)))
-  const includesByFile = new Map(kustomizationFiles.map((file) => [file, listIncludedFiles(repository, file)]))
+export function indexKustomizationIncludes(
+  repository: Repository,
+  filePaths: readonly string[],
+): KustomizationIncludes {
+  const kustomizationFiles = filePaths.filter(
+    (file) => file === findKustomizationFile(repository, getFolderPath(file)),
+  )
+  const includesByFile = new Map(
+    kustomizationFiles.map((file) => [file, listIncludedFiles(repository, file)]),
+  )
   return { includesByFile, includedFiles: new Set([...includesByFile.values()].flat()) }
 }
 
 /** Lists the kustomizations that no other one includes. Of each cycle, one member is listed too, so that the cycle gets reported. */
-export function listRootKustomizationFiles({ includesByFile, includedFiles }: KustomizationIncludes): readonly string[] {
+export function listRootKustomizationFiles({
+  includesByFile,
+  includedFiles,
+}: KustomizationIncludes): readonly string[] {
   const rootFiles: string[] = []
   const reachedFiles = new Set<string>()
-  const listNewIncludes = (file: string): readonly string[] => (reachedFiles.has(file) ? [] : (includesByFile.get(file) ?? []))
+  const listNewIncludes = (file: string): readonly string[] =>
+    reachedFiles.has(file) ? [] : (includesByFile.get(file) ?? [])
   const addRootUnlessReached = (file: string): void => {
     if (reachedFiles.has(file)) return
     rootFiles.push(file)

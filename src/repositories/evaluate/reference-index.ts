@@ -1,6 +1,6 @@
 import { stripYamlComments, textDefinesVcluster } from './about-vcluster.ts'
 import { memoize } from './memoize.ts'
-import { findReachablePaths, isFolderPath, listReferencedPaths } from './named-paths.ts'
+import { findReachablePaths, isFolderPath, listReferencedPaths } from './referenced-paths.ts'
 import type { Repository } from './repository.ts'
 
 // Indexes which files of a repository refer to each other, and which of them lead to vCluster. It only searches the texts, so it also covers files that cannot be evaluated. A path that ends with a slash is a folder.
@@ -43,10 +43,15 @@ const repoUrlNoisePattern = /["'\s]|(?:\.git|\/)["'\s]*$/g
 /** Matches the line break before a `---`. */
 const documentBreakPattern = /\n(?=---\s)/
 
-export function indexRepositoryReferences(repository: Repository, contributingFiles: ReadonlySet<string>): RepositoryReferenceIndex {
+export function indexRepositoryReferences(
+  repository: Repository,
+  contributingFiles: ReadonlySet<string>,
+): RepositoryReferenceIndex {
   const graph = buildReferenceGraph(repository)
   const vclusterFiles = new Set(
-    [...repository.files.keys()].filter((file) => textDefinesVcluster(readTextUnlessMarkdown(repository, file))),
+    [...repository.files.keys()].filter((file) =>
+      textDefinesVcluster(readTextUnlessMarkdown(repository, file)),
+    ),
   )
   const ownRepoUrlFields = inferOwnRepoUrlFields(repository, graph)
   return {
@@ -55,7 +60,10 @@ export function indexRepositoryReferences(repository: Repository, contributingFi
     contributingFiles,
     vclusterFiles,
     pathsLeadingToEvaluatedCluster: findReachablePaths(contributingFiles, graph.listReferrers),
-    pathsLeadingToAnyVcluster: findReachablePaths([...vclusterFiles, ...contributingFiles], graph.listReferrers),
+    pathsLeadingToAnyVcluster: findReachablePaths(
+      [...vclusterFiles, ...contributingFiles],
+      graph.listReferrers,
+    ),
     isOwnRepoUrlField: (field) => ownRepoUrlFields.has(normalizeRepoUrlField(field)),
     findDocument: createDocumentFinder(repository),
   }
@@ -88,7 +96,10 @@ function buildReferenceGraph(repository: Repository): ReferenceGraph {
 }
 
 /** If a file installs a folder of this repository and has only one `repoURL`, that must be the URL of this repository. */
-function inferOwnRepoUrlFields({ files }: Repository, { listReferences }: ReferenceGraph): ReadonlySet<string> {
+function inferOwnRepoUrlFields(
+  { files }: Repository,
+  { listReferences }: ReferenceGraph,
+): ReadonlySet<string> {
   const ownFields = new Set<string>()
   for (const [file, text] of files) {
     const installsLocalFolder = listReferences(file).some(isFolderPath)
@@ -106,7 +117,9 @@ function normalizeRepoUrlField(field: string): string {
 function createDocumentFinder({ files }: Repository): RepositoryReferenceIndex['findDocument'] {
   const listLines = memoize((file): readonly DocumentLine[] => {
     const documentTexts = stripYamlComments(files.get(file) ?? '').split(documentBreakPattern)
-    return documentTexts.flatMap((documentText) => documentText.split('\n').map((lineText) => ({ documentText, lineText })))
+    return documentTexts.flatMap((documentText) =>
+      documentText.split('\n').map((lineText) => ({ documentText, lineText })),
+    )
   })
   return (file, line) => listLines(file)[line - 1] ?? { documentText: files.get(file) ?? '', lineText: '' }
 }

@@ -1,12 +1,15 @@
 import type { Path } from '../../core/text/json.ts'
-import { memoizePerObject } from '../../core/text/once-for.ts'
+import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { findRepeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
-import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../core/text/values/written.ts'
+import {
+  type ScalarSpellingFinder,
+  createScalarSpellingFinder,
+} from '../../core/text/values/scalar-spelling.ts'
 
 // Indexes the YAML in a file by line, so that we can find and edit the key that sets a value.
 

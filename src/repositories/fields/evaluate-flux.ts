@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { isVclusterChart } from '../../core/exchange/import/releases.ts'
+import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'

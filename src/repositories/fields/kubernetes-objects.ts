@@ -1,4 +1,4 @@
-import { isVclusterChart } from '../../core/exchange/import/releases.ts'
+import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
 import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'

@@ -2,7 +2,7 @@ import { parseHclBody, blankHclBlockComments } from '../../core/exchange/import/
 import { wrapFileAsPseudoObject, listTerraformDefinitions } from '../../core/exchange/import/index.ts'
 import { collectVariablesAndLocals } from '../../core/exchange/import/terraform-defaults.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
-import { memoizePerObject } from '../../core/text/once-for.ts'
+import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { memoize } from '../evaluate/memoize.ts'

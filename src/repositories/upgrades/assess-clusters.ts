@@ -14,7 +14,7 @@ import {
 import { isConnectedToVclusterPlatform } from '../../core/checks/rules/values/licence.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { countLeadingMatches } from '../../core/text/basics.ts'
-import { deriveInstallerDetailsFromFiles } from './command-files.ts'
+import { deriveInstallerDetailsFromFiles } from './installer-details.ts'
 import type { NamedFile } from './identify.ts'
 import { guessClusterName } from './labels.ts'
 import { mapValuesFilesToVersionScripts } from './version-files.ts'

@@ -1,6 +1,6 @@
 import type { NamedFile } from './identify.ts'
 import type { ImportProblem } from './import-problems.ts'
-import type { RepositorySnapshot } from './repository-state.ts'
+import type { RepositorySnapshot } from './repository-snapshot.ts'
 
 // A "gap" is a part of a repository that we cannot read or evaluate. When two snapshots of a repository are
 // compared, a change in a gap has an unknown effect, and must be reported.

@@ -3,7 +3,7 @@ import { compareInstallersInRepository } from '../fields/compare-installers.ts'
 import type { InstallerComparison } from '../fields/installer-comparison.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 import { type IdentityChange, compareIdentities } from './identity.ts'
-import type { ClusterSnapshot } from './repository-state.ts'
+import type { ClusterSnapshot } from './repository-snapshot.ts'
 
 // Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
 // repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.

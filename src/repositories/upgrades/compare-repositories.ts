@@ -17,7 +17,7 @@ import {
   createRepositorySnapshot,
   type RepositorySnapshot,
   type RepositoryVersion,
-} from './repository-state.ts'
+} from './repository-snapshot.ts'
 
 // Compares the virtual clusters in two versions of a repository, such as the base and the head of a pull
 // request. Each version is first evaluated into a snapshot. A "gap" is a part that we cannot evaluate, and

@@ -3,7 +3,7 @@ import {
   getVersionKnownOnlyFromHeader,
   canHeaderVersionCauseDowngrade,
 } from '../../core/exchange/import/index.ts'
-import type { ClusterSnapshot, RepositorySnapshot } from './repository-state.ts'
+import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
 // A values file from the wizard states its chart version in a header comment. Nothing updates that comment on
 // an upgrade, so it is less reliable than a version that a tool reads.

@@ -10,7 +10,7 @@ import {
   type ClusterWithoutLabel,
 } from './import-file.ts'
 import { isReadme } from './installer-files.ts'
-import { extractRemainingReleases, indexEvaluatedLines } from './other-releases.ts'
+import { extractRemainingReleases, indexEvaluatedLines } from './remaining-releases.ts'
 import { listValuesSources, listSourceFiles } from './values-sources.ts'
 
 // Evaluating a repository follows its Flux objects, Applications, scripts and modules to their virtual

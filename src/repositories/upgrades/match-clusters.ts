@@ -1,6 +1,6 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { compareIdentities } from './identity.ts'
-import type { ClusterSnapshot } from './repository-state.ts'
+import type { ClusterSnapshot } from './repository-snapshot.ts'
 
 // Finds out which virtual cluster after a change of a repository is the successor of which one before it. The
 // `comparisonKey` of a cluster tells apart clusters of the same name. It is made of the file in which the

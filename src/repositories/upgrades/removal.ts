@@ -9,7 +9,7 @@ import {
   findReasonToOrphan,
   findReasonNotToPrune,
 } from './pruning.ts'
-import type { ClusterSnapshot, RepositorySnapshot } from './repository-state.ts'
+import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
 // Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. That depends on the
 // chain of objects that install it: for example, a HelmRelease, then the Kustomization that applies it, and

@@ -24,7 +24,7 @@ import {
 } from './wander.fixture.ts'
 import { setUps } from '../set-ups/index.ts'
 import { getEntryElementId } from '../steps/field-index.ts'
-import { listScalars } from '../../core/text/values/leaves.ts'
+import { listScalars } from '../../core/text/values/list-scalars.ts'
 
 const samples: Readonly<Record<string, Json>> = {
   quantity: '750m',

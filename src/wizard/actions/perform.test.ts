@@ -4,9 +4,9 @@ import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
 import type { Action } from './action.ts'
-import { listSavedAnswers } from './aside.ts'
+import { listSavedAnswers } from './saved-answers.ts'
 import type { Question } from './question-input.ts'
-import { changeAnswer } from './choose.ts'
+import { changeAnswer } from './change-answer.ts'
 import { performAction } from './perform.ts'
 import {
   acted,

@@ -8,7 +8,7 @@ import {
 } from '../../core/index.ts'
 import { affectsQuestions, getQuestionById } from '../questions/index.ts'
 import { answerQuestionsImpliedByFix } from '../steps/backing-store/prepare-fix.ts'
-import { presetQuestion, buildTeamQuestion } from '../steps/start/choices.ts'
+import { presetQuestion, buildTeamQuestion } from '../steps/start/start-questions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from '../steps/start/adapt-to-cluster.ts'
 import { preventPurposeSideEffect, markPurposeAsUserChosen } from '../steps/start/purpose.ts'
 import type { FormState } from '../form/step.ts'
@@ -20,7 +20,7 @@ import {
   buildFormState,
   applyEditsToConfig,
 } from './question-input.ts'
-import { changeAnswer } from './choose.ts'
+import { changeAnswer } from './change-answer.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 
@@ -31,8 +31,8 @@ import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 // The page loads this module with `import()`, and gets these parts of the wizard with it.
 export { setUps } from '../set-ups/index.ts'
 export { buildEditorChangePatch } from '../steps/start/open-file.ts'
-export { isStartingPointEdited, getCustomVolumeSizeGi } from '../steps/start/follow.ts'
-export { readPresetCardAnswers } from '../steps/start/promises.ts'
+export { isStartingPointEdited, getCustomVolumeSizeGi } from '../steps/start/regenerate-preset.ts'
+export { readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
 
 /**
  * Returns the config after a user action, including the resulting updates to the set-ups and to the purpose

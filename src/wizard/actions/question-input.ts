@@ -10,7 +10,7 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
-import { listSavedAnswers, hasSavedValues } from './aside.ts'
+import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
 
 // Defines how actions see a question of the wizard, such as "Which backing store?": as a pair of functions
 // that read the answer from the config and write a new one.

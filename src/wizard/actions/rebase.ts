@@ -1,9 +1,9 @@
 import { getAtPath, type Path, toSetOrUnsetEdit, type Config } from '../../core/index.ts'
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
-import { listNewerSavedAnswers, listSavedAnswers } from './aside.ts'
+import { listNewerSavedAnswers, listSavedAnswers } from './saved-answers.ts'
 import { type LoadedCharts, type Question, buildFormState, applyEditsToConfig } from './question-input.ts'
-import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './choose.ts'
+import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-answer.ts'
 
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So

@@ -4,7 +4,7 @@ import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
 import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
-import { listSavedAnswers, withSavedAnswers } from './aside.ts'
+import { listSavedAnswers, withSavedAnswers } from './saved-answers.ts'
 import { type LoadedCharts, buildFormState } from './question-input.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes

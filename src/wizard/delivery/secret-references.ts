@@ -16,7 +16,7 @@ import {
   findEnvVariableName,
   type Config,
 } from '../../core/index.ts'
-import { toNonEmptyTextOr } from '../form/words.ts'
+import { toNonEmptyTextOr } from '../form/format-values.ts'
 import { buildSecretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy-variables.ts'
 

@@ -1,7 +1,7 @@
 import { allOf, hasEtcdPods, sinceVersion, isK8sDistroSelected, getDottedValue } from './conditions.ts'
 import type { FieldEntry, FormRow, Summariser } from './step.ts'
 import { suggestEtcdTags, suggestVclusterBuilds } from './suggest.ts'
-import { toNonEmptyTextOr } from './words.ts'
+import { toNonEmptyTextOr } from './format-values.ts'
 
 // The form fields for container images: registry, repository, tag and pull policy of vCluster, Kubernetes and
 // etcd.

@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { buildResourcesHelp, buildVolumeMountsHelp, nestHelp } from './object-settings.ts'
+import { buildResourcesHelp, buildVolumeMountsHelp, nestHelp } from './help-builders.ts'
 
 // The help texts for the sections of `controlPlane` and of its StatefulSet. Each table maps the dotted path
 // of a setting to its title and help. The key `''` stands for the section itself, and `[]` for any item of a

@@ -6,7 +6,7 @@ import {
   buildMetadataHelp,
   buildServiceAccountHelp,
   buildResourcesHelp,
-} from './object-settings.ts'
+} from './help-builders.ts'
 
 // The help texts for settings below `controlPlane`: advanced settings, CoreDNS, the distributions, access to
 // the API, and Standalone. Each table maps the dotted path of a setting to its help, and to a title unless a

@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { buildDeployedPodsHelp, buildSwitchHelp, nestHelp } from './object-settings.ts'
+import { buildDeployedPodsHelp, buildSwitchHelp, nestHelp } from './help-builders.ts'
 import { stacksHelp } from './stacks.ts'
 
 // The help texts for the section `deploy` of the values. Each table maps the dotted path of a setting to its

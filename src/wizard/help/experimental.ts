@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { buildSwitchHelp, nestHelp } from './object-settings.ts'
+import { buildSwitchHelp, nestHelp } from './help-builders.ts'
 
 // The help texts for the section `experimental` of the values, except for the generic sync. Each table maps
 // the dotted path of a setting to its title and help. `[]` stands for a list item, `*` for any key of a map,

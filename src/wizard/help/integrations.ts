@@ -5,7 +5,7 @@ import {
   buildLabelSelectorHelp,
   buildSwitchHelp,
   nestHelp,
-} from './object-settings.ts'
+} from './help-builders.ts'
 
 // The help texts for the section `integrations` of the values. Each table maps the dotted path of a setting
 // to its title and help. The key `''` stands for the section itself. `nestHelp(path, table)` puts a table

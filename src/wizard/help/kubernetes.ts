@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp } from './object-settings.ts'
+import { nestHelp } from './help-builders.ts'
 
 // The help texts for the Kubernetes components in the control plane, in the distributions k8s, k3s and k0s.
 // The keys are dotted paths below `controlPlane`. The last entry is about who may reach the API server's load

@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp, buildPluginRbacHelp } from './object-settings.ts'
+import { nestHelp, buildPluginRbacHelp } from './help-builders.ts'
 
 // The help texts for the plugins of the control plane. Each table maps the dotted path of a setting to its
 // title and help. `*` stands for the name of a plugin, and the key `''` for the section itself.

@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp } from './object-settings.ts'
+import { nestHelp } from './help-builders.ts'
 
 // The help texts for the pods of the control plane, etcd and CoreDNS: images, scheduling, replicas and
 // volumes. Each table maps the dotted path of a setting to its help. `nestHelp(path, table)` puts a table

@@ -4,7 +4,7 @@ import {
   buildNetworkRulesHelp,
   buildWebhookConfigurationsHelp,
   nestHelp,
-} from './object-settings.ts'
+} from './help-builders.ts'
 
 // The help texts for the section `policies` of the values: admission webhooks, resource limits and network
 // policies. Each table maps the dotted path of a setting to its title and help. The key `''` stands for the

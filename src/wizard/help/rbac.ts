@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp } from './object-settings.ts'
+import { nestHelp } from './help-builders.ts'
 
 // The help texts for the section `rbac` of the values. Each table maps the dotted path of a setting to its
 // title and help. The key `''` stands for the section itself. `nestHelp(path, table)` puts a table below a

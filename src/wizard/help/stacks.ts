@@ -1,5 +1,5 @@
 import type { HelpTable } from '../form/step.ts'
-import { nestHelp } from './object-settings.ts'
+import { nestHelp } from './help-builders.ts'
 
 // The help texts for stacks: groups of applications that vCluster Platform deploys together. Each table maps
 // the dotted path of a setting to its title and help. `[]` stands for a list item, and the key `''` for the

@@ -5,7 +5,7 @@ import {
   buildPatchesHelp,
   buildSyncedKindHelp,
   nestHelp,
-} from './object-settings.ts'
+} from './help-builders.ts'
 
 // The help texts for `sync.fromHost`, which copies objects from the host cluster into the virtual cluster.
 // Each table maps the dotted path of a setting to its title and help. The key `''` stands for the section

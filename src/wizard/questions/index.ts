@@ -1,6 +1,6 @@
 import { distributionQuestion } from '../steps/distro/distribution.ts'
 import { allFieldSets } from '../steps/field-index.ts'
-import { mainQuestions, loadBalancerSchemeQuestion } from './blocks.ts'
+import { mainQuestions, loadBalancerSchemeQuestion } from './main-questions.ts'
 import { defineEntryQuestion, type DisplayedQuestion } from './question.ts'
 
 // The list of all questions that the wizard asks: the main ones, which have their own React component, and

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { loadSettingLifetimes, loadCatalog } from '../../core/index.ts'
-import { searchGoals } from './need-phrases.ts'
+import { searchGoals } from './goals.ts'
 import { searchSettings } from './search.ts'
 import { type SearchIndex, buildSearchIndex } from './search-index.ts'
 

@@ -1,4 +1,4 @@
-import { findGoalsInQuery } from './match-needs.ts'
+import { findGoalsInQuery } from './match-goals.ts'
 import { formatFullPath } from './path-text.ts'
 import { isPathQuery, maxQueryLength, removeFillerWords } from './query.ts'
 import type { SearchEntry } from './search-entries.ts'

@@ -4,7 +4,7 @@ import { buildInstallationModel, packWorkloadTightly } from '../../core/cluster/
 import { buildExampleConfig } from '../../core/derive.ts'
 import { applyPatch, defaultConfig, type Json, type JsonObject, setAtPath } from '../../core/index.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
-import { podComponentPaths, getReplicasPath } from '../form/components.ts'
+import { podComponentPaths, getReplicasPath } from '../form/pod-components.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
 import { buildExampleNodePerZone } from '../../core/checks/rules/host-cluster/host-nodes.ts'
 import { placePods } from '../../core/cluster/failures/placement.ts'

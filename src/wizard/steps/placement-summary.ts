@@ -9,9 +9,9 @@ import {
   poolLabels,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { describeNodeSpread, podComponentPaths } from '../form/components.ts'
+import { describeNodeSpread, podComponentPaths } from '../form/pod-components.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { toNonEmptyTextOr } from '../form/words.ts'
+import { toNonEmptyTextOr } from '../form/format-values.ts'
 
 // Writes the short summary of the Scheduling step, which says on which nodes the pods of vCluster run.
 

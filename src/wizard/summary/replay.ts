@@ -1,7 +1,7 @@
 import { isSameJson, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../actions/question-input.ts'
-import { writeAnswer } from '../actions/choose.ts'
+import { writeAnswer } from '../actions/change-answer.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { buildLensEdits } from '../form/field-value.ts'

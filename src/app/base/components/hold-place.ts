@@ -1,4 +1,4 @@
-import { deferDuringClick } from '../loading/when-released.ts'
+import { deferDuringClick } from '../loading/defer-during-click.ts'
 
 // Keeps the form control that the user works with at the same position on the screen while findings appear or
 // vanish above it. The scroll anchoring of browsers is not enough: Safari has none, and the others stop at

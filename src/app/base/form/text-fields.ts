@@ -18,7 +18,7 @@ import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../../wizard/form/conditions.ts'
 import { defaultImageRegistryPath } from '../../../wizard/form/images.ts'
 import type { MultiSettingTextInput } from '../../../wizard/form/step.ts'
-import { toNonEmptyTextOr } from '../../../wizard/form/words.ts'
+import { toNonEmptyTextOr } from '../../../wizard/form/format-values.ts'
 import {
   addressInput,
   fixedIpInput,

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { useController } from 'react-hook-form'
 import type { Json } from '../../../core/index.ts'
-import { deferDuringClick } from '../loading/when-released.ts'
+import { deferDuringClick } from '../loading/defer-during-click.ts'
 import { hasPendingActions } from '../state/dispatch.ts'
 import { useDeepEqualSelector } from '../state/store.ts'
 import { type FormField, buildValidationRules } from './field.ts'

@@ -1,7 +1,7 @@
 import type { ChangeAnalysis, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
 import { getAtPath, deriveValuesOnly, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { summariseReplicasOrVolume } from '../../../wizard/help/block-words.ts'
+import { summariseReplicasOrVolume } from '../../../wizard/help/block-summary.ts'
 import type { WizardState } from './store.ts'
 
 // When the user edits a running virtual cluster, summaries show the value that runs now next to the new one:

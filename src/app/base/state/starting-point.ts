@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { dispatch } from './dispatch.ts'
 import { notify } from './notices.ts'
-import { setRestoredConfigInfo } from './resumed.ts'
+import { setRestoredConfigInfo } from './restored-config.ts'
 import { removeUndoStepsFromStorage } from './tab-state.ts'
 import { initialConfig } from './initial-config.ts'
 

@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo } from 'react'
 import { isLoading, waitForPendingLoads } from '../../../ui/pending-loads.ts'
-import { getValuesFileWhileLoading } from '../loading/first-start.ts'
+import { getValuesFileWhileLoading } from '../loading/visitor-defaults.ts'
 import {
   settledStore,
   getWizardState,

@@ -1,7 +1,7 @@
 import { getAtPath } from '../../../core/index.ts'
 import type { FormState, StepEntry } from '../../../wizard/form/step.ts'
 import type { FormLocation } from '../../../wizard/steps/field-index.ts'
-import { lookUpDottedSetting } from '../text/setting-facts.ts'
+import { lookUpDottedSetting } from '../text/look-up-setting.ts'
 
 // Decides which entries of a step (fields and multiple-choice questions) are visible for the current
 // configuration.

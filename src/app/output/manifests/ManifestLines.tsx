@@ -12,7 +12,7 @@ import type { ManifestEditorRow } from './fold-lines.ts'
 import type { DisplayedManifest } from './manifest-objects.ts'
 import { useEditorRows } from './use-editor-rows.ts'
 import type { ExplanationState } from './use-explanation.ts'
-import type { ManifestPosition, PositionLines } from './use-visit.ts'
+import type { ManifestPosition, PositionLines } from './use-manifest-position.ts'
 
 // Shows the text of the rendered manifests, with a panel that says which setting the current line comes from.
 // Line numbers count in the full text, and row numbers in the editor, where one row may stand for many folded

@@ -6,8 +6,8 @@ import type { ManifestChange } from './manifest-changes.ts'
 import type { DisplayedManifest } from './manifest-objects.ts'
 import styles from './ManifestsPane.module.css'
 import { messages } from '../messages.ts'
-import { sortAndAddGroupTitles } from './object-words.ts'
-import type { ManifestPosition } from './use-visit.ts'
+import { sortAndAddGroupTitles } from './object-descriptions.ts'
+import type { ManifestPosition } from './use-manifest-position.ts'
 
 // The controls of the Manifests tab that jump to a Kubernetes object, or to a change that the last edit made.
 

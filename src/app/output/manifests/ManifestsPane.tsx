@@ -13,7 +13,7 @@ import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
 import { openDialog } from '../../base/state/open-dialog.ts'
 import { useWizard } from '../../base/state/store.ts'
-import { useRegisterTabText } from '../FileActions.tsx'
+import { useRegisterTabText } from '../CopyAndDownloadButtons.tsx'
 import { ManifestLines } from './ManifestLines.tsx'
 import { ObjectOutline } from './Outline.tsx'
 import { type FindingAtLine, placeFindingsAtLines } from './explain-lines.ts'
@@ -25,7 +25,7 @@ import { messages } from '../messages.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { FleetMemberSelect } from '../../base/components/ClusterChoice.tsx'
 import { type ExplanationState, useExplanation } from './use-explanation.ts'
-import { findPositionLines, useManifestPosition } from './use-visit.ts'
+import { findPositionLines, useManifestPosition } from './use-manifest-position.ts'
 
 // The output tab "Manifests". It shows the Kubernetes objects that Helm would create, and the settings that
 // their lines come from. It opens at the control plane, and follows the form.

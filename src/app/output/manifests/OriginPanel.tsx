@@ -26,7 +26,7 @@ import {
   type ManifestExplanation,
   findSettingLines,
 } from './explain-lines.ts'
-import { describeObjectPurpose } from './object-words.ts'
+import { describeObjectPurpose } from './object-descriptions.ts'
 import styles from './OriginPanel.module.css'
 
 // The panel below the manifests that says where the selected line comes from. It names the line's origins,

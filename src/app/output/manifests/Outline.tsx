@@ -6,7 +6,7 @@ import { describePermissions } from '../../base/text/permission-words.ts'
 import { FindingTitle, formatOriginTitle } from './OriginPanel.tsx'
 import type { ExplainedLine, ManifestExplanation, FindingAtLine } from './explain-lines.ts'
 import { findKindLineNumber, type DisplayedManifest } from './manifest-objects.ts'
-import { sortAndAddGroupTitles, describeObjectPurpose } from './object-words.ts'
+import { sortAndAddGroupTitles, describeObjectPurpose } from './object-descriptions.ts'
 import styles from './Outline.module.css'
 
 // The outline of the manifests, which the Manifests tab offers under the label "Objects". It lists the

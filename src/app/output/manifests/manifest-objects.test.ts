@@ -5,7 +5,7 @@ import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { listRowsWithoutFolds } from './fold-lines.ts'
 import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
 import { listDisplayedManifests } from './manifest-objects.ts'
-import { sortAndAddGroupTitles } from './object-words.ts'
+import { sortAndAddGroupTitles } from './object-descriptions.ts'
 
 const version = await loadChartOfMinor(defaultConfig.chart)
 

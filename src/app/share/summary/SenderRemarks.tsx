@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { findSettingComments } from '../../../core/index.ts'
 import { useWizard } from '../../base/state/store.ts'
-import { findSettingTitle } from '../../base/text/setting-name.ts'
+import { findSettingTitle } from '../../base/text/setting-title.ts'
 import { messages } from './messages.ts'
 import styles from './SharedSummary.module.css'
 

@@ -1,5 +1,5 @@
 import { isObject, asMap } from '../../text/json.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import type { Catalog } from './catalog.ts'
 import { buildChartSetting } from './fields.ts'
 import {

@@ -1,6 +1,6 @@
 import { isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { settingRemovedInPatch } from '../facts/patch-settings.ts'
 import type { Catalog } from './catalog.ts'

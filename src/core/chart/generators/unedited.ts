@@ -1,5 +1,5 @@
 import { sha256 } from '../../text/go/encodings.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { readEmbeddedManifest } from '../../text/values/manifest-text.ts'
 import {
   buildAlertRulesManifest,

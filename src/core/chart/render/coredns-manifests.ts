@@ -3,7 +3,7 @@ import { quoteGoString } from '../../text/go/template/printf.ts'
 import { toYaml } from '../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import type { TemplateContext } from './context.ts'
-import { indentEveryLine, readAsBlockScalars } from './literals.ts'
+import { indentEveryLine, readAsBlockScalars } from './block-scalars.ts'
 
 // Charts up to 0.25 store the manifests of CoreDNS as text in a ConfigMap, and the control plane applies them
 // inside the virtual cluster. This file reproduces that text byte for byte.

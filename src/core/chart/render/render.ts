@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../text/json.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import type { Manifest, RenderInput, RenderResult } from './chart.ts'
 import {
   type ChartTemplates,

@@ -1,4 +1,4 @@
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import type { ChartTemplates, Template, TemplateContext } from './context.ts'
 

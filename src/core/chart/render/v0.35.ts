@@ -1,5 +1,5 @@
 import { deriveOlderChart } from './context.ts'
-import { validateExportKubeConfig } from './templates/checks.ts'
+import { validateExportKubeConfig } from './templates/value-validators.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import {
   persistentVolumeReadOnlyRules,

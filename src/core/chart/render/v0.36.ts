@@ -1,5 +1,5 @@
 import { deriveOlderChart } from './context.ts'
-import { validateExportKubeConfig, createRemovedSettingsValidator } from './templates/checks.ts'
+import { validateExportKubeConfig, createRemovedSettingsValidator } from './templates/value-validators.ts'
 import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'

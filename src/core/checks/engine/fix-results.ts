@@ -1,6 +1,6 @@
 import { applyEditToValues } from '../../apply.ts'
 import { changesComponent } from '../../chart/catalog/moves.ts'
-import { isInReleaseNamespace } from '../../cluster/topology/quota-share.ts'
+import { isInReleaseNamespace } from '../../cluster/topology/quota-usage.ts'
 import { matchesLabelSelector } from '../../cluster/topology/selector.ts'
 import { type Labels, readAsWorkload } from '../../cluster/topology/workloads.ts'
 import type { Edit } from '../../config.ts'

@@ -2,9 +2,13 @@ import type { LimitRangeItem } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { isBase64 } from '../../text/go/encodings.ts'
-import { explainQuantityFormat, parseQuantityToBillionths, type BillionthsByResource } from './amounts.ts'
+import {
+  explainQuantityFormat,
+  parseQuantityToBillionths,
+  type BillionthsByResource,
+} from './exact-quantities.ts'
 import { explainDuplicateValue, explainValueIsRequired, explainExpectedType } from './reasons.ts'
 
 // Decodes a manifest into its Kubernetes type as the API server does before it validates it.

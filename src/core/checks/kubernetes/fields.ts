@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { checkIpAddressFormat } from './addresses.ts'
 import {
   checkDataKeyFormat,

@@ -1,6 +1,10 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { type BillionthsByResource, billionthsPerUnit, convertBillionthsToNumber } from './amounts.ts'
+import {
+  type BillionthsByResource,
+  billionthsPerUnit,
+  convertBillionthsToNumber,
+} from './exact-quantities.ts'
 import { type ChecksByKubernetesType, hasDuplicateKeys } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'

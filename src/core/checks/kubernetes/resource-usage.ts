@@ -1,6 +1,6 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
 import type * as Core from 'kubernetes-types/core/v1'
-import { type BillionthsByResource, billionthsPerUnit } from './amounts.ts'
+import { type BillionthsByResource, billionthsPerUnit } from './exact-quantities.ts'
 import type { DecodedPod } from './containers.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import { resolveLimitRangeDefaults } from './limit-ranges.ts'

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { type Completion, listCompletions } from './complete.ts'
 import { languageOf } from './language.fixture.ts'
-import type { EditorChartData } from './spot.ts'
+import type { EditorChartData } from './typed-setting.ts'
 import { marked } from './marked.fixture.ts'
 import { type Hover, findHover } from './hover.ts'
 

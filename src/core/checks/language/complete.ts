@@ -17,7 +17,7 @@ import {
   listCommonFieldValues,
   listKubernetesEnumValues,
   findTypedSetting,
-} from './spot.ts'
+} from './typed-setting.ts'
 
 // Suggests the keys, values and list items that can stand at the cursor in a values file.
 

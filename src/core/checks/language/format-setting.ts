@@ -4,7 +4,12 @@ import { readItemType } from '../../chart/catalog/schema.ts'
 import { parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { getNextMinor } from '../../text/formats/minor.ts'
 import { type Json, isObject } from '../../text/json.ts'
-import { getSettingDefault, getSettingValueType, type EditorChartData, type TypedSetting } from './spot.ts'
+import {
+  getSettingDefault,
+  getSettingValueType,
+  type EditorChartData,
+  type TypedSetting,
+} from './typed-setting.ts'
 
 // Words the type, the default and the availability of a setting for an editor's completions and hover texts.
 

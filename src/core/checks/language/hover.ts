@@ -14,7 +14,7 @@ import {
   type EditorChartData,
   listKubernetesEnumValues,
   type TypedSetting,
-} from './spot.ts'
+} from './typed-setting.ts'
 
 // Builds the text that an editor shows when the pointer rests on a setting in a values file.
 

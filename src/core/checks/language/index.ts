@@ -4,6 +4,6 @@
 export { type Completion, listCompletions } from './complete.ts'
 export { type Hover, findHover } from './hover.ts'
 export { findKubernetesTypeProblems } from './rejected-values.ts'
-export { type EditorChartData } from './spot.ts'
+export { type EditorChartData } from './typed-setting.ts'
 export type { TextFix } from '../../text/values/mistakes.ts'
 export { type ProblemCode, type TextProblem, findValuesTextProblems } from './problems.ts'

@@ -1,6 +1,6 @@
 import { loadCatalog } from '../../chart/catalog/catalog.ts'
 import { loadKnownSettingsTree, loadLifetimeLookup } from '../../chart/catalog/lifetimes.ts'
-import type { EditorChartData } from './spot.ts'
+import type { EditorChartData } from './typed-setting.ts'
 
 /** The language services of a chart minor version, without help texts. */
 export async function languageOf(minor: string): Promise<EditorChartData> {

@@ -9,7 +9,7 @@ import { findCursorContext } from './cursor-context.ts'
 import { listCompletions, findHover, findValuesTextProblems } from './index.ts'
 import { languageOf } from './language.fixture.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
-import type { EditorChartData } from './spot.ts'
+import type { EditorChartData } from './typed-setting.ts'
 import { isExhaustive, runsOf } from '../../../testing/test-depth.setup.ts'
 
 function casesOf(minor: string): readonly RecordedHelmCase[] {

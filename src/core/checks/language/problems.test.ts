@@ -3,7 +3,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { languageOf } from './language.fixture.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
 import { type TextProblem, findValuesTextProblems } from './problems.ts'
-import type { EditorChartData } from './spot.ts'
+import type { EditorChartData } from './typed-setting.ts'
 
 let language: EditorChartData
 let older: EditorChartData

@@ -25,7 +25,7 @@ import {
   type CheckedValuesFile,
 } from './quick-fixes.ts'
 import { findKubernetesTypeProblems } from './rejected-values.ts'
-import type { EditorChartData } from './spot.ts'
+import type { EditorChartData } from './typed-setting.ts'
 import { getUnderlineRange, locateSettingInText, getYamlNodeRange } from './text-place.ts'
 
 // Finds the problems that an editor underlines in a values file, each with its range and, if possible, a

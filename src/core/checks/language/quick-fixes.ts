@@ -5,7 +5,7 @@ import type { TextFix } from '../../text/values/mistakes.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
 import type { TextSpan, OffsetRange } from '../../text/values/positions.ts'
 import type { KubernetesProblem } from './kubernetes.ts'
-import { type EditorChartData, listDefinedMapKeys, findTypedSetting } from './spot.ts'
+import { type EditorChartData, listDefinedMapKeys, findTypedSetting } from './typed-setting.ts'
 import { locateSettingInText, getYamlNodeRange } from './text-place.ts'
 import { resolveScalarLikeGo } from '../../text/go/resolve-scalar.ts'
 

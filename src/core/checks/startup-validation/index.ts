@@ -9,8 +9,12 @@ import { checkPrivateNodeSettings } from './private-nodes.ts'
 import { checkProxiedResources } from './proxy.ts'
 import type { StartupCheck, StartupRejection, StartupInput } from './rejection.ts'
 import { checkResolveDns } from './resolve-dns.ts'
-import { checkSettingsReadAfterApiStart, checkServiceRange } from './running.ts'
-import { checkSettingCombinations, checkSyncDirections, checkEnumsAndTolerations } from './switches.ts'
+import { checkSettingsReadAfterApiStart, checkServiceRange } from './late-failures.ts'
+import {
+  checkSettingCombinations,
+  checkSyncDirections,
+  checkEnumsAndTolerations,
+} from './general-settings.ts'
 import { checkAdmissionWebhooks } from './webhooks.ts'
 
 export { checkSyncedCustomResources } from './custom-resources.ts'

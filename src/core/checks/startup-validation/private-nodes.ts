@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { findGoTypeMismatches, securityContextGoTypes } from './free-form.ts'
+import { findGoTypeMismatches, securityContextGoTypes } from './go-types.ts'
 import { isHostPort } from './grammars.ts'
 import {
   isSectionEnabled,

@@ -1,5 +1,5 @@
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { type ValueAtPath, findValuesByPattern } from '../../text/values/places.ts'
+import { type ValueAtPath, findValuesByPattern } from '../../text/values/find-by-pattern.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 
 // Types and helpers for the checks that repeat how the vCluster control plane validates its values at

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { decodeBase64, isBase64 } from '../../text/go/encodings.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import { findGoTypeMismatches, webhookGoType } from './free-form.ts'
+import { findGoTypeMismatches, webhookGoType } from './go-types.ts'
 import { canControlPlaneParseUrl } from './go-url.ts'
 import {
   findSettingEntries,

@@ -6,7 +6,7 @@ import { derive } from '../../derive.ts'
 import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { buildTypedTextPatch } from '../../revise-text.ts'
 import { readTeamFile } from './read-team.ts'
-import { buildTeamPolicy } from './team-check.ts'
+import { buildTeamPolicy } from './team-policy.ts'
 
 const page = readFileSync(new URL('../../../../docs/team-rules.md', import.meta.url), 'utf8')
 const [file = '', , starts = '', values = ''] = [...page.matchAll(/```yaml\n([\s\S]*?)```/g)].map(

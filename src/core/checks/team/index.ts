@@ -10,4 +10,4 @@ export {
 export { fileRuleIds } from './file-rules.ts'
 export { readTeamFile, type ReadTeamResult, type TeamProblem } from './read-team.ts'
 export type { TeamConfig, TeamCluster } from './team.ts'
-export { type AcceptedFinding, buildTeamPolicy, type TeamPolicy } from './team-check.ts'
+export { type AcceptedFinding, buildTeamPolicy, type TeamPolicy } from './team-policy.ts'

@@ -8,7 +8,7 @@ import { buildTypedTextPatch } from '../../revise-text.ts'
 import { applyPatch } from '../../apply.ts'
 import { addAcceptComment, removeAcceptComment } from './comments.ts'
 import { readTeamFile } from './read-team.ts'
-import { buildTeamPolicy } from './team-check.ts'
+import { buildTeamPolicy } from './team-policy.ts'
 import { WorkBudget } from '../../text/go/template/work-budget.ts'
 
 const version = (await loadChartOfMinor(defaultConfig.chart)) as LoadedChart

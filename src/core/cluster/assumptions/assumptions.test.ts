@@ -3,7 +3,7 @@ import { applyPatch } from '../../apply.ts'
 import { type Config, defaultConfig, type ConfigPatch } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { resolveInstaller, isReleaseNameAssumed, resolvePurpose, buildReleaseRenamePatch } from './assume.ts'
-import { buildConfirmingPatch, buildInstallerPatch, isInstallerAssumed } from './facts.ts'
+import { buildConfirmingPatch, buildInstallerPatch, isInstallerAssumed } from './confirm.ts'
 
 const long = 'a'.repeat(63)
 const after = (...patches: readonly ConfigPatch[]): Config => patches.reduce(applyPatch, defaultConfig)

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Severity } from '../topology/severity.ts'
-import type { RemedyStepId } from './steps.ts'
+import type { RemedyStepId } from './remedy-steps.ts'
 
 // The table of everything that a change of values or version can do to a running virtual cluster, with the
 // text shown for each. The IDs of groups and effects appear in the JSON output, so they cannot be renamed.

@@ -1,7 +1,7 @@
 import type { Severity } from '../topology/severity.ts'
 import type { Path } from '../../text/json.ts'
 import { effectKinds, type EffectId, type EffectGroup } from './effect-kinds.ts'
-import type { RemedyStepId } from './steps.ts'
+import type { RemedyStepId } from './remedy-steps.ts'
 
 // Describes what a change of the values or the chart version does to a running virtual cluster. The table
 // `effectKinds` has the severity, steps and text of each kind of effect.

@@ -3,12 +3,15 @@ import { compareSeverity } from '../topology/severity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { doPathsOverlap, isSameJson, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect.ts'
-import { listImmutableFieldEffects } from './fixed-fields.ts'
+import { listImmutableFieldEffects } from './immutable-field-effects.ts'
 import { listServiceChangeEffects } from './service.ts'
 import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
 import { listStoreChangeEffects } from './stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
-import { listEffectsWithoutHostCluster, listMoveToStandaloneEffects } from './without-host.ts'
+import {
+  listEffectsWithoutHostCluster,
+  listMoveToStandaloneEffects,
+} from './standalone-and-docker-effects.ts'
 import { listRestartEffects } from './restart-effects.ts'
 import { listSettingEffects } from './setting-effects.ts'
 import { listScalingEffects } from './scaling-effects.ts'

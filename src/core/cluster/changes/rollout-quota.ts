@@ -1,7 +1,7 @@
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read, setAtPath } from '../../text/values/tree.ts'
-import { computeQuotaUsage, normaliseQuotaKey } from '../topology/quota-share.ts'
+import { computeQuotaUsage, normaliseQuotaKey } from '../topology/quota-usage.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from './rendered-release.ts'

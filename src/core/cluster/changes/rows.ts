@@ -12,7 +12,7 @@ import {
   isPathPrefix,
   splitDottedPath,
 } from '../../text/values/tree.ts'
-import { type LostProtection, listLostProtections } from './aftermath.ts'
+import { type LostProtection, listLostProtections } from './lost-protections.ts'
 import {
   type ChangeEffect,
   getEffectGroup,

@@ -1,7 +1,7 @@
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
-import { listManifestAndChartRemovalEffects } from './deployed.ts'
+import { listManifestAndChartRemovalEffects } from './removed-manifests-and-charts.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
 import {

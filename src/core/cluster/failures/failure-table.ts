@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import { type FailureEffectDescription, describeFailureEffects } from './answers.ts'
+import { type FailureEffectDescription, describeFailureEffects } from './describe-effects.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { Failure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'

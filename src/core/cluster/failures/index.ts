@@ -2,9 +2,9 @@
  * Public API for failures: what still works when a pod, node, zone, volume or the host API server fails, and
  * where the pods run.
  */
-export { type FailureEffectDescription, describeFailureEffects } from './answers.ts'
-export { findCrowdedNodeOrZone } from './crowd.ts'
-export { parseFailureScenario } from './described.ts'
+export { type FailureEffectDescription, describeFailureEffects } from './describe-effects.ts'
+export { findCrowdedNodeOrZone } from './crowded-node-or-zone.ts'
+export { parseFailureScenario } from './parse-scenario.ts'
 export { predictFailureOutcome } from './failure.ts'
 export { type Failure, listFailedNodes, listDirectlyFailedPodNames } from './losses.ts'
 export { countPodsNeededToServe } from '../topology/availability.ts'
@@ -19,11 +19,11 @@ export {
   formatMachineTitle,
   listMachineRecoverySteps,
 } from './machines.ts'
-export { buildSpreadConstraintPatch, findUnspreadDomainKind } from './rule-against.ts'
-export { summariseResilience } from './verdict.ts'
+export { buildSpreadConstraintPatch, findUnspreadDomainKind } from './add-spread-constraint.ts'
+export { summariseResilience } from './summarise-resilience.ts'
 export { type SchedulableNode, type SimulatedComponent, placePods, type Pod } from './placement.ts'
 export { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
-export { listRecoverySteps } from './to-do.ts'
+export { listRecoverySteps } from './manual-recovery.ts'
 export {
   switchToWorstPlacement,
   type WorstCaseVerdict,

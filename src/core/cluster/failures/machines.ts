@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import type { Machine, MachinePlan } from '../assumptions/machines.ts'
-import type { FailureEffectDescription } from './answers.ts'
-import type { FailureRecoveryStep } from './after-drain.ts'
+import type { FailureEffectDescription } from './describe-effects.ts'
+import type { FailureRecoveryStep } from './drain-steps.ts'
 
 // Describes what happens when machines fail in a virtual cluster without a host cluster: Standalone (Linux
 // machines) or the Docker driver (containers). This is inferred from how etcd and Kubernetes behave. Nothing

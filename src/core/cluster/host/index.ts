@@ -5,7 +5,7 @@
 export { hostFactCommands, addContextOption } from './commands.ts'
 export type * from './host-facts.ts'
 export { summariseHostCluster, countTaintedNodes, listUsableHostNodes } from './host-cluster.ts'
-export { describeUnreadyPods } from './pod-troubles.ts'
+export { describeUnreadyPods } from './unready-pods.ts'
 export { parseKubectlOutput } from './read-host.ts'
 export { type RunningClusterHealth, predictHealthAfterNodeFailure } from './running-outcomes.ts'
 export { mergeHostFacts } from './update-facts.ts'

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import type { ParsedObjectKind, ParsedHostObject } from './found-objects.ts'
+import type { ParsedObjectKind, ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
 import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'

@@ -1,5 +1,5 @@
 import { identifyTableRow } from '../../text/tables/kinds.ts'
-import type { ParsedHostObject } from './found-objects.ts'
+import type { ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'

@@ -4,7 +4,7 @@ import {
   readTableCells,
   readTableHeading,
 } from '../../text/tables/table.ts'
-import { joinWrappedLines } from './window-width.ts'
+import { joinWrappedLines } from './repair-wrapped-tables.ts'
 
 // Splits a table that kubectl or helm has printed into cells. The terminal may have wrapped or cut its lines.
 

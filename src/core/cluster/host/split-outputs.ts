@@ -2,7 +2,7 @@ import { createClosingFenceTest } from '../../text/paste/code-block.ts'
 import { normalizeOutputLine, splitLinesWithoutPasteMarks } from '../../text/paste/clean-output.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
 import { isTableHeader } from './read-table.ts'
-import { countWrappedHeaderLines } from './window-width.ts'
+import { countWrappedHeaderLines } from './repair-wrapped-tables.ts'
 
 // Splits a text that was copied from a terminal into its parts: tables, JSON, YAML, and single lines such as
 // commands and messages.

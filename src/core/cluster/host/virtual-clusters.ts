@@ -1,5 +1,5 @@
 import { groupItems } from '../../text/values/group-by.ts'
-import { compareNamespacedNames, type ParsedHostObject, type ParsedObjectStore } from './found-objects.ts'
+import { compareNamespacedNames, type ParsedHostObject, type ParsedObjectStore } from './parsed-objects.ts'
 import type { RunningClaim, RunningPod, RunningVirtualCluster } from './host-facts.ts'
 
 // Finds the virtual clusters that run in a host cluster, with their versions, pods and volume claims, among

@@ -1,4 +1,4 @@
-import { assignPatternsToKeys, splitOnWhitespace } from './forms.ts'
+import { assignPatternsToKeys, splitOnWhitespace } from './safe-value-patterns.ts'
 
 // Lists the command-line flags and annotations whose values are never secrets, so that they may appear in the
 // browser's address bar. In each table, a line names one of the `safeValuePatterns`, and lists the flags or

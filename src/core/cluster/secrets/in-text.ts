@@ -9,7 +9,7 @@ import {
   couldBeLiteralSecret,
   looksLikeRandomPassword,
 } from './names.ts'
-import { findSecretsInPlainText } from './patterns.ts'
+import { findSecretsInPlainText } from './plain-text.ts'
 import { parseStructure } from './read-structure.ts'
 import { type SecretReason, type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'

@@ -1,4 +1,4 @@
-import { splitOnWhitespace } from './forms.ts'
+import { splitOnWhitespace } from './safe-value-patterns.ts'
 import { isFilePath, isSmallNumberOrDuration, doesNameSuggestSecret, couldBeLiteralSecret } from './names.ts'
 
 // Judges from its name and value whether one parameter of a URL (`?token=abc`) or of a connection string

@@ -5,7 +5,7 @@ import { scanTextForUrlSecrets, findSecretsInUrlValue } from './addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
 import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
-import { findSecretsInPlainText } from './patterns.ts'
+import { findSecretsInPlainText } from './plain-text.ts'
 import { redactSpans, type SecretSpan } from './spans.ts'
 import { findDatabaseConnectionSecrets } from './data-sources.ts'
 

@@ -1,7 +1,7 @@
 import lifetimesBySettingPath from '../../chart/catalog/lifetimes.json'
 import { parseKubernetesType, type KubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
-import { safeValuePatterns, splitOnWhitespace } from './forms.ts'
+import { safeValuePatterns, splitOnWhitespace } from './safe-value-patterns.ts'
 import { harmlessAnnotations } from './harmless-keys.ts'
 import { doesNameSuggestSecret } from './names.ts'
 

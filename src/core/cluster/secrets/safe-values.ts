@@ -1,4 +1,4 @@
-import { safeValuePatterns, assignPatternsToKeys, splitOnWhitespace } from './forms.ts'
+import { safeValuePatterns, assignPatternsToKeys, splitOnWhitespace } from './safe-value-patterns.ts'
 import { isHarmlessFlag } from './harmless-keys.ts'
 import type { KnownPlace } from './places.ts'
 import { isWizardGeneratedText } from './wizard-texts.ts'

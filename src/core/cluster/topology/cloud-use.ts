@@ -2,7 +2,7 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { readBackupJobSettings } from './host-manifests.ts'
 import { valuePaths } from './paths.ts'
-import { listControlPlaneEnvVariables } from './proxy.ts'
+import { listControlPlaneEnvVariables } from './env-variables.ts'
 import { findSnapshotSectionPath } from './snapshots.ts'
 
 // Reads from the effective values which services of a cloud the virtual cluster uses: load balancers, node

@@ -1,5 +1,5 @@
 import { parseIpAddress, containsIpRange } from '../../text/formats/ip.ts'
-import { hostApiAddressVariable } from './proxy.ts'
+import { hostApiAddressVariable } from './env-variables.ts'
 
 // Decides whether a connection bypasses the HTTP proxy, by matching the entries of NO_PROXY as Go does.
 // Source: golang.org/x/net/http/httpproxy.

@@ -1,6 +1,6 @@
 import { fipsFeature, proFeatures, type ProFeature } from '../../chart/facts/pro-features.ts'
 import type { Json, Path } from '../../text/json.ts'
-import { findValuesByPattern } from '../../text/values/places.ts'
+import { findValuesByPattern } from '../../text/values/find-by-pattern.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { resolveDistro } from './distro.ts'
 import { usesFips } from './fips.ts'

@@ -6,7 +6,7 @@ import { findClusterComponents } from './components.ts'
 import { valuePaths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 import { getCorednsLabels, type Labels, type Workload } from './workloads.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 
 // Lists the scheduling settings of the control plane, etcd and CoreDNS with their paths in the values, so
 // that rules can report and fix them.

@@ -6,7 +6,7 @@ import { parseDatabaseAddress } from './data-source.ts'
 import type { Destination } from './destinations.ts'
 import { createNetworkEndpoint, parseNetworkEndpoint } from './network-endpoint.ts'
 import { valuePaths } from './paths.ts'
-import { splitCommaSeparatedList } from './proxy.ts'
+import { splitCommaSeparatedList } from './env-variables.ts'
 
 // Lists the etcd servers or the database in which the control plane keeps its state, each with the egress
 // rule and the NO_PROXY entry that the connection needs.

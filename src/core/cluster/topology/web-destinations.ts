@@ -14,7 +14,7 @@ import {
   listControlPlaneEnvVariables,
   splitCommaSeparatedList,
   findProxyVariable,
-} from './proxy.ts'
+} from './env-variables.ts'
 import { findSnapshotSectionPath } from './snapshots.ts'
 
 // Lists the HTTP proxies of the control plane, and the web servers that it may reach through them: an OpenID

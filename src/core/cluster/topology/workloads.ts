@@ -2,7 +2,7 @@ import { type Manifest, findRenderedObject } from '../../chart/render/chart.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { valuePaths } from './paths.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 
 // Reads the workloads of a virtual cluster itself (control plane, etcd and CoreDNS) from the rendered
 // manifests into one common shape, `Workload`.

@@ -1,6 +1,6 @@
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import { type ArgoSource, readArgoReleaseName } from './argo-rules.ts'
+import { type ArgoSource, readArgoReleaseName } from './argo-helm-call.ts'
 import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { InstalledBy } from './result.ts'
 

@@ -1,7 +1,7 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { type ArgoSource, fillArgoVariables } from './argo-rules.ts'
+import { type ArgoSource, fillArgoVariables } from './argo-helm-call.ts'
 import { buildValuesElsewhereNote } from './found-release.ts'
 import { findFileObject } from './references.ts'
 import type { ImportNote } from './result.ts'

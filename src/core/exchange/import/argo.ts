@@ -4,10 +4,10 @@ import { getAtPath, read } from '../../text/values/tree.ts'
 import { readArgoInstaller } from './argo-installer.ts'
 import { mergeArgoValuesFiles } from './argo-values-files.ts'
 import type { SetOption } from './helm-set.ts'
-import { type ArgoSource, readArgoParameters, readArgoReleaseName } from './argo-rules.ts'
+import { type ArgoSource, readArgoParameters, readArgoReleaseName } from './argo-helm-call.ts'
 import { toNameAndNamespace, readNonEmptyText, readVersionText } from './found-release.ts'
 import { createJsonFieldReader } from './object-fields.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import {
   createImportFailure,
   type ImportNote,

@@ -5,7 +5,7 @@ import { compareVersions, parseVersion } from '../../text/go/semver.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import type { FoundRelease } from './found-release.ts'
 import { parseChartMinor } from './minors.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
 import type { SubchartValues } from './subchart-values.ts'
 

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
 import type { ShellCommand } from './shell.ts'
 import { unquoteShellWord, type ShellVariableLookup } from './shell-words.ts'
-import type { InlineFileContent } from './written-files.ts'
+import type { InlineFileContent } from './inline-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide

@@ -20,7 +20,7 @@ import { createImportFailure, type ImportFailure, type ImportNote, createCaution
 import { applySetOptions, sortSetOptions } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
-import type { InlineFileContent } from './written-files.ts'
+import type { InlineFileContent } from './inline-files.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
 // files and `--set` options. A file can only be read if the script itself writes it, as in

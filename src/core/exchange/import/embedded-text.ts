@@ -2,7 +2,7 @@ import { trimTrailingAsciiWhitespace, trimLeadingBlankLines } from '../../text/g
 import type { Path } from '../../text/json.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { measureIndent } from '../../text/basics.ts'
-import { memoizeRecent } from '../../text/keep-last.ts'
+import { memoizeRecent } from '../../text/memoize-recent.ts'
 
 // Cuts a nested map out of a YAML text with its comments, for example the `spec.values` of a HelmRelease.
 

@@ -9,7 +9,7 @@ import {
   buildTargetPathOption,
   orderFluxValuesReferences,
   type ValuesReference,
-} from './flux-rules.ts'
+} from './flux-helm-call.ts'
 import {
   type FoundRelease,
   buildValuesElsewhereNote,

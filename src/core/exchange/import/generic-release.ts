@@ -11,10 +11,10 @@ import {
   readVersionText,
 } from './found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
-import { readHelmListItem, readHelmStatusOutput } from './listed-releases.ts'
+import { readHelmListItem, readHelmStatusOutput } from './helm-json-releases.ts'
 import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
 import { readReleaseFields, resolveValuesSource } from './release-fields.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
 import { readStoredValuesFile } from './stored-values-file.ts'
 import { buildRelease } from './value-layers.ts'

@@ -8,7 +8,7 @@ import {
 } from './command-options.ts'
 import { buildPostRendererNote, toNameAndNamespace } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import { isLoftChartRepository, isVclusterChart } from './releases.ts'
+import { isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import type { ImportNote } from './result.ts'
 
 // Interprets the arguments of a pasted `helm install`, `helm upgrade` or `helm template`. Source:

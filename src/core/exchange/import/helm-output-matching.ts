@@ -1,6 +1,6 @@
 import type { HelmFacts } from './helm-facts.ts'
 import type { HelmOutputs, PrintedValues } from './helm-printed.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 
 // `helm get values` prints neither the name nor the chart version of a release. This file finds these facts
 // for each set of values in the output of other commands in the same pasted session, such as `helm list`.

@@ -11,13 +11,13 @@ import {
   listUnsupportedVersionNotes,
   parseExactChartVersion,
 } from './chart-version-in-text.ts'
-import type { ImportedOverrides } from './current-values.ts'
+import type { ImportedOverrides } from './reduce-to-overrides.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairYamlForSaving } from './helm-damage.ts'
+import { repairYamlForSaving } from './helm-yaml-repair.ts'
 import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
 import { listCompatibleMinors } from './minors.ts'
-import { listDuplicateKeyNotes, listSourceNotes } from './notes.ts'
-import { listUncertainStoreNotes } from './open-store.ts'
+import { listDuplicateKeyNotes, listSourceNotes } from './source-notes.ts'
+import { listUncertainStoreNotes } from './backing-store-note.ts'
 import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
 import { listUnevaluatedTagNotes } from './template-notes.ts'
 import { listUnknownKeyNotes } from './unknown-key-notes.ts'

@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import { type Locator, createYamlLocator } from '../../text/values/locate.ts'
-import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../text/values/written.ts'
+import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../text/values/scalar-spelling.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import { legacyKeyRenames } from './legacy/legacy-format.ts'
 

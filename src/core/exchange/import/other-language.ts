@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
 import { readTemplatedValues } from './templates.ts'
-import { findInlineFiles } from './written-files.ts'
+import { findInlineFiles } from './inline-files.ts'
 
 // Explains to the user why a text has no values when it is not YAML at all, but a script, a Dockerfile, prose
 // or the like.

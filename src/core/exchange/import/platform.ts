@@ -9,7 +9,7 @@ import {
   readReferencedTemplate,
 } from './platform-template.ts'
 import type { ObjectInDocument } from './read-documents.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import type { ImportFailure, ImportNote, InstalledBy, ReleaseNameAndNamespace } from './result.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { buildRelease, createUnreadableObjectFailure } from './value-layers.ts'

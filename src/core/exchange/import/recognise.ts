@@ -1,6 +1,6 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
-import { memoizeRecent } from '../../text/keep-last.ts'
+import { memoizeRecent } from '../../text/memoize-recent.ts'
 import { explainCutExcerpt } from './excerpt.ts'
 import { explainUnreadableGuide, explainOtherLanguage } from './other-language.ts'
 import { readBase64ConfigText } from './readers/base64-config.ts'

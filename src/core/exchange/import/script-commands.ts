@@ -10,7 +10,7 @@ import { findShellCommands } from './shell.ts'
 import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
 import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
-import { type InlineFileContent, findInlineFiles } from './written-files.ts'
+import { type InlineFileContent, findInlineFiles } from './inline-files.ts'
 
 // Finds the commands in a script or guide that install vCluster, and works out the values of each. Values can
 // come from contents that the text spells out: here-documents, the strings of `echo`, and code blocks.

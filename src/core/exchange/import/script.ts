@@ -7,7 +7,7 @@ import { evaluateInstallCommands, formatReleaseKey } from './script-commands.ts'
 import { readTemplatedValues } from './templates.ts'
 import { wrapValuesAsRelease } from './values-file.ts'
 import { detectValuesFormat, type ValuesFormat } from './values-format.ts'
-import type { InlineFileContent } from './written-files.ts'
+import type { InlineFileContent } from './inline-files.ts'
 
 // Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts

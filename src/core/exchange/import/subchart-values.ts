@@ -1,7 +1,7 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { isLegacySettingPath } from './legacy/legacy-format.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // A chart that has vCluster as a dependency keeps vCluster's values below a key such as `vcluster`. This file

@@ -3,7 +3,7 @@ import { type JsonObject, asList } from '../../text/json.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { readNonEmptyText } from './found-release.ts'
-import { isVclusterChart } from './releases.ts'
+import { isVclusterChart } from './vcluster-chart-name.ts'
 import { findNestedSettingsPath } from './stray-values.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
 

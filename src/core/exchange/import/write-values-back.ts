@@ -7,7 +7,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { findNestedBlock, type TextOrigin } from './embedded-text.ts'
 import { importText } from './import-text.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
-import { replaceEmbeddedText } from './transplant.ts'
+import { replaceEmbeddedText } from './replace-embedded-text.ts'
 
 // Writes changed values back into the file from which they were imported, such as a HelmRelease, and keeps
 // the rest of the file as it is.

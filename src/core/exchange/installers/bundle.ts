@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { resolveHostlessMode } from '../../cluster/assumptions/assume.ts'
-import type { DownloadFile } from './shared/target-file.ts'
+import type { DownloadFile } from './shared/download-file.ts'
 import type { DownloadInput } from './shared/target.ts'
 import { buildDownloadFiles, type DownloadFormatId, downloadFormatIds, getDownloadFormat } from './targets.ts'
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { separatePossibleSecrets } from '../../cluster/secrets/by-place.ts'
+import { separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
 import {
   listSettingsMissingFromUrl,
   leftOutTodoText,

@@ -1,4 +1,4 @@
-import { type PossibleSecret, separatePossibleSecrets } from '../../cluster/secrets/by-place.ts'
+import { type PossibleSecret, separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { decodeLink, redactConfig } from './index.ts'
 

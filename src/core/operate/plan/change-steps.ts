@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
-import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/steps.ts'
+import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-steps.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
 import type { AppliedChange } from '../runbook/installers.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
-import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/steps.ts'
+import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-steps.ts'
 import { commandsIn, factsOf, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'
 import { effectStepWriters, buildRecreatedObjectsWarning, type UpgradeContext } from './effect-steps.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { ChangeEffect } from '../../cluster/changes/effect.ts'
-import type { RemedyStepId } from '../../cluster/changes/steps.ts'
+import type { RemedyStepId } from '../../cluster/changes/remedy-steps.ts'
 import {
   buildShellCommand,
   type PrintedCommand,

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { walkSettingKeys } from '../values/walk-keys.ts'
+import { walkSettingKeys } from '../values/walk-setting-keys.ts'
 import { readValues } from '../values/yaml.ts'
 import { hasLostAllIndentation, indentFlatLines } from './flat-lines.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'

@@ -1,4 +1,4 @@
-import { type CommandChangeScope, classifyChangeScope, hasVerb } from './changes.ts'
+import { type CommandChangeScope, classifyChangeScope, hasVerb } from './change-scope.ts'
 
 // Builds the shell commands that we print for the user, with safe quoting. A command also records which
 // programs it calls, which files they use and what they change, so that other code never has to parse its

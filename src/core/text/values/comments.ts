@@ -1,6 +1,6 @@
 import { removeFileHeader } from './file-header.ts'
 import type { Path } from '../json.ts'
-import { type YamlKeyLocation, walkYamlKeys } from './keys-in.ts'
+import { type YamlKeyLocation, walkYamlKeys } from './walk-yaml-keys.ts'
 import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 
 // Finds the comments of a values file, and the setting that each of them explains.

@@ -1,6 +1,6 @@
 import type { Path } from '../json.ts'
-import { memoizeRecent } from '../keep-last.ts'
-import { walkYamlKeys } from './keys-in.ts'
+import { memoizeRecent } from '../memoize-recent.ts'
+import { walkYamlKeys } from './walk-yaml-keys.ts'
 import { findLineIndex, indexTextPositions } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'
 

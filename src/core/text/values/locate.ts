@@ -1,5 +1,5 @@
 import type { Path } from '../json.ts'
-import { memoizeRecent } from '../keep-last.ts'
+import { memoizeRecent } from '../memoize-recent.ts'
 import { findChildrenAlongPath, type YamlChild, type YamlNode } from './nodes.ts'
 import { type OffsetRange, indexTextPositions, type TextSpan } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'

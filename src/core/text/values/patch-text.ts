@@ -1,5 +1,5 @@
 import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../json.ts'
-import { patchValue } from './patch-document.ts'
+import { patchValue } from './patch-value.ts'
 import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './move-comments.ts'
 import { type ValuesDocument, parseValuesDocumentCached, type YamlStyle } from './read-document.ts'

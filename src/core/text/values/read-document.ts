@@ -1,5 +1,5 @@
 import type { JsonObject } from '../json.ts'
-import { memoizeRecent } from '../keep-last.ts'
+import { memoizeRecent } from '../memoize-recent.ts'
 import { extractFirstDocument } from './documents.ts'
 import { findSourceLine, type YamlNode, type YamlChild } from './nodes.ts'
 import { parseYamlSyntaxTree, type ScalarRange } from './read-nodes.ts'

@@ -17,7 +17,7 @@ import {
 } from 'js-yaml'
 import { trimTrailingAsciiWhitespace } from '../go/line-breaks.ts'
 import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
-import { memoizeRecent } from '../keep-last.ts'
+import { memoizeRecent } from '../memoize-recent.ts'
 import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
 import { parseYamlEvents } from './yaml.ts'
 

@@ -1,7 +1,7 @@
 import type { Path } from '../json.ts'
 import { type YamlChild, findChildrenAlongPath, findSourceLine, type YamlNode } from './nodes.ts'
 import { type ValuesDocument, parseValuesDocumentCached, type YamlComment } from './read-document.ts'
-import { type YamlKeyLocation, walkYamlKeys } from './keys-in.ts'
+import { type YamlKeyLocation, walkYamlKeys } from './walk-yaml-keys.ts'
 import { createLineRemoval, spliceDocument } from './splice-document.ts'
 import { isSameJson } from './tree.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { readArgoReleaseName } from '../../../core/exchange/import/argo-rules.ts'
-import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
+import { readArgoReleaseName } from '../../../core/exchange/import/argo-helm-call.ts'
+import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
 import { buildFolder } from '../build-folder.ts'
 import {
   type TracedCluster,
@@ -8,7 +8,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportExternalChartIfRelevant } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import {
   type EvaluationContext,
   toNormalizedPath,
@@ -31,7 +31,7 @@ import { createTracedFieldReader } from '../traced-fields.ts'
 import { findKustomizationFile } from '../kustomize/kustomize.ts'
 import { type ArgoChartSource, mergeArgoHelmValues } from './helm-values.ts'
 import { NotEvaluatedError, EvaluatorLimitationError, tryEvaluating } from './not-evaluated.ts'
-import { evaluateRepositoryChart } from './install-chart.ts'
+import { evaluateRepositoryChart } from './evaluate-chart.ts'
 import { isChartFolder } from './repository-chart.ts'
 import { listSourceOverrideFiles, applySourceOverrides } from './source-overrides.ts'
 import { readArgoDirectorySource } from './directory-source.ts'

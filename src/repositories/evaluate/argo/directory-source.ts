@@ -6,7 +6,7 @@ import {
   type Repository,
 } from '../repository.ts'
 import { getTracedMap, getTracedString, isTracedTrue, type TracedMap } from '../traced.ts'
-import { compileGlobPattern, type GlobStyle } from './path-pattern.ts'
+import { compileGlobPattern, type GlobStyle } from './glob-patterns.ts'
 
 // Reads a source of an Argo CD Application that is a plain directory of manifests.
 

@@ -17,7 +17,7 @@ import { normalizeArgoName } from './go-parameters.ts'
 import { noFileLine } from './markers.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { type ArgoGeneratorContext, flattenUnlessGoTemplate } from './parameter-sets.ts'
-import { listPathsMatchingGlob } from './path-pattern.ts'
+import { listPathsMatchingGlob } from './glob-patterns.ts'
 
 // Runs the git generator of an Argo CD ApplicationSet. It yields parameters for each folder that matches its
 // `directories`, or for each file that matches its `files`. Parameters that no file contains have the

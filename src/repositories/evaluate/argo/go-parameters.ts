@@ -8,7 +8,7 @@ import {
 import { TemplateRun, type RunContext } from '../../../core/text/go/template/template-set.ts'
 import { deepCopyGoValue, GoInt, type GoValue, createGoError } from '../../../core/text/go/template/value.ts'
 import { HelmError } from '../../../core/text/go/helm-error.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import { type LineLocator, toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
 import { MarkedValueFactory } from './marked-values.ts'

@@ -12,7 +12,7 @@ import { evaluateApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
 import { type NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import { guessApplicationFiles, guessInstalledPaths } from './possible-files.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 
 // The entry point for evaluating Argo CD's Applications and ApplicationSets.
 

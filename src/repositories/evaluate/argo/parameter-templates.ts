@@ -1,5 +1,5 @@
 import type { MissingKeyMode } from '../../../core/text/go/template/evaluate.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import {
   isTracedTrue,
   getTracedValue,

@@ -1,4 +1,4 @@
-import { listMatchingFilesOrFolders } from '../named-paths.ts'
+import { listMatchingFilesOrFolders } from '../referenced-paths.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
   getTracedItems,

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
 import { defaultKubeVersion } from '../../../core/config.ts'
 import type { SourceFile } from '../../../core/text/go/template/template-set.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { fillArgoVariables } from '../../../core/exchange/import/argo-rules.ts'
+import { fillArgoVariables } from '../../../core/exchange/import/argo-helm-call.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import {
@@ -12,7 +12,7 @@ import {
 } from '../traced.ts'
 import type { ArgoChartSource } from './helm-values.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { isGlobPattern, listPathsMatchingGlob, type GlobStyle } from './path-pattern.ts'
+import { isGlobPattern, listPathsMatchingGlob, type GlobStyle } from './glob-patterns.ts'
 
 // Finds the files that `helm.valueFiles` of an Argo CD Application names. An entry can be a path, a glob
 // pattern, a URL, or a path in another source of the Application, such as `$values/teams/shop.yaml`.

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isSubchartEnabled, satisfiesVersionConstraint } from '../../../core/chart/package/values.ts'
-import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { reportExternalChartIfRelevant } from '../other-charts.ts'
+import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
 import {

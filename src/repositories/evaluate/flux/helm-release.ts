@@ -3,9 +3,9 @@ import {
   readFluxChart,
   readFluxReleaseSettings,
   readFluxObjectReference,
-} from '../../../core/exchange/import/flux-rules.ts'
-import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { evaluateRepositoryChart } from '../argo/install-chart.ts'
+} from '../../../core/exchange/import/flux-helm-call.ts'
+import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'
 import { isChartFolder, mergeFilesThenOverrides } from '../argo/repository-chart.ts'
 import {
@@ -14,7 +14,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportExternalChartIfRelevant } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { isKind, type Repository, toNormalizedPath } from '../repository.ts'
 import {
   getStringList,

@@ -4,7 +4,7 @@ import {
   buildTargetPathOption,
   orderFluxValuesReferences,
   type ValuesReference,
-} from '../../../core/exchange/import/flux-rules.ts'
+} from '../../../core/exchange/import/flux-helm-call.ts'
 import {
   hasEncryptedPlaceholder,
   createUnreadableTextPlaceholder,

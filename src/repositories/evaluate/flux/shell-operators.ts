@@ -1,4 +1,4 @@
-import { compileGlobPattern } from '../argo/path-pattern.ts'
+import { compileGlobPattern } from '../argo/glob-patterns.ts'
 
 // Implements the operators of a shell that Flux allows after the name of a variable, as in `${name^^}`,
 // `${name:1:3}`, `${name/old/new}` and `${name#prefix}`.

@@ -1,4 +1,4 @@
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import {
   isKind,
   toNormalizedPath,

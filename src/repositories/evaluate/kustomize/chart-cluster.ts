@@ -1,5 +1,5 @@
-import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
-import { evaluateRepositoryChart } from '../argo/install-chart.ts'
+import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
 import { isChartFolder } from '../argo/repository-chart.ts'
 import {
   type TracedCluster,
@@ -8,7 +8,7 @@ import {
   nothingInstalled,
   toVersionOrRangeFields,
 } from '../traced-cluster.ts'
-import { reportExternalChartIfRelevant } from '../other-charts.ts'
+import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { type EvaluationContext, metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
   getStringList,

@@ -1,5 +1,5 @@
 import type { Path } from '../../../core/text/json.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import {
   isTracedTrue,
   getTracedItems,

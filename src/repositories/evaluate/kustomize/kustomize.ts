@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { memoizePerObject } from '../../../core/text/once-for.ts'
+import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import type { RepositoryGap } from '../traced-cluster.ts'
 import { toNormalizedPath, readFileObjects, type Repository } from '../repository.ts'
 import {

@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { isK8sDistroSelected, getDottedValue } from '../../form/conditions.ts'
 import { buildNumberFlagLens } from './number-flag.ts'
 import type { FormRow, Lens } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 
 // The collapsible section "API server rate limits" of the Access step. Each field edits one flag in the API
 // server's `extraArgs`, whose value is a whole number from 0.

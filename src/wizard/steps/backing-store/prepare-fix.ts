@@ -7,10 +7,10 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
-import { changeAnswer } from '../../actions/choose.ts'
-import { getReplicasPath } from '../../form/components.ts'
+import { changeAnswer } from '../../actions/change-answer.ts'
+import { getReplicasPath } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
-import { nodeFailuresQuestion } from '../high-availability/choice.ts'
+import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
 
 // A fix for a finding sets only a few values. If it switches the backing store or adds replicas, it has in

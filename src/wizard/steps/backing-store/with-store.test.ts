@@ -9,7 +9,7 @@ import {
   type ConfigPatch,
 } from '../../../core/index.ts'
 import { acted, clicked, inputOf } from '../../actions/wander.fixture.ts'
-import { podComponentPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { PresetInput } from '../start/preset-values.ts'
 import { buildStartingPointInput } from '../start/write.ts'

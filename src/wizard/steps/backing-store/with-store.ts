@@ -17,7 +17,7 @@ import {
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { readStoreId, backingStores } from './stores.ts'
 import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/preset-values.ts'
-import { buildExternalEtcdParts } from '../start/with-your-own.ts'
+import { buildExternalEtcdParts } from '../start/user-infrastructure-presets.ts'
 
 // Rewrites the values when the user chooses another backing store. The new store gets the same settings as in
 // the wizard's presets (ready-made configurations).

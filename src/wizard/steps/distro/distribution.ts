@@ -1,7 +1,7 @@
 import { isMinorAtLeast, type JsonObject, resolveHostlessMode, type Config } from '../../../core/index.ts'
 import { readDistroId, distros, buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 
 // The question for the Kubernetes distribution ("distro" in the chart) of the virtual cluster. Only older
 // charts have k3s and k0s, so this file also checks whether the user may go back to such a chart.

@@ -13,10 +13,10 @@ import { distributionQuestion, readKubernetesTag } from './distribution.ts'
 import { fipsImagesSection, needsFipsTag } from './fips.ts'
 import { toRow } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
-import { kubernetesComponentFields } from './processes.ts'
+import { kubernetesComponentFields } from './kubernetes-components.ts'
 import type { QuestionEntry, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { createKubernetesTagSuggester } from '../../form/suggest.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 
 // The form of the Distro step: the Kubernetes distribution, the versions of vCluster and Kubernetes, and the

@@ -1,6 +1,6 @@
 import { estimateFailoverSecondsRange } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { countComponentReplicas } from '../../form/components.ts'
+import { countComponentReplicas } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type {
   AnswerOption,
@@ -9,7 +9,7 @@ import type {
   FieldEntry,
   CollapsibleSection,
 } from '../../form/step.ts'
-import { formatRoundedDuration } from '../../form/words.ts'
+import { formatRoundedDuration } from '../../form/format-values.ts'
 
 // The section "Leader election" of the High availability step. It sets how fast another control-plane replica
 // takes over after the leader fails.

@@ -1,6 +1,6 @@
 import { computeFootprint, computeQuorum, deriveTopology } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { countComponentReplicas } from '../../form/components.ts'
+import { countComponentReplicas } from '../../form/pod-components.ts'
 import { allOf, always, hasEtcdPods, whenSettingIsTrue, not, getDottedValue } from '../../form/conditions.ts'
 import type {
   FormTableRow,
@@ -10,7 +10,7 @@ import type {
   CollapsibleSection,
   Step,
 } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsSection } from './alerts.ts'
 import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'

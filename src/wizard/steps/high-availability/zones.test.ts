@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { buildInstallationModel, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
 import { applyPatch, type JsonObject, type Config } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
-import { podComponentPaths, type PodComponentId, getReplicasPath } from '../../form/components.ts'
+import { podComponentPaths, type PodComponentId, getReplicasPath } from '../../form/pod-components.ts'
 import { zoneSwitch } from './zones.ts'
 
 const on = clicked(firstVisit(), 'zone-failure: on')

@@ -6,7 +6,7 @@ import {
 } from '../../../core/cluster/failures/index.ts'
 import { requiredZoneCount, type DerivedView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { podComponentPaths, type PodComponentId } from '../../form/components.ts'
+import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
 import type { QuestionEntry, ConfigCondition, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'

@@ -12,7 +12,7 @@ import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { createRequiredValuesUpdater } from '../../set-ups/keep-updated.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { differsFromStartingPoint } from '../start/origin.ts'
+import { differsFromStartingPoint } from '../start/starting-point-diff.ts'
 import {
   computeNodeServiceQuotaUsage,
   computeControlPlaneQuotaUsage,

@@ -37,7 +37,7 @@ import {
 import type { ConfigCondition, FieldEntry, FormRow, QuestionEntry, Step } from '../../form/step.ts'
 import { whenInValuesFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetAccessSwitch, kubeletMetricsSwitch, tokensInSecretsSwitch } from './hardening.ts'
-import { isolationPolicySections } from './folds.ts'
+import { isolationPolicySections } from './policy-sections.ts'
 import { syncRealNodesSwitch } from '../workloads/features.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network

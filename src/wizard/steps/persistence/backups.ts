@@ -17,7 +17,7 @@ import {
   type Edit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { listSavedAnswers } from '../../actions/aside.ts'
+import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type {
   AnswerOption,

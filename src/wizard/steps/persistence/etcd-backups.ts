@@ -26,7 +26,7 @@ import type { ConfigCondition, FieldEntry, FormRow, Lens, QuestionEntry } from '
 import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
-import { describeBackupJob } from './backup-words.ts'
+import { describeBackupJob } from './describe-backup-job.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Scheduled backups of deployed etcd. The chart has no setting for them, so the wizard writes a backup job

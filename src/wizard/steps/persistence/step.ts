@@ -1,7 +1,7 @@
 import { isObject, type JsonObject, asList, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
-import { countComponentReplicas, claimsDataVolumes, existingClaimLens } from '../../form/components.ts'
+import { countComponentReplicas, claimsDataVolumes, existingClaimLens } from '../../form/pod-components.ts'
 import { toRow } from '../../form/field.ts'
 import type {
   ConfigCondition,

@@ -7,7 +7,7 @@ import {
 } from '../../form/images.ts'
 import type { FormTableCell, FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
-import { kubernetesComponentImageSections } from '../distro/processes.ts'
+import { kubernetesComponentImageSections } from '../distro/kubernetes-components.ts'
 import { hasDnsPods } from '../high-availability/step.ts'
 
 // The form of the step "Pods and images": images, security contexts, labels, DNS, extra containers and

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { applyPatch, defaultConfig, type Json, type ConfigPatch } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
-import { nodeSpreadQuestions } from '../../form/components.ts'
+import { nodeSpreadQuestions } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'

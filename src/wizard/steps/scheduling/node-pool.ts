@@ -11,7 +11,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 
 // Lets form fields edit the node pool on which a component runs. The pool is one label in the node selector,
 // and optionally one toleration for its taint. A `Lens` reads and writes such a part of a setting.

@@ -7,7 +7,7 @@ import {
   getPoolLabel,
   type Config,
 } from '../../../core/index.ts'
-import { podComponentPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/pod-components.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { hasDnsPods } from '../high-availability/step.ts'

@@ -13,7 +13,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { parseLabelOrTaint } from './node-pool.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 

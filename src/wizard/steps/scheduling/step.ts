@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { nodesRow } from './which-nodes.ts'
 import { always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
-import { nodeSpreadQuestions, type PodComponentId } from '../../form/components.ts'
+import { nodeSpreadQuestions, type PodComponentId } from '../../form/pod-components.ts'
 import type {
   FormTableRow,
   ComponentTab,

@@ -11,7 +11,7 @@ import {
   typed,
   viewOf,
 } from '../../actions/wander.fixture.ts'
-import { podComponentPaths } from '../../form/components.ts'
+import { podComponentPaths } from '../../form/pod-components.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildLensEdits } from '../../form/field-value.ts'
 import type { FieldEntry, QuestionEntry } from '../../form/step.ts'

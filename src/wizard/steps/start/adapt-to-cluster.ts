@@ -10,9 +10,9 @@ import {
   type ConfigPatch,
   type Config,
 } from '../../../core/index.ts'
-import { rewriteSavedValues } from '../../actions/aside.ts'
+import { rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { setUps } from '../../set-ups/index.ts'
-import { patchAndRegeneratePreset } from './follow.ts'
+import { patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { buildStartingPointInput } from './write.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 

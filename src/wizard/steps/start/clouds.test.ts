@@ -10,9 +10,9 @@ import {
 import { charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import { isStartingPointEdited } from './follow.ts'
-import { parseValuesOrEmpty } from './origin.ts'
-import { withDetectedPreset } from './recognise.ts'
+import { isStartingPointEdited } from './regenerate-preset.ts'
+import { parseValuesOrEmpty } from './starting-point-diff.ts'
+import { withDetectedPreset } from './detect-preset.ts'
 
 const onGke = clicked(firstVisit(), 'platform: gke')
 

@@ -22,7 +22,7 @@ import {
 import { delivered } from '../../delivery/deliver.fixture.ts'
 import { platforms } from '../../form/conditions.ts'
 import { parseDownloadComments, buildEditorChangePatch } from './open-file.ts'
-import { parseValuesOrEmpty } from './origin.ts'
+import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { allPresets } from './presets.ts'
 
 const fileOf = (config: Config): string => viewOf(config).valuesYaml

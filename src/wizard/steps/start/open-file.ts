@@ -12,8 +12,8 @@ import {
   type ConfigPatch,
   type Config,
 } from '../../../core/index.ts'
-import { parseValuesOrEmpty } from './origin.ts'
-import { withDetectedPreset } from './recognise.ts'
+import { parseValuesOrEmpty } from './starting-point-diff.ts'
+import { withDetectedPreset } from './detect-preset.ts'
 import { platformHeadingSuffixes } from './write.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { splitVariableReferences } from '../../../core/checks/rules/persistence/expansion.ts'
+import { splitVariableReferences } from '../../../core/checks/rules/pods/variable-references.ts'
 import { decodeLink, defaultConfig, encodeLink, getAtPath, asList, type Config } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {

@@ -5,7 +5,7 @@ import {
   resolvePurpose,
   type Config,
 } from '../../../core/index.ts'
-import { listSavedAnswers, withSavedAnswers } from '../../actions/aside.ts'
+import { listSavedAnswers, withSavedAnswers } from '../../actions/saved-answers.ts'
 import { generateStartingPointValues } from './write.ts'
 
 // The purpose of a virtual cluster is development, staging or production. Unless the user chooses it, it is

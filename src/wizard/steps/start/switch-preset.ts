@@ -21,8 +21,8 @@ import {
   getPresetBaseline,
   patchAndRegeneratePreset,
   updateGeneratedComments,
-} from './follow.ts'
-import { parseValuesOrEmpty } from './origin.ts'
+} from './regenerate-preset.ts'
+import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { buildStartingPointInput, generateStartingPointValues } from './write.ts'
 import { buildAccessMethodEdits } from '../access/access-question.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findSettingComments, defaultConfig } from '../../../core/index.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
-import { withDetectedPreset } from './recognise.ts'
+import { withDetectedPreset } from './detect-preset.ts'
 import { generateStartingPointFile } from './write.ts'
 
 test.each(allPresets)('the comments of $id fit the editor', ({ id: presetId }) => {

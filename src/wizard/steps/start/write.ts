@@ -23,7 +23,7 @@ import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
 import { openshiftLayer, presetOptionLayers } from './option-layers.ts'
 import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './preset-values.ts'
 import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
-import { presetLayers } from './starting-points.ts'
+import { presetLayers } from './preset-layers.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 

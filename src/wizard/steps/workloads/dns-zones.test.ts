@@ -13,7 +13,7 @@ import { acted, clicked, faultsOf, firstVisit, inputOf, typed, viewOf } from '..
 import { readField, buildFieldEdits } from '../../form/field-value.ts'
 import { virtualClusterManifestsPath } from '../access/administrators.ts'
 import { dnsZonesSetUp, dnsZoneFields } from './dns-zones.ts'
-import { withForwardedZones, dnsZoneRows } from './zone-file.ts'
+import { withForwardedZones, dnsZoneRows } from './forwarded-zones.ts'
 
 const zones = { 'corp.example': '10.0.0.2 10.0.0.3', 'lab.example': 'fd00::53' }
 const embedded = (config: Config, isOn = true): Config =>

@@ -15,7 +15,7 @@ import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { administratorBindingKey, virtualClusterManifestsPath } from '../access/administrators.ts'
 import { apiServerVolumeOrder } from '../access/flags.ts'
-import { withForwardedZones, dnsZoneRows, parseForwardedZones } from './zone-file.ts'
+import { withForwardedZones, dnsZoneRows, parseForwardedZones } from './forwarded-zones.ts'
 
 // The field "DNS zones of your company", which makes CoreDNS forward domains to the user's own DNS servers.
 // The forwarding rules are server blocks in a file that CoreDNS imports. That file is kept in a ConfigMap or,

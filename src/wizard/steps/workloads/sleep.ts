@@ -8,7 +8,7 @@ import {
 } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FormRow, StepEntry } from '../../form/step.ts'
-import { toNonEmptyTextOr } from '../../form/words.ts'
+import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
 
 // The section "Sleep when idle" of the Workloads step. The sleep settings moved in charts 0.24 and 0.32, so

@@ -9,7 +9,7 @@ import {
 } from '../../../core/index.ts'
 import { buildQuestionFromEntry } from '../../actions/question-input.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { changeAnswer as give } from '../../actions/choose.ts'
+import { changeAnswer as give } from '../../actions/change-answer.ts'
 import { charts } from '../../actions/wander.fixture.ts'
 import type { QuestionEntry, FormState } from '../../form/step.ts'
 import {

@@ -11,7 +11,7 @@ import {
   storageClassSwitch,
   visibleNodesQuestion,
 } from './features.ts'
-import { workloadCollapsibleSections } from './folds.ts'
+import { workloadCollapsibleSections } from './collapsible-sections.ts'
 import { dockerAndPrivateNodeSections } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'

@@ -2,7 +2,7 @@ import type { Container, EnvVar, Probe } from 'kubernetes-types/core/v1'
 import { printAndParseInQuotes, toGoStringOrEmpty, isTruthyInGo } from '../../../text/go/print.ts'
 import type { Json } from '../../../text/json.ts'
 import type { TemplateContext, ChartDistro } from '../context.ts'
-import { isFileLoggingEnabled } from './checks.ts'
+import { isFileLoggingEnabled } from './value-validators.ts'
 import { containerSecurityContextPath, addKubeVipCapabilities } from './kube-vip.ts'
 import {
   emulateToYamlIfSet,

@@ -11,7 +11,7 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { type TemplateContext, HelmError, type KubernetesObject, type Template } from '../context.ts'
 import { emulateUnquotedValue, emulateToYamlItems } from './helm-idioms.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
-import { policyPeers } from './policies.ts'
+import { policyPeers } from './network-policies.ts'
 
 // Ports templates/networkpolicy.yaml of the vCluster charts up to 0.30. It has two network policies, which
 // restrict only outgoing traffic: one for the tenants' workloads, and one for the control plane.

@@ -5,7 +5,7 @@ import {
   validateKubeVirtStorage,
   validateLogVolume,
   createRemovedSettingsValidator,
-} from './checks.ts'
+} from './value-validators.ts'
 import {
   conditionsNeedingClusterRole,
   clusterRoleTemplate,
@@ -29,8 +29,8 @@ import {
   podDisruptionBudgetTemplate,
   serviceAccountTemplate,
   workloadServiceAccountTemplate,
-} from './objects.ts'
-import { networkPoliciesTemplate } from './policies.ts'
+} from './small-templates.ts'
+import { networkPoliciesTemplate } from './network-policies.ts'
 import { emulateUnquotedValue } from './helm-idioms.ts'
 import { readPlatformKeyLocation } from './rbac.ts'
 import {

@@ -5,7 +5,7 @@ import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import type { Json, JsonArray } from '../../../text/json.ts'
 import { type TemplateContext, HelmError } from '../context.ts'
-import { isFileLoggingEnabled } from './checks.ts'
+import { isFileLoggingEnabled } from './value-validators.ts'
 import {
   renderAccessModes,
   parseYamlBlock,

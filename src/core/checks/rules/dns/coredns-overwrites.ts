@@ -13,7 +13,7 @@ import {
   listInitManifests,
   parseManifestsText,
 } from '../manifests/parse-init-manifests.ts'
-import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
+import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // The user can replace the configuration file of CoreDNS (the Corefile) or all its manifests. These rules
 // check that the replacement still resolves Services, runs a pod and has its Service. The missing parts may

@@ -4,7 +4,7 @@ import { formatPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
+import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 import {
   buildNamespacePeer,
   checkEgressToHostServices,

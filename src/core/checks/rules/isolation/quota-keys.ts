@@ -13,7 +13,7 @@ import {
 import { computeQuotaOverhead } from './quota-overhead.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
+import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // These rules report keys of the chart's ResourceQuota that do not limit what they seem to. The quota is in
 // the host cluster, so it only counts the objects that vCluster syncs or creates there.

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { normaliseQuotaKey } from '../../../cluster/topology/quota-share.ts'
+import { normaliseQuotaKey } from '../../../cluster/topology/quota-usage.ts'
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'

@@ -5,7 +5,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
+import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // The host cluster is shared with other users. These rules report sync settings that let tenants see or
 // affect too much of it, or that defeat the limits of the virtual cluster.

@@ -11,7 +11,7 @@ import {
 import { isSyncedFromHost } from '../workloads/host-sync.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
+import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 import { toShortText } from '../../engine/wording.ts'
 
 // The values can list "init charts": Helm charts that the control plane installs in the virtual cluster at

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
-import { memoizePerObject } from '../../../text/once-for.ts'
+import { memoizePerObject } from '../../../text/memoize-per-object.ts'
 import type { RuleExample } from '../../engine/rule.ts'
 
 // The values can contain "init manifests": YAML text that the control plane applies in the virtual cluster at

@@ -13,7 +13,7 @@ import {
   type TrialOutcome,
   findCausingSetting,
 } from '../../engine/find-causing-setting.ts'
-import { memoizePerObject } from '../../../text/once-for.ts'
+import { memoizePerObject } from '../../../text/memoize-per-object.ts'
 
 // This file validates the rendered objects as the API server of the host cluster would. To find the setting
 // that causes a rejection, it renders the chart again without that setting (a "trial") and sees whether the

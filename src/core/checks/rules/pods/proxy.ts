@@ -10,12 +10,12 @@ import {
   listControlPlaneEnvVariables,
   splitCommaSeparatedList,
   findProxyVariable,
-} from '../../../cluster/topology/proxy.ts'
+} from '../../../cluster/topology/env-variables.ts'
 import { extractUncheckedHost } from '../../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { splitVariableReferences } from '../persistence/expansion.ts'
+import { splitVariableReferences } from './variable-references.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { Edit, Release } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'

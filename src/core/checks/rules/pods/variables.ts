@@ -3,11 +3,11 @@ import {
   type EnvVariable,
   listControlPlaneEnvVariables,
   findProxyVariable,
-} from '../../../cluster/topology/proxy.ts'
+} from '../../../cluster/topology/env-variables.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { isPathPrefix, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { splitVariableReferences } from '../persistence/expansion.ts'
+import { splitVariableReferences } from './variable-references.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 

@@ -13,7 +13,7 @@ import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster
 import type { Severity } from '../../../cluster/topology/severity.ts'
 import { computeHostNodeFit, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { RuleContext } from '../../engine/rule.ts'
-import { memoizePerObject } from '../../../text/once-for.ts'
+import { memoizePerObject } from '../../../text/memoize-per-object.ts'
 
 // This file tells how badly the scheduler may place the pods of a workload (the control plane, etcd or
 // CoreDNS): how many may share a node, and how many stay Pending. It simulates the host cluster in the same

@@ -19,7 +19,7 @@ import {
   type SwitchedSection,
   switchedSections,
   getSwitchPath,
-} from '../../engine/switched-parts.ts'
+} from '../../engine/switched-sections.ts'
 
 // Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
 // These rules report settings that the user changed in such a section without turning it on.

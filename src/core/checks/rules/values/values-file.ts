@@ -22,7 +22,7 @@ import {
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RawFinding, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { findDisabledMoveTarget } from '../../engine/switched-parts.ts'
+import { findDisabledMoveTarget } from '../../engine/switched-sections.ts'
 import { findVersionsWithSetting, buildLaterSettingFinding } from '../distro/later-settings.ts'
 import { tryFitEditsToSchema } from '../../engine/schema-valid-edits.ts'
 

@@ -5,7 +5,7 @@ import { getAtPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 import { toShortText } from '../../engine/wording.ts'
 
 // The keys in `sync.toHost.customResources` and `sync.fromHost.customResources` name the resources to sync,

@@ -7,7 +7,7 @@ import { ruleExample } from '../../engine/example.ts'
 import { isSectionSwitchedOn } from './host-sync.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 import { toShortText } from '../../engine/wording.ts'
 
 // vCluster adds the tolerations in `sync.toHost.pods.enforceTolerations` to every pod that it syncs to the

@@ -5,7 +5,7 @@ import { ruleExample } from '../../engine/example.ts'
 import { isSyncedFromHost, isSectionSwitchedOn } from './host-sync.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 
 // With the Gateway API, a route needs a Gateway, and a Gateway needs a GatewayClass. vCluster has a separate
 // switch for the sync of each. These rules report a sync that lacks one link of that chain.

@@ -8,7 +8,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { isSectionSwitchedOn } from './host-sync.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 
 // `networking.replicateServices` copies Services from the host cluster into the virtual cluster (`fromHost`),
 // or the other way (`toHost`). These rules check the source and the target of each entry.

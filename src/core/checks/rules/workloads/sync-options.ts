@@ -5,7 +5,7 @@ import { ruleExample } from '../../engine/example.ts'
 import { isSectionSwitchedOn } from './host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 
 // vCluster syncs the pods of tenants, and the resources that they use, to the host cluster. These rules
 // report sync settings that leave those pods without something they need: a kind of resource, or the settings

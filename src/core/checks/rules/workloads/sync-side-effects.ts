@@ -11,7 +11,7 @@ import {
 import { editValue, fix } from '../../engine/fixes.ts'
 import { isSyncedFromHost, isSectionSwitchedOn, hasVirtualScheduler } from './host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import { skipWithPrivateNodes } from './synced-only.ts'
+import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 
 // These rules report settings that do not do what their names suggest when the virtual cluster shares the
 // nodes of the host cluster: the sync of volumes and storage classes, and add-ons for private nodes.

@@ -5,7 +5,7 @@ import { findReleasesInDocument } from '../generic-release.ts'
 import type { ParsedDocument } from '../read-documents.ts'
 import { readPastedScriptOrGuide } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
-import { joinInlineFilesAsYaml } from '../written-files.ts'
+import { joinInlineFilesAsYaml } from '../inline-files.ts'
 import { looksLikeYaml } from './parsed-yaml.ts'
 import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEndings } from './reader.ts'
 

@@ -6,7 +6,7 @@ import { findReleasesInObjects } from '../object-releases.ts'
 import { type ParsedDocument, readDocuments } from '../read-documents.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
 import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
-import { memoizeRecent } from '../../../text/keep-last.ts'
+import { memoizeRecent } from '../../../text/memoize-recent.ts'
 import { chooseRelease } from '../choose-release.ts'
 
 // Parses a text as YAML once for all import readers, and picks the vCluster release among its Kubernetes

@@ -12,7 +12,7 @@ import {
 } from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
 import { createFileWithSecretsWarning, secretsFolder } from '../shared/private-files.ts'
-import type { DownloadFile } from '../shared/target-file.ts'
+import type { DownloadFile } from '../shared/download-file.ts'
 import { buildIgnoreDifferences } from './application.ts'
 import { getArgoChartRepositoryUrl } from './files.ts'
 

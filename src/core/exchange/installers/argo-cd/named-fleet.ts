@@ -12,7 +12,7 @@ import {
   secretValuesNamePlaceholder,
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
-import type { DownloadFile } from '../shared/target-file.ts'
+import type { DownloadFile } from '../shared/download-file.ts'
 import {
   buildApplicationSetFile,
   buildApplicationTemplate,

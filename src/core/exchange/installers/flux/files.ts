@@ -7,7 +7,7 @@ import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import { type InstallerObjectReference, getInstallerObjectOrDefault } from '../shared/owner.ts'
 import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/private-files.ts'
-import type { DownloadFile } from '../shared/target-file.ts'
+import type { DownloadFile } from '../shared/download-file.ts'
 import {
   hasNull,
   buildNamespaceObject,

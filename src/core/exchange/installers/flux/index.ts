@@ -6,7 +6,7 @@ import { secretObjectsFile } from '../shared/private-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { buildFluxFiles } from './files.ts'
 import { fluxOperations } from './operate.ts'
-import { writeFluxFleet } from './several.ts'
+import { writeFluxFleet } from './fleet.ts'
 
 // Describes Flux as an installer: the files that we write for it, and how it installs one virtual cluster or
 // a fleet of several.

@@ -8,7 +8,7 @@ import { buildChartArguments, buildHelmInstallOrUpgradeWithOptions } from '../sh
 import { buildReplicasOption } from '../shared/first-member.ts'
 import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
 import { toChartWithRepositoryUrl } from '../shared/own-registry.ts'
-import { buildInstallScriptFiles } from '../shared/values-files.ts'
+import { buildInstallScriptFiles } from '../shared/install-script-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { helmOperations } from './operate.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'

@@ -14,7 +14,7 @@ import {
 } from '../shared/commands.ts'
 import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
 import { type InstallerOperations, createValuesFileOperations } from '../shared/operations.ts'
-import { buildInstallScriptFiles } from '../shared/values-files.ts'
+import { buildInstallScriptFiles } from '../shared/install-script-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 

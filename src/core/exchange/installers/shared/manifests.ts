@@ -10,7 +10,7 @@ import {
   singleFileInstallCommands,
   folderInstallCommands,
   kustomizeInstallCommands,
-} from './by-hand.ts'
+} from './manual-install.ts'
 import { type DownloadFormat, type DownloadFile, type DownloadInput, type DownloadResult } from './target.ts'
 import { listInstallWarnings } from './install-warnings.ts'
 

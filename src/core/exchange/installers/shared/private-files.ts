@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import type { DownloadFile } from './target-file.ts'
+import type { DownloadFile } from './download-file.ts'
 
 // Keeps the secrets in a download out of Git, by putting the files that contain them into a folder of their
 // own.

@@ -7,7 +7,7 @@ import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import type { ClusterRegistrationWriter } from './deploy-into.ts'
 import type { HostlessInstaller } from './hostless-step.ts'
 import type { InstallCommands } from './install-files.ts'
-import type { DownloadFile } from './target-file.ts'
+import type { DownloadFile } from './download-file.ts'
 
 export type { DownloadFile }
 

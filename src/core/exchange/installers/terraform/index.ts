@@ -4,7 +4,7 @@ import type { InstallerSupport } from '../tool.ts'
 import { terraformFileName, buildTerraformFiles } from './files.ts'
 import { terraformInstallCommands } from './install.ts'
 import { terraformOperations } from './operate.ts'
-import { writeTerraformFleet } from './several.ts'
+import { writeTerraformFleet } from './fleet.ts'
 
 /**
  * Describes Terraform as an installer: the files that we write for it, and how it installs one virtual

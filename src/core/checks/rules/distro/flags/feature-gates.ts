@@ -10,7 +10,7 @@ import {
   guessIntendedOption,
   isOptionSupported,
   isTableCompleteForVersion,
-} from './absence.ts'
+} from './option-availability.ts'
 import {
   apiFlagsExample,
   buildRemoveFlagEdit,

@@ -1,0 +1,48 @@
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { useGeneratedFiles } from '../export/generated-files.ts'
+import { messages as exportMessages } from '../export/messages.ts'
+import { startDownload } from '../export/save.ts'
+import { downloadUserFilePatches } from './upgrade-files.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
+import { useUserFileChangePlan } from './use-file-change.ts'
+import { doCommandsUseGeneratedValues } from './plan-input.ts'
+
+// The download button in the footer of "Apply", the last step of the wizard when the user changes a running
+// virtual cluster.
+
+/** The kind of download that contains the files for the selected installer, such as Helm. */
+const installerFilesKind = 'tool'
+
+/**
+ * Offers the patches for the user's files if those are open, and otherwise the values file that the commands
+ * read.
+ */
+export default function ApplyFooter(): React.JSX.Element | null {
+  const fileChange = useUserFileChangePlan()
+  const { files, problem, request } = useGeneratedFiles(installerFilesKind)
+  if (fileChange && fileChange.patches.length > 0) {
+    return (
+      <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
+        {formatPatchesLabel(fileChange)}
+      </Button>
+    )
+  }
+  // The file change is undefined while it is computed, and null if the user has no files open.
+  const shouldOfferValuesFile = fileChange === null && doCommandsUseGeneratedValues(request.config)
+  if (!shouldOfferValuesFile) return null
+  const canDownload = problem === null
+  // The step already shows the options for secrets, so the download need not ask for them.
+  const downloadFiles = (): void => void startDownload(installerFilesKind, { areSecretOptionsShown: true })
+  return (
+    <Button icon="download" disabled={!canDownload} onClick={downloadFiles}>
+      {canDownload ? exportMessages.download(files) : t`Download the files`}
+    </Button>
+  )
+}
+
+function formatPatchesLabel({ patches, isPasted }: FileChangePlan): string {
+  // No patch would fit a pasted text, so its "patches" are whole new files.
+  if (isPasted) return exportMessages.download(patches)
+  return patches.length > 1 ? t`Download ${patches.length} patches` : t`Download the patch`
+}

@@ -1,0 +1,91 @@
+import { create } from 'zustand'
+import { shallow } from 'zustand/shallow'
+import { defaultConfig, encodeAddressBarFragment, memoizePerObject, type Config } from '../../core/index.ts'
+import { buildDelivery, type Delivery } from '../../wizard/delivery/deliver.ts'
+import type { ConfigOperations, DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
+import type { SecretHandling } from '../../wizard/delivery/secrets.ts'
+import { computeConfigAfterAction } from '../base/state/dispatch.ts'
+import { getShownMemberState } from '../base/state/shown-cluster.ts'
+import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import { getExportOptions, useExportOptions } from './export-options.ts'
+
+// Generates the files that the page offers for download, from its current state. The result also has the
+// install steps, and lists the secrets in the files.
+
+export interface GeneratedFiles extends Delivery {
+  /** The inputs from which the files were generated. */
+  readonly request: DeliveryRequest
+}
+
+/** How the user agreed to handle each set of secrets during this visit. This is never saved. */
+export const useConfirmedSecretHandlings = create<DeliveryRequest['secretChoicesByKey']>()(() => ({}))
+
+/** The Install step, its footer and the output tab share the last result of each kind. */
+const lastResultsByKind = new Map<DeliveryKind, GeneratedFiles>()
+
+/** These let the generator render and edit configs with the chart that the page has loaded. */
+const configOperations: ConfigOperations = {
+  deriveView: deriveConfigView,
+  performAction: (config, action) => computeConfigAfterAction(action, config),
+}
+
+/**
+ * Builds the share link for the exported files, or returns null if it is too long. The user cannot review
+ * what this link reveals. So it is as cautious as the URL in the address bar: it has only the settings that
+ * are allowed there, and the names of the others.
+ */
+const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
+  const fragment = encodeAddressBarFragment(config, defaultConfig)
+  return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
+})
+
+/** Returns the generated files, and renders the component again when they change. */
+export function useGeneratedFiles(kind: DeliveryKind): GeneratedFiles {
+  // These three calls only subscribe the component to the inputs of the files.
+  useWizard((state) => state)
+  useExportOptions()
+  useConfirmedSecretHandlings()
+  return getGeneratedFiles(kind)
+}
+
+/** Returns the generated files outside React. They are generated again only if an input has changed. */
+export function getGeneratedFiles(kind: DeliveryKind): GeneratedFiles {
+  const request = buildRequest(kind)
+  const lastResult = lastResultsByKind.get(kind)
+  if (lastResult && shallow(lastResult.request, request)) return lastResult
+  const result: GeneratedFiles = { ...buildDelivery(request, configOperations), request }
+  lastResultsByKind.set(kind, result)
+  return result
+}
+
+/** Remembers how the user wants to handle the secrets in these files. */
+export function confirmSecretHandling(generatedFiles: Delivery, handling: SecretHandling): void {
+  useConfirmedSecretHandlings.setState({ [generatedFiles.secretChoiceKey]: handling })
+}
+
+function buildRequest(kind: DeliveryKind): DeliveryRequest {
+  const { config, catalog, view } = getStateToExport(kind)
+  const { target, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
+  return {
+    kind,
+    config,
+    catalog,
+    view,
+    installerId: target,
+    shell,
+    ociChart,
+    shareLink: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
+    secretChoicesByKey: useConfirmedSecretHandlings.getState(),
+  }
+}
+
+/**
+ * In a fleet, the files for an installer cover all virtual clusters. The values file and the manifests are
+ * those of the one that the page shows; the argument says what it shows by default.
+ */
+function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
+  const isValuesFile = kind === 'text'
+  if (isValuesFile) return getShownMemberState('shared-values')
+  if (kind === 'manifests') return getShownMemberState('first-member')
+  return getWizardState()
+}

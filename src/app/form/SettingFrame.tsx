@@ -1,0 +1,216 @@
+import { use, useState } from 'react'
+import {
+  getAtPath,
+  findProFeatureOfSetting,
+  type ChartSetting,
+  type Finding,
+  type DerivedView,
+} from '../../core/index.ts'
+import { IconButton } from '../../ui/Button.tsx'
+import { Tag } from '../../ui/Text.tsx'
+import { buildFieldEdits } from '../../wizard/form/field-value.ts'
+import { getEntryElementId } from '../../wizard/steps/field-index.ts'
+import type { FieldEntry } from '../../wizard/form/step.ts'
+import { runKeepingFocus } from '../base/components/keep-focus.ts'
+import { computeConfigAfterAction } from '../base/state/dispatch.ts'
+import { formatRunningValueIfChanged } from '../base/state/running-values.ts'
+import { useDeepEqualSelector, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import { summariseEntry } from './entry-texts.ts'
+import type { HostRequirements } from './HostRequirementsNote.tsx'
+import { useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
+import { FieldFrame, type FieldFrameProps } from './FieldFrame.tsx'
+import { buildStableFindingKey } from './finding-placement.ts'
+import { describeTier } from './LicenceTag.tsx'
+import { formMessages } from './messages.ts'
+import { isEntryChanged } from './shown.ts'
+import styles from './ValueField.module.css'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { FieldLayoutContext } from './field-layout.ts'
+
+// Wraps the control of one chart setting in a `FieldFrame`, and adds a reset button and the long help. A
+// field with a "lens" edits only a part of the setting's value, such as one flag in a list.
+
+const LongHelp = createLazyComponent(() => import('./LongHelp.tsx'), { fallback: null })
+
+interface SettingField {
+  /** How the form presents the setting, such as its title and help text. */
+  readonly entry: FieldEntry
+  /** What the chart says about the setting, such as its path and type. */
+  readonly setting: ChartSetting
+}
+
+type ForwardedProps = Pick<
+  FieldFrameProps,
+  'id' | 'suggestedFix' | 'hasSeveralInputs' | 'isFullWidth' | 'isTextArea' | 'children'
+>
+
+interface SettingFrameProps extends SettingField, ForwardedProps {
+  readonly error: string | null
+  readonly onReset: () => void
+}
+
+export function SettingFrame({
+  entry,
+  setting,
+  error,
+  onReset,
+  ...forwardedProps
+}: SettingFrameProps): React.JSX.Element {
+  const { tableCell } = use(FieldLayoutContext)
+  const [isLongHelpOpen, setLongHelpOpen] = useState(false)
+  const status = useDeepEqualSelector((state) => readFieldStatus({ entry, setting }, state))
+  const toggleLongHelp = (): void => setLongHelpOpen(!isLongHelpOpen)
+  const hasSomethingToReset = status.isOverridden || error !== null
+  return (
+    <FieldFrame
+      {...forwardedProps}
+      anchors={status.anchors}
+      path={setting.path}
+      title={entry.title}
+      help={entry.help}
+      error={error}
+      runningValue={status.runningValue}
+      hostRequirements={status.hostRequirements}
+      onHelp={toggleLongHelp}
+      actionButtons={
+        <>
+          {!tableCell && (
+            <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
+          )}
+          {hasSomethingToReset && <ResetButton entry={entry} setting={setting} onReset={onReset} />}
+        </>
+      }
+      contentBelow={
+        isLongHelpOpen && (
+          <div className={styles['more']}>
+            <LicenceAndDeprecation setting={setting} />
+            <LongHelp path={setting.path} acceptsTemplates={status.acceptsTemplates} />
+          </div>
+        )
+      }
+    />
+  )
+}
+
+function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
+  const { config, view } = state
+  const ownAnchor = getEntryElementId(entry)
+  const acceptsTemplates = entry.isTemplateWhen?.(config, view) ?? false
+  if (entry.lens) {
+    const isOverridden = isEntryChanged(entry, state)
+    return {
+      anchors: [ownAnchor],
+      isOverridden,
+      acceptsTemplates,
+      hostRequirements: null,
+      runningValue: null,
+    }
+  }
+  // A field that also writes other settings shows their findings too.
+  const otherWrittenPaths = entry.listMirroredPaths?.(config, view) ?? []
+  return {
+    anchors: [ownAnchor, ...otherWrittenPaths],
+    isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
+    acceptsTemplates,
+    hostRequirements: findHostRequirements({ entry, setting }, view),
+    runningValue: formatRunningValueIfChanged(state, (anyState) => summariseEntry(entry, anyState)),
+  }
+}
+
+/** Returns null for a switch that is off, and for any other setting that the user has not set. */
+function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
+  const { hostRequirementText } = entry
+  const { path, type } = setting
+  const isSwitch = type === 'boolean' || type === 'string|boolean'
+  if (isSwitch) {
+    const effectiveValue = getAtPath(view.effectiveValues, path)
+    const isOn = effectiveValue === true || effectiveValue === 'true'
+    return isOn ? { hostRequirementText, turnOffEdits: [{ op: 'set', path, value: false }] } : null
+  }
+  const overriddenValue = getAtPath(view.minimalOverrides, path)
+  if (overriddenValue === undefined) return null
+  // The edits serve to find the RBAC permissions that a setting adds. A text or number adds none, so it needs
+  // no edits.
+  const canAddPermissions = typeof overriddenValue === 'object'
+  return { hostRequirementText, turnOffEdits: canAddPermissions ? [{ op: 'unset', path }] : [] }
+}
+
+interface LongHelpButtonProps {
+  readonly fieldTitle: string
+  readonly isOpen: boolean
+  readonly onClick: () => void
+}
+
+function LongHelpButton({ fieldTitle, isOpen, onClick }: LongHelpButtonProps): React.JSX.Element {
+  const label = formMessages.moreAbout(fieldTitle)
+  return (
+    <IconButton
+      icon="info"
+      tabIndex={-1}
+      label={label}
+      title={`${label} (F1)`}
+      aria-keyshortcuts="F1"
+      aria-expanded={isOpen}
+      onClick={onClick}
+    />
+  )
+}
+
+function LicenceAndDeprecation({ setting }: Pick<SettingField, 'setting'>): React.JSX.Element {
+  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(setting.path, catalog.minor)?.tier)
+  const needsLicence = licenceTier !== undefined || setting.needsLicence
+  return (
+    <>
+      {needsLicence && <p>{licenceTier ? describeTier(licenceTier) : formMessages.needsPlatform()}</p>}
+      {setting.isDeprecated && (
+        <span className={styles['tags']}>
+          <Tag tone="deprecated">{formMessages.deprecated()}</Tag>
+        </span>
+      )}
+    </>
+  )
+}
+
+/**
+ * Resets a field to its default. In a step, it is hidden if that would cause an error or warning, or if a
+ * finding at the field offers its own fix.
+ */
+function ResetButton({
+  entry,
+  setting,
+  onReset,
+}: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
+  // Under "All settings", this button is the way to remove any value.
+  const isAlwaysShown = useIsAllSettingsView()
+  // The result does not depend on what is typed, so it is computed only once.
+  const [problemKeysAfterReset] = useState(() =>
+    isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
+  )
+  const wouldCauseNewProblem = useWizard(({ view }) =>
+    problemKeysAfterReset.some((key) => !listProblemKeys(view.findings).includes(key)),
+  )
+  const hasFindingWithFix = useFieldFindings([getEntryElementId(entry)]).some(({ fix }) => fix)
+  if (!isAlwaysShown && (wouldCauseNewProblem || hasFindingWithFix)) return null
+  return (
+    <IconButton
+      icon="undo"
+      // With the keyboard, emptying the field does the same.
+      tabIndex={-1}
+      label={formMessages.resetField(entry.title)}
+      onClick={() => runKeepingFocus(onReset)}
+    />
+  )
+}
+
+function listProblemKeysAfterReset({ entry, setting }: SettingField): readonly string[] {
+  const configAfterReset = computeConfigAfterAction({
+    type: 'field',
+    edits: (state) => buildFieldEdits(entry, setting, state, undefined),
+  })
+  return listProblemKeys(deriveConfigView(configAfterReset).findings)
+}
+
+/** Returns a key for each error and warning. */
+function listProblemKeys(findings: readonly Finding[]): readonly string[] {
+  return findings.filter(({ severity }) => severity !== 'info').map(buildStableFindingKey)
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react'
+import {
+  buildKindClusterScript,
+  formatProgramInstallScript,
+  findHostlessInstaller,
+  listRequiredPrograms,
+  formatProgramTitles,
+  buildShellScript,
+  type OperatingSystem,
+  type DownloadFormatId,
+  getDownloadFormat,
+} from '../../core/exchange/installers/index.ts'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
+import { Fold } from '../../ui/Group.tsx'
+import { useWizard } from '../base/state/store.ts'
+import { detectOperatingSystem } from '../export/export-options.ts'
+import { findMaxReplicas } from '../base/state/host-needs.ts'
+import { ScriptBlock } from './ScriptBlock.tsx'
+import styles from './InstallSteps.module.css'
+import { messages, systemNames } from './messages.ts'
+
+const operatingSystems = Object.keys(systemNames) as readonly OperatingSystem[]
+
+interface RequiredProgramsProps {
+  /** The selected installer or export format. */
+  readonly targetId: DownloadFormatId
+  /** Whether the virtual cluster will run on the user's computer, where a host cluster may not exist yet. */
+  readonly isLocal: boolean
+}
+
+/**
+ * The section "Get the tools" of the Install step. It shows how to install the programs that the steps use,
+ * and how to create a local kind cluster.
+ */
+export function RequiredPrograms({ targetId, isLocal }: RequiredProgramsProps): React.JSX.Element {
+  const chartVersion = useWizard(({ catalog }) => catalog.chartVersion)
+  // The kind cluster should have a node for each replica.
+  const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effectiveValues))
+  const [system, setSystem] = useState(detectOperatingSystem)
+  const [isOpen, setOpen] = useState(isLocal)
+  const target = getDownloadFormat(targetId)
+  // The Docker driver is local too, but needs no host cluster.
+  const needsHostCluster = !findHostlessInstaller(target)
+  const needsKindCluster = isLocal && needsHostCluster
+  const programs = listRequiredPrograms(target, { needsKindCluster })
+  const installScript = buildShellScript(formatProgramInstallScript(system, programs, chartVersion), 'posix')
+  return (
+    <Fold
+      title={messages.getTools()}
+      summary={!isOpen && formatProgramTitles(programs)}
+      open={isOpen}
+      onToggle={() => setOpen(!isOpen)}
+    >
+      <section className={styles['programs']} aria-label={messages.getTools()}>
+        <div className={styles['head']}>
+          <h2>{formatProgramTitles(programs)}</h2>
+          <SegmentedControl
+            name="system"
+            label={messages.operatingSystem()}
+            options={operatingSystems.map((value) => ({ value, label: systemNames[value] }))}
+            value={system}
+            onChange={(value) =>
+              setSystem(operatingSystems.find((candidate) => candidate === value) ?? system)
+            }
+          />
+        </div>
+        <ScriptBlock script={installScript} />
+        {needsKindCluster && (
+          <>
+            <h2>{messages.localClusterHeading()}</h2>
+            <ScriptBlock script={buildKindClusterScript(kindNodeCount, system)} />
+          </>
+        )}
+      </section>
+    </Fold>
+  )
+}

@@ -1,0 +1,264 @@
+import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import { useForm, type UseFormReturn, useWatch } from 'react-hook-form'
+import * as z from 'zod/mini'
+import { listValidNotSecretMarks } from '../../core/exchange/share/index.ts'
+import { formatOmittedContentList, senderTextLimits, omitFreeTextForUrl } from '../../core/index.ts'
+import { Button, joinClassNames, IconButton } from '../../ui/Button.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { StatusRegion } from '../../ui/Text.tsx'
+import { stopClickPropagation, writeClipboard } from '../../ui/write-clipboard.ts'
+import { InvalidInputWarnings } from '../base/components/ValuesToCorrect.tsx'
+import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
+import { createSchemaResolver } from '../base/form/schema-resolver.ts'
+import { useWizard } from '../base/state/store.ts'
+import { LinkReviewList, TextWithPlaceholders } from './LinkReviewList.tsx'
+import {
+  buildLinkUrl,
+  countUserComments,
+  defaultShareLinkOptions,
+  type LinkPreview,
+  previewLink,
+} from './make-link.ts'
+import { messages } from './messages.ts'
+import styles from './ShareNote.module.css'
+
+// The small dialog that the Share button opens. It shows the link, and offers to add a note. A link with
+// "free text" (values or comments that could contain a password) is shown for review before it is copied; any
+// other link is copied at once.
+
+const optionsSchema = z.object({ note: z.string(), hasComments: z.boolean() })
+
+type OptionsForm = UseFormReturn<z.infer<typeof optionsSchema>>
+
+type CopyStatus = 'not-tried' | 'copied' | 'failed'
+
+interface CopyAttempt {
+  /** The link that was to be copied, without the part before its `#`. */
+  readonly fragment: string
+  readonly status: CopyStatus
+}
+
+interface ShareDialogProps {
+  /** Resolves to true if the click that opened the dialog has copied the link. */
+  readonly initialCopyResult: Promise<boolean>
+  readonly onClose: () => void
+}
+
+export default function ShareDialog({ initialCopyResult, onClose }: ShareDialogProps): React.JSX.Element {
+  const invalidInputs = useReportedInvalidInputs()
+  const hasInvalidInputs = invalidInputs.length > 0
+  const { form, link, isNoteAltered } = useLinkWithOptions()
+  const dialogRef = useRef<HTMLDialogElement>(null)
+  const titleId = useId()
+  const descriptionId = useId()
+  const [initialLink] = useState(link)
+  const wasOpenedForReview = hasFreeText(initialLink)
+  useDismissal(dialogRef, onClose)
+  const { copyStatus, copyLink } = useLinkCopying({ link, initialLink, initialCopyResult, dialogRef })
+
+  const statusText = describeStatus(link, copyStatus)
+  const titleWithoutStatus = hasFreeText(link) ? messages.reviewFirstTitle() : messages.defaultTitle()
+  const shouldAnnounceInvalidInputs = statusText !== null && hasInvalidInputs
+  const isWide = wasOpenedForReview || hasInvalidInputs
+  return (
+    <dialog
+      ref={dialogRef}
+      open
+      tabIndex={-1}
+      aria-labelledby={titleId}
+      aria-describedby={descriptionId}
+      className={joinClassNames(styles['note'], isWide && styles['wide'])}
+    >
+      <h2 id={titleId}>
+        {copyStatus === 'copied' && <Icon name="check" />}
+        <span>{statusText ?? titleWithoutStatus}</span>
+        <IconButton icon="close" label={messages.close()} onClick={onClose} />
+      </h2>
+      <StatusRegion
+        text={shouldAnnounceInvalidInputs ? messages.statusWithInvalidInput(statusText) : (statusText ?? '')}
+      />
+      <InvalidInputWarnings inputs={invalidInputs} onLeave={onClose} isInShareDialog />
+      {link.limitErrorMessage === null ? (
+        <>
+          <p id={descriptionId}>
+            {hasFreeText(link) ? messages.lookForPasswords() : messages.recipientsGetCopy()}
+          </p>
+          <LinkContentNotices link={link} />
+          <LinkForm
+            form={form}
+            link={link}
+            isNoteAltered={isNoteAltered}
+            isCopyButtonPrimary={wasOpenedForReview}
+            onCopy={copyLink}
+          />
+        </>
+      ) : (
+        <p id={descriptionId}>
+          {link.limitErrorMessage} {messages.sendFileInstead()}
+        </p>
+      )}
+    </dialog>
+  )
+}
+
+function hasFreeText(link: LinkPreview): boolean {
+  return link.freeText.length > 0
+}
+
+/** Returns null if there is nothing to report yet. */
+function describeStatus(link: LinkPreview, copyStatus: CopyStatus): string | null {
+  if (link.limitErrorMessage !== null) return messages.tooLargeTitle()
+  if (copyStatus === 'copied') return messages.copiedTitle()
+  if (copyStatus === 'failed') return messages.copyFailedTitle()
+  return null
+}
+
+/** Holds the form with the sender's options, and builds the link for them. */
+function useLinkWithOptions() {
+  const config = useWizard((state) => state.config)
+  const view = useWizard((state) => state.view)
+  const form = useForm({
+    resolver: createSchemaResolver(optionsSchema),
+    defaultValues: {
+      note: defaultShareLinkOptions.note,
+      hasComments: defaultShareLinkOptions.shouldIncludeComments,
+    },
+  })
+  const [typedNote, shouldIncludeComments] = useWatch({
+    control: form.control,
+    name: ['note', 'hasComments'],
+  })
+  const link = useMemo(
+    () => previewLink({ config, view }, { note: typedNote, shouldIncludeComments }),
+    [config, view, typedNote, shouldIncludeComments],
+  )
+  const isNoteAltered = link.note !== typedNote.trim()
+  return { form, link, isNoteAltered }
+}
+
+interface LinkCopyingInput {
+  readonly link: LinkPreview
+  /** The link at the time when the dialog opened. */
+  readonly initialLink: LinkPreview
+  readonly initialCopyResult: Promise<boolean>
+  readonly dialogRef: React.RefObject<HTMLElement | null>
+}
+
+/** Tracks whether the current link is in the clipboard. An attempt to copy an earlier link does not count. */
+function useLinkCopying({ link, initialLink, initialCopyResult, dialogRef }: LinkCopyingInput) {
+  const [lastAttempt, setLastAttempt] = useState<CopyAttempt | null>(null)
+  useEffect(() => {
+    if (hasFreeText(initialLink)) {
+      // The click that opened the dialog has copied nothing, because the user must review this link first.
+      dialogRef.current?.focus()
+      return
+    }
+    void initialCopyResult.then((isCopied) =>
+      setLastAttempt({ fragment: initialLink.fragment, status: isCopied ? 'copied' : 'failed' }),
+    )
+  }, [initialLink, initialCopyResult, dialogRef])
+
+  const { fragment } = link
+  const copyLink = (): Promise<void> =>
+    writeClipboard(buildLinkUrl(fragment)).then(
+      () => setLastAttempt({ fragment, status: 'copied' }),
+      () => setLastAttempt({ fragment, status: 'failed' }),
+    )
+  const copyStatus = lastAttempt?.fragment === fragment ? lastAttempt.status : 'not-tried'
+  return { copyStatus, copyLink }
+}
+
+/** Shows the values to review, and says what the link or the URL in the address bar leaves out. */
+function LinkContentNotices({ link }: { readonly link: LinkPreview }): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const { omittedContent: missingFromAddressBar } = useMemo(() => omitFreeTextForUrl(config), [config])
+  const hasValuesDeclaredHarmless = (): boolean => listValidNotSecretMarks(config).length > 0
+  const hasValuesToReview =
+    hasFreeText(link) || link.replacedSecrets.length > 0 || hasValuesDeclaredHarmless()
+  return (
+    <>
+      {hasValuesToReview && (
+        <LinkReviewList freeText={link.freeText} replacedSecrets={link.replacedSecrets} />
+      )}
+      {config.invalidText !== null && <p>{messages.editorTextIsInvalid()}</p>}
+      {missingFromAddressBar && (
+        <p>{messages.addressBarLeavesOut(formatOmittedContentList(missingFromAddressBar))}</p>
+      )}
+    </>
+  )
+}
+
+interface LinkFormProps {
+  readonly form: OptionsForm
+  readonly link: LinkPreview
+  /** Whether the note in the link differs from the typed one, for example because a secret was replaced. */
+  readonly isNoteAltered: boolean
+  readonly isCopyButtonPrimary: boolean
+  readonly onCopy: () => Promise<void>
+}
+
+/** Shows the options for the link, the link itself, and the button that copies it. */
+function LinkForm({
+  form,
+  link,
+  isNoteAltered,
+  isCopyButtonPrimary,
+  onCopy,
+}: LinkFormProps): React.JSX.Element {
+  const commentCount = countUserComments(useWizard((state) => state.config))
+  const submit = form.handleSubmit(onCopy)
+  return (
+    <form onSubmit={(event) => void submit(event)}>
+      {commentCount > 0 && (
+        <label className={styles['option']}>
+          <input type="checkbox" {...form.register('hasComments')} />
+          {messages.includeComments(commentCount)}
+        </label>
+      )}
+      <label>
+        {messages.addNoteLabel()}
+        <input autoComplete="off" maxLength={senderTextLimits.note} {...form.register('note')} />
+      </label>
+      {isNoteAltered && (
+        <p>
+          {messages.noteAsSentLabel()} <TextWithPlaceholders text={link.note} />
+        </p>
+      )}
+      <label>
+        {messages.linkLabel()}
+        <input readOnly value={buildLinkUrl(link.fragment)} onFocus={({ target }) => target.select()} />
+      </label>
+      {/* In WebKit, a click that reaches the body makes the Monaco editor cancel our write to the clipboard. */}
+      <Button
+        type="submit"
+        variant={isCopyButtonPrimary ? 'primary' : 'plain'}
+        onClick={stopClickPropagation}
+      >
+        {link.note === '' ? messages.copyLink() : messages.copyWithNote()}
+      </Button>
+    </form>
+  )
+}
+
+/** Closes the dialog on Escape and on a click outside, and then restores the previous focus. */
+function useDismissal(dialogRef: React.RefObject<HTMLElement | null>, onClose: () => void): void {
+  useEffect(() => {
+    const previouslyFocusedElement = document.activeElement
+    const dialog = dialogRef.current
+    const abortController = new AbortController()
+    const closeOnEscape = (event: KeyboardEvent): void => {
+      if (event.key === 'Escape') onClose()
+    }
+    const closeOnClickOutside = ({ target }: PointerEvent): void => {
+      if (target instanceof Node && !dialogRef.current?.contains(target)) onClose()
+    }
+    document.addEventListener('keydown', closeOnEscape, { signal: abortController.signal })
+    document.addEventListener('pointerdown', closeOnClickOutside, { signal: abortController.signal })
+    return () => {
+      abortController.abort()
+      // If the dialog has already been removed, its focus has fallen to the body.
+      const hadFocus = document.activeElement === document.body || dialog?.contains(document.activeElement)
+      if (hadFocus && previouslyFocusedElement instanceof HTMLElement) previouslyFocusedElement.focus()
+    }
+  }, [dialogRef, onClose])
+}

@@ -1,0 +1,156 @@
+import { ButtonLink } from '../../ui/Button.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
+import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
+import { useReceivedLink } from '../base/routing/received-link.ts'
+import { useReadiness } from '../base/state/readiness.ts'
+import { messages } from './messages.ts'
+import styles from './StepFoot.module.css'
+import { useTitledSteps } from './Steps.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+
+// The footer of each step, and its variant for phones. It says whether the configuration is ready to install,
+// and has the Back and Next buttons.
+
+const InstallActions = createLazyComponent(() => import('../install/InstallFooterButton.tsx'), {
+  fallback: null,
+})
+const SharedLinkActions = createLazyComponent(() => import('../share/summary/SharedLinkFooter.tsx'), {
+  fallback: null,
+})
+
+/** Matches the position after each `· `, which separates the parts of the status title. */
+const titlePartBoundaryPattern = /(?<=· )/
+
+interface FooterProps {
+  /** The view that is open: a step, or another page such as `findings`. */
+  readonly viewId: string
+  /** The step that is visible, or else the one that was visible last. */
+  readonly lastStepId: string
+}
+
+interface LinkedStep {
+  readonly id: string
+  readonly title: string
+}
+
+interface LinkedSteps {
+  readonly previousStep: LinkedStep | undefined
+  readonly nextStep: LinkedStep | undefined
+  readonly installStep: LinkedStep | undefined
+}
+
+export function StepFooter({ viewId, lastStepId }: FooterProps): React.JSX.Element {
+  const { previousStep, nextStep, installStep } = useLinkedSteps({ viewId, lastStepId })
+  const canSkipToInstall = viewId === 'start' && installStep !== undefined
+  return (
+    <>
+      <ReadinessLink />
+      {canSkipToInstall && <ButtonLink href="#install">{messages.skipToStep(installStep.title)}</ButtonLink>}
+      {previousStep && <ButtonLink href={`#${previousStep.id}`}>{messages.back()}</ButtonLink>}
+      <PrimaryAction viewId={viewId} nextStep={nextStep} />
+    </>
+  )
+}
+
+/**
+ * The footer on phones, which show either the form or the output. Its first button switches between the two.
+ */
+export function PhoneBar({ viewId, lastStepId }: FooterProps): React.JSX.Element {
+  const { readiness, precomputedAttributes } = useShownReadiness()
+  const { shortTitle, tone } = readiness
+  const { previousStep, nextStep } = useLinkedSteps({ viewId, lastStepId })
+  const isOutputShown = viewId === 'output'
+  const hasProblems = tone === 'warning' || tone === 'error'
+  const isBetweenSteps = previousStep !== undefined && nextStep !== undefined
+  return (
+    <nav aria-label={messages.phoneBarLabel()} className={styles['bar']}>
+      {isOutputShown ? (
+        <ButtonLink href={`#${lastStepId}`}>
+          <Icon name="arrow-left" />
+          {messages.phoneFormButton()}
+        </ButtonLink>
+      ) : (
+        <ButtonLink href="#output" className={styles['result']}>
+          <StatusText tone={tone}>
+            {messages.phoneOutputButton()} <small {...precomputedAttributes}>{shortTitle}</small>
+          </StatusText>
+        </ButtonLink>
+      )}
+      {isBetweenSteps && (
+        <ButtonLink href={`#${previousStep.id}`} aria-label={messages.back()}>
+          <Icon name="arrow-left" />
+        </ButtonLink>
+      )}
+      {isOutputShown && hasProblems ? (
+        <ButtonLink href="#findings">
+          <StatusText tone={tone}>{shortTitle}</StatusText>
+        </ButtonLink>
+      ) : (
+        <PrimaryAction viewId={viewId} nextStep={nextStep} />
+      )}
+    </nav>
+  )
+}
+
+/**
+ * Returns the steps to which the footer links. The optional steps are listed after Install, so the last of
+ * them leads back to Install. So does a view that is not a step.
+ */
+function useLinkedSteps({ viewId, lastStepId }: FooterProps): LinkedSteps {
+  const steps = useTitledSteps(viewId)
+  const installStep = steps.find(({ id }) => id === 'install')
+  const stepIndex = steps.findIndex(({ id }) => id === viewId)
+  const isStep = stepIndex >= 0
+  if (!isStep) {
+    // Only the Findings page leads back, to the step that the user came from.
+    const previousStep = viewId === 'findings' ? steps.find(({ id }) => id === lastStepId) : undefined
+    return { previousStep, nextStep: installStep, installStep }
+  }
+  const nextStep = viewId === 'install' ? undefined : (steps[stepIndex + 1] ?? installStep)
+  return { previousStep: steps[stepIndex - 1], nextStep, installStep }
+}
+
+/** Shows whether the configuration is ready to install, as a link to the Findings page. */
+function ReadinessLink(): React.JSX.Element {
+  const { readiness, precomputedAttributes } = useShownReadiness()
+  const titleParts = readiness.title.split(titlePartBoundaryPattern)
+  return (
+    <a href="#findings" className={styles['status']} data-state={readiness.state} {...precomputedAttributes}>
+      <StatusText tone={readiness.tone}>
+        {titleParts.map((part) => (
+          <span key={part}>{part}</span>
+        ))}
+      </StatusText>
+    </a>
+  )
+}
+
+/** Until the rules have loaded, the page shows a readiness from build time. An attribute flags it as such. */
+function useShownReadiness() {
+  const precomputedResults = usePrecomputedResults()
+  const liveReadiness = useReadiness()
+  if (!precomputedResults) return { readiness: liveReadiness, precomputedAttributes: {} }
+  return { readiness: precomputedResults.status, precomputedAttributes: { 'data-first-verdict': true } }
+}
+
+interface PrimaryActionProps {
+  readonly viewId: string
+  /** Undefined on the Install step. */
+  readonly nextStep: LinkedStep | undefined
+}
+
+/**
+ * Leads to the next step. Install has actions of its own, as does a shared link to a cluster of which the
+ * user has a draft.
+ */
+function PrimaryAction({ viewId, nextStep }: PrimaryActionProps): React.JSX.Element {
+  const userDraft = useReceivedLink()?.userDraftOfSameRelease
+  if (viewId === 'shared' && userDraft) return <SharedLinkActions userDraft={userDraft} />
+  if (!nextStep) return <InstallActions />
+  return (
+    <ButtonLink href={`#${nextStep.id}`} variant="primary">
+      {messages.nextStep(nextStep.title)}
+    </ButtonLink>
+  )
+}

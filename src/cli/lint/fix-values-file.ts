@@ -1,0 +1,248 @@
+import type { DeriveOptions } from '../../core/derive.ts'
+import { diffValues, isSameJson, formatPath, type PathChange, type Release } from '../../core/index.ts'
+import { type ExitCode, type Io, printUnredacted } from '../command.ts'
+import { getErrorMessage, UsageError } from '../usage-error.ts'
+import {
+  type ImportResult,
+  importFileText,
+  type TextWithNewValues,
+  type ValueLocator,
+} from '../../core/exchange/import/index.ts'
+import { createTeamCheck, type LintVerdict, addFileFindings } from './check-values.ts'
+import { toPrintableLine } from '../safe-text.ts'
+import {
+  computeSafeFixes,
+  buildFixDeriveOptions,
+  type FixInputs,
+  type SafeFixesResult,
+} from './compute-safe-fixes.ts'
+import { formatLintReport } from './report.ts'
+import type { CheckedConfiguration, FindingFilterOptions } from './report-findings.ts'
+import { runRulesHidingAssumedNamespace } from './assumed-namespace.ts'
+import type { LoadedRelease } from '../load-release.ts'
+import { findBuiltInMinorOrNewest } from '../charts.ts'
+import { getLintExitCode, type ReportOptions } from './options.ts'
+import type { NamedText } from '../read-input.ts'
+
+// `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
+// reports the findings that remain.
+
+/** The file to fix, with its findings and the options of the command. */
+interface Repair extends FixInputs {
+  readonly originalFile: NamedText
+  /** The file to overwrite with `--write`; null to print the result instead. */
+  readonly outputFilePath: string | null
+  readonly options: ReportOptions & FindingFilterOptions
+  readonly versionFromComment: string | undefined
+  /** Returns the text with new values in it; null if that would add a secret to it. */
+  readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
+  /** For a wrapper chart, puts the text of the vCluster part back between the other values. */
+  readonly restoreWholeFile: LoadedRelease['restoreWholeFile']
+}
+
+/** The file after the fixes, before it is printed or saved. */
+interface FixedFile {
+  readonly fixResult: SafeFixesResult
+  readonly hasChanges: boolean
+  readonly text: string
+  /** If false, the text has only the values, without the HelmRelease or other file around them. */
+  readonly isRestOfFileKept: boolean
+  /** The result of reading the new text again. */
+  readonly reimportResult: ImportResult
+}
+
+const notFixedExitCode = 2
+
+/** Fixes one file and keeps its comments. The applied fixes are listed on standard error. */
+export async function fixValuesFile(request: Repair, io: Io): Promise<ExitCode> {
+  const fixedFile = await fixInMemory(request)
+  if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
+
+  const isLegacyFormat = request.importResult.convertedFromDistro !== null
+  if (isLegacyFormat) {
+    io.err(
+      `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
+    )
+  }
+  const outputFilePath = request.outputFilePath
+  if (outputFilePath === null) return printFixedFile(request, fixedFile, io)
+  if (isLegacyFormat) return reportWithoutFixing(request, io)
+  return overwriteFile(request, fixedFile, outputFilePath, io)
+}
+
+/** Returns null if the fixed values would add a secret to the file. */
+async function fixInMemory(request: Repair): Promise<FixedFile | null> {
+  const { importResult, chart } = request
+  const originalConfig = request.verdict.config
+  const fixResult = computeSafeFixes(request, request.options)
+  const fixedValues = fixResult.config.overrides
+  // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
+  const hasChanges = importResult.syntaxDefects.length > 0 || fixedValues !== originalConfig.overrides
+  const newFile: TextWithNewValues | null = hasChanges
+    ? await request.rewriteValuesInFile(importResult, fixedValues)
+    : { text: request.originalFile.text, isWholeFile: true }
+  if (!newFile) return null
+
+  const reimportResult = await importFileText(newFile.text, {
+    release: originalConfig.release.name,
+    chart: findBuiltInMinorOrNewest(chart),
+    shouldReadLikeHelm: true,
+  })
+  return { fixResult, hasChanges, text: newFile.text, isRestOfFileKept: newFile.isWholeFile, reimportResult }
+}
+
+/** Prints the fixed file on standard output, and everything else on standard error. */
+async function printFixedFile(request: Repair, fixedFile: FixedFile, io: Io): Promise<ExitCode> {
+  printAppliedFixes(request, fixedFile.fixResult, io)
+  const { report, exitCode } = lintFixedFile(request, fixedFile)
+  if (!fixedFile.isRestOfFileKept) {
+    io.err(`${request.originalFile.name}: only the values are printed, not the file around them.\n`)
+  }
+  io.err(report)
+  await printUnredacted(io, request.restoreWholeFile(fixedFile.text))
+  return exitCode
+}
+
+/** Saves the file only if it reads back as the fixed values, and everything around them stays as it is. */
+async function overwriteFile(
+  request: Repair,
+  fixedFile: FixedFile,
+  filePath: string,
+  io: Io,
+): Promise<ExitCode> {
+  const { fixResult, reimportResult, isRestOfFileKept } = fixedFile
+  const canSave =
+    isRestOfFileKept && reimportResult.ok && isSameJson(reimportResult.values, fixResult.config.overrides)
+  if (!canSave) {
+    const reason =
+      'its values cannot be replaced where they are. To print the fixed values, leave out --write'
+    return reportWithoutFixing(request, io, reason)
+  }
+  if (fixedFile.hasChanges) {
+    const newText = request.restoreWholeFile(fixedFile.text)
+    const oldText = request.restoreWholeFile(request.originalFile.text)
+    await saveFixedFile(io, { filePath, oldText, newText })
+  }
+  printAppliedFixes(request, fixResult, io)
+  const { report, exitCode } = lintFixedFile(request, fixedFile)
+  await io.out(report)
+  return exitCode
+}
+
+/** Leaves the file as it is, and reports its findings. */
+async function reportWithoutFixing(request: Repair, io: Io, reason?: string): Promise<ExitCode> {
+  if (reason) io.err(`${request.originalFile.name} was not changed: ${reason}.\n`)
+  const report = formatFileReport(request, request.verdict, request.importResult.locateValue)
+  // Without `--write`, standard output is reserved for the values.
+  if (request.outputFilePath === null) io.err(report)
+  else await io.out(report)
+  return notFixedExitCode
+}
+
+function printAppliedFixes(request: Repair, fixResult: SafeFixesResult, io: Io): void {
+  const originalConfig = request.verdict.config
+  const fixedConfig = fixResult.config
+  for (const { rule, fix } of fixResult.applied) {
+    io.err(`fixed ${rule}: ${fix?.title ?? ''}\n`)
+  }
+  io.err(formatChangedPaths(diffValues(originalConfig.overrides, fixedConfig.overrides)))
+  io.err(formatRenameAdvice(originalConfig.release, fixedConfig.release))
+}
+
+/** Runs the rules on the fixed file, to report the findings that remain. */
+function lintFixedFile(
+  request: Repair,
+  fixedFile: FixedFile,
+): { readonly report: string; readonly exitCode: ExitCode } {
+  const { fixResult, reimportResult } = fixedFile
+  const deriveOptions = buildOptionsForFixedFile(request, fixedFile)
+  const ruleResults = runRulesHidingAssumedNamespace(
+    fixResult.config,
+    request.chart,
+    deriveOptions,
+    request.assumedNames,
+  )
+  const findings = reimportResult.ok
+    ? addFileFindings(reimportResult, ruleResults.findings, request.team)
+    : ruleResults.findings
+  const verdict: LintVerdict = {
+    ...fixResult,
+    findings,
+    manualHostChecks: ruleResults.manualHostChecks,
+    hostCheckResults: ruleResults.hostCheckResults,
+  }
+  const locateValue = reimportResult.ok ? reimportResult.locateValue : undefined
+  return {
+    report: formatFileReport(request, verdict, locateValue),
+    exitCode: getLintExitCode(findings, request.failOn),
+  }
+}
+
+/** Takes the format of the values and the team's check from the new text, if that can be read. */
+function buildOptionsForFixedFile(request: Repair, { text, reimportResult }: FixedFile): DeriveOptions {
+  const originalOptions = buildFixDeriveOptions(request)
+  if (!reimportResult.ok) return { ...originalOptions, convertedFromDistro: null }
+  const files = [{ ...request.originalFile, text }]
+  return {
+    ...originalOptions,
+    convertedFromDistro: reimportResult.convertedFromDistro,
+    team: createTeamCheck(reimportResult, { files, team: request.team }),
+  }
+}
+
+function formatFileReport(
+  request: Repair,
+  verdict: LintVerdict,
+  locateValue: ValueLocator | undefined,
+): string {
+  const configuration: CheckedConfiguration = {
+    mainFileName: request.originalFile.name,
+    verdict,
+    chart: request.chart,
+    headerVersion: request.versionFromComment,
+    failOn: request.failOn,
+    locateValue,
+  }
+  return formatLintReport([configuration], request.options)
+}
+
+/**
+ * Writes the new text, provided that the file still has the old one, so that nobody's edit is lost.
+ * @throws UsageError if the file cannot be written
+ */
+export async function saveFixedFile(
+  io: Io,
+  edit: { readonly filePath: string; readonly oldText: string; readonly newText: string },
+): Promise<void> {
+  try {
+    await io.writeFile(edit.filePath, edit.newText, edit.oldText)
+  } catch (error) {
+    throw new UsageError(getErrorMessage(error), { cause: error })
+  }
+}
+
+/**
+ * Lists the paths of the changed settings, one per line. Their values are left out, because they may be
+ * secret.
+ */
+export function formatChangedPaths(changes: readonly PathChange[]): string {
+  return changes
+    .map((change) => `  ${describeChangeKind(change)} ${toPrintableLine(formatPath(change.path))}\n`)
+    .join('')
+}
+
+function describeChangeKind({ before, after }: PathChange): string {
+  if (after === undefined) return 'removed'
+  return before === undefined ? 'added' : 'changed'
+}
+
+/**
+ * A fix may change the release name or namespace. These are not part of the values file, so tell the user
+ * which options to use.
+ */
+function formatRenameAdvice(before: Release, after: Release): string {
+  let advice = ''
+  if (before.name !== after.name) advice += `Install it with --name ${after.name}.\n`
+  if (before.namespace !== after.namespace) advice += `Install it with --namespace ${after.namespace}.\n`
+  return advice
+}

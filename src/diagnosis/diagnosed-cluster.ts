@@ -1,0 +1,163 @@
+import type { InstallerDetails } from '../core/index.ts'
+import type { JsonObject } from '../core/text/json.ts'
+import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
+import type { ProblemDetails } from './causes/problem-details.ts'
+import type { ObservedProblem, OutputWithClusters } from './causes/problems.ts'
+import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
+import { identifyInstaller } from './identify-installer.ts'
+import type { DiagnosisInput } from './input.ts'
+import { unknownNameWords } from './template-words.ts'
+
+// Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
+// the user asks about. The "subject" is the object that the error is about.
+
+export interface DiagnosedCluster {
+  /** Null if the cluster is unknown, or the subject belongs to none. */
+  readonly cluster: VirtualCluster | null
+  /** The namespace on the host cluster. */
+  readonly namespace: string | undefined
+  /** The subject is proven not to belong to any virtual cluster. */
+  readonly isObjectOutsideVcluster: boolean
+  /** The pasted output is about another cluster than the user's values file or command-line options. */
+  readonly isDifferentFromRequested: boolean
+  /**
+   * Printed commands cannot hit a wrong cluster: either its name is known, or they have only words such as
+   * NAME for the user to replace.
+   */
+  readonly canBeUsedInCommands: boolean
+  readonly hasEmbeddedEtcd: boolean
+  /** The kubectl context of the command whose output shows the error, if the pasted text has one. */
+  readonly kubeContext: string | undefined
+  readonly installer: InstallerDetails
+}
+
+/** The names from the user's values file or command-line options. Each may be missing. */
+type RequestedRelease = NonNullable<DiagnosisInput['release']>
+
+const embeddedEtcdPath = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
+
+/** Matches `applying object team-a/`, with which Helm 4 names the namespace of a rejected object. */
+const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\//
+
+export function identifyDiagnosedCluster(
+  { problem, nearbyText }: ProblemDetails,
+  parsedOutput: OutputWithClusters,
+  input: DiagnosisInput,
+): DiagnosedCluster {
+  const { evidence } = parsedOutput
+  const { subject } = problem
+  const requestedRelease = input.release ?? {}
+  const isOutsideVcluster = subject.role === 'other'
+  const cluster = isOutsideVcluster ? null : findClusterOfSubject(subject, parsedOutput)
+  const namespace =
+    findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
+  return {
+    cluster,
+    namespace,
+    isObjectOutsideVcluster: isOutsideVcluster,
+    isDifferentFromRequested:
+      !isOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
+    canBeUsedInCommands: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
+    hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
+    kubeContext: evidence.findSection(problem.lineIndex).command?.kubeContext,
+    installer: identifyInstaller({
+      statedInstaller: input.installer,
+      pastedObjects: evidence.objects,
+      textAroundError: nearbyText,
+      release: {
+        name: cluster?.name ?? unknownNameWords.name,
+        namespace: namespace ?? unknownNameWords.namespace,
+      },
+    }),
+  }
+}
+
+/**
+ * Checks whether the pasted command used a kubectl context that `vcluster connect` creates. Commands for the
+ * host cluster then need another context.
+ */
+export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): boolean {
+  return vclusterConnectContextPattern.test(diagnosedCluster.kubeContext ?? '')
+}
+
+/**
+ * Returns the cluster that the subject belongs to or has the name of, else the only known cluster if that is
+ * safe to assume.
+ */
+function findClusterOfSubject(
+  subject: ObjectOfLine,
+  { knownClusters, clustersNamedInText }: OutputWithClusters,
+): VirtualCluster | null {
+  const provenCluster = subject.cluster ?? clustersNamedInText.get(subject.name ?? '')
+  if (provenCluster) return provenCluster
+  // A named object on the host cluster may belong to anything else there. Nodes are the exception, because
+  // all pods share them.
+  const isNamedHostObject =
+    subject.name !== undefined && !subject.isInsideVirtualCluster && subject.kind !== 'node'
+  if (isNamedHostObject || knownClusters.size !== 1) return null
+  const [onlyCluster] = knownClusters.values()
+  return onlyCluster ?? null
+}
+
+/** Returns the namespace on the host cluster, as far as the pasted output shows it. */
+function findNamespaceInOutput(
+  { subject, lineIndex }: ObservedProblem,
+  cluster: VirtualCluster | null,
+  evidence: ParsedOutput,
+): string | undefined {
+  // A message from inside a virtual cluster names one of its own namespaces, which the host cluster does not
+  // have.
+  if (subject.isInsideVirtualCluster) return cluster?.namespace
+  const errorLine = evidence.faultCandidateLines[lineIndex] ?? ''
+  return (
+    subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
+  )
+}
+
+/**
+ * Returns the namespace that the user has stated, unless the user has stated it for a release of another
+ * name.
+ */
+function findRequestedNamespace(
+  cluster: VirtualCluster | null,
+  requestedRelease: RequestedRelease,
+): string | undefined {
+  const isForThisCluster = requestedRelease.name === undefined || requestedRelease.name === cluster?.name
+  return isForThisCluster ? requestedRelease.namespace : undefined
+}
+
+function differsFromRequestedRelease(
+  cluster: VirtualCluster | null,
+  subject: ObjectOfLine,
+  requestedRelease: RequestedRelease,
+): boolean {
+  if (requestedRelease.name === undefined) return false
+  if (cluster === null) {
+    const isNamedObjectOfUnknownOrigin = subject.name !== undefined && subject.role === 'unknown'
+    return isNamedObjectOfUnknownOrigin
+  }
+  if (cluster.name !== requestedRelease.name) return true
+  const areBothNamespacesKnown = cluster.namespace !== undefined && requestedRelease.namespace !== undefined
+  return areBothNamespacesKnown && cluster.namespace !== requestedRelease.namespace
+}
+
+/**
+ * Checks that neither the error, nor the user, nor a pasted pod supplies a name that could get into a
+ * command.
+ */
+function hasNoNamesForCommands(
+  subject: ObjectOfLine,
+  requestedRelease: RequestedRelease,
+  { objects }: ParsedOutput,
+): boolean {
+  if (subject.name !== undefined || requestedRelease.name !== undefined) return false
+  return !objects.some(({ kind }) => kind === 'pod')
+}
+
+/** Without values, a message of etcd in the log of the control plane shows that etcd is embedded. */
+function usesEmbeddedEtcd({ subject, logSources }: ObservedProblem, values: JsonObject | null): boolean {
+  if (values) return getAtPath(values, embeddedEtcdPath) === true
+  return subject.role === 'control-plane' && logSources.has('etcd')
+}

@@ -1,0 +1,229 @@
+import { t, translate } from '../i18n/index.ts'
+import type { Cause, Symptom, VclusterRole } from './symptoms/symptom.ts'
+import { buildCauseAnswer, type CauseAnswer } from './answers.ts'
+import type { ProblemInvestigation, ParsedDiagnosisInput } from './case.ts'
+import { collectProblemDetails } from './causes/problem-details.ts'
+import { doesCauseAssumeVcluster } from './vcluster-assumptions.ts'
+import type { DiagnosedMessage, MessageSubject, SeenSymptom } from './diagnosis.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
+import { extractExcerpt } from './excerpt.ts'
+import { rankPossibleCauses, createFallbackCause, type LikelyCause } from './causes/likely-causes.ts'
+import { fillNamePlaceholders, resolvePlaceholderValues } from './command-placeholders.ts'
+import { containsCommandOutput } from './known-output.ts'
+import { suggestNextCommand } from './next-output.ts'
+import { warnIfAboutOtherCluster } from './notes.ts'
+import type { ObservedProblem } from './causes/problems.ts'
+import { collectValuesFileFacts, type ValuesFileFacts } from './causes/file-facts.ts'
+import { findChangeScopeOfTemplate } from './command-context.ts'
+import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
+import { selectCausesForMode } from './without-host.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
+
+// Explains one problem, which is a known error message or state of one object in the pasted text. It builds
+// an answer for each possible cause, and chooses the command whose output the user should paste next. The
+// "check" of a cause is a read-only command that confirms it.
+
+export interface ProblemExplanation {
+  /** The error message with an answer for each possible cause. */
+  readonly recognizedMessage: DiagnosedMessage
+  /** The command whose output would show more. */
+  readonly nextCommand: string
+  /** The user's values file rules out the causes, or they are only guesses. */
+  readonly isCauseUnknown: boolean
+  /** A warning that the pasted text is about another cluster than the user has named. */
+  readonly conflict: string | null
+}
+
+interface SelectedCauses {
+  readonly mainCause: LikelyCause
+  readonly otherCauses: readonly LikelyCause[]
+  /** The best cause, if nothing speaks for it. `mainCause` then has only the check of this cause. */
+  readonly guessedCause: Cause | null
+  readonly isCauseUnknown: boolean
+}
+
+/**
+ * Matches `kubectl describe` or `kubectl get` for pods, their controllers or volume claims, without
+ * `--output`.
+ */
+const podStateCommandPattern =
+  /^kubectl (?:describe|get) (?:pod|statefulset|deployment|replicaset|pvc)(?!.*--output)/
+/** Matches the word that a printed command has in place of an unknown name. */
+const unknownNamePattern = /\bNAME\b/
+
+/** An object with one of these roles may have been created by the chart. */
+const rolesInRelease: readonly VclusterRole[] = ['control-plane', 'etcd', 'unknown']
+
+export function explainProblem(
+  problem: ObservedProblem,
+  parsedInput: ParsedDiagnosisInput,
+): ProblemExplanation {
+  const investigation = startInvestigation(problem, parsedInput)
+  const fileFacts = collectValuesFileFacts(investigation)
+  const causes = selectCauses(investigation, fileFacts)
+  const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
+  const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
+  const fallbackCommand = suggestFallbackCommand(investigation)
+  const { evidence } = parsedInput.parsedOutput
+  const { symptom, lineIndex, subject } = investigation.problemDetails.problem
+  return {
+    recognizedMessage: {
+      ...describeSymptom(symptom, lineIndex, evidence, subject),
+      about: describeFaultyObject(investigation),
+      answers: [replaceCheckIfAlreadyPasted(mainAnswer, fallbackCommand, evidence), ...otherAnswers],
+    },
+    nextCommand: isMainCheckUseful(mainAnswer, causes, investigation)
+      ? mainAnswer.check.command
+      : fallbackCommand,
+    isCauseUnknown: causes.isCauseUnknown,
+    conflict: warnIfAboutOtherCluster(investigation),
+  }
+}
+
+/** Says what a known error message or state means, with the excerpt of the pasted text that shows it. */
+export function describeSymptom(
+  symptom: Symptom,
+  lineIndex: number,
+  evidence: ParsedOutput,
+  subject: ObjectOfLine,
+): SeenSymptom {
+  const names = resolvePlaceholderValues({
+    subject,
+    cluster: subject.cluster ?? null,
+    namespace: subject.namespace,
+  })
+  return {
+    symptom: symptom.id,
+    means: fillNamePlaceholders(translate(symptom.meaning), names),
+    excerpt: extractExcerpt(lineIndex, symptom.patterns, evidence),
+  }
+}
+
+function startInvestigation(
+  problem: ObservedProblem,
+  parsedInput: ParsedDiagnosisInput,
+): ProblemInvestigation {
+  const { input, parsedOutput, referenceData } = parsedInput
+  const problemDetails = collectProblemDetails(problem, parsedOutput, input.values, referenceData)
+  const diagnosedCluster = identifyDiagnosedCluster(problemDetails, parsedOutput, input)
+  return { ...parsedInput, problemDetails, diagnosedCluster }
+}
+
+/**
+ * Selects the causes to show. If there is none, or the best one is a guess, the user sees only what the
+ * message means, and a check.
+ */
+function selectCauses(
+  { problemDetails, parsedOutput }: ProblemInvestigation,
+  fileFacts: ValuesFileFacts,
+): SelectedCauses {
+  const { problem } = problemDetails
+  const { symptom, subject } = problem
+  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
+  const areCausesRuledOut = rankedCauses === null
+  const [bestCause, ...otherCauses] = selectCausesForMode(
+    parsedOutput.deploymentMode,
+    rankedCauses ?? [],
+    problem,
+  )
+  if (bestCause === undefined) {
+    const mainCause = createFallbackCause(symptom, chooseGeneralCheck(subject))
+    const isCauseUnknown = areCausesRuledOut || symptom.needsEvidenceToPickCause === true
+    return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown }
+  }
+  if (bestCause.isGuess) {
+    const mainCause = createFallbackCause(symptom, bestCause.cause.checkCommand)
+    return { mainCause, otherCauses: [], guessedCause: bestCause.cause, isCauseUnknown: true }
+  }
+  return { mainCause: bestCause, otherCauses, guessedCause: null, isCauseUnknown: areCausesRuledOut }
+}
+
+/**
+ * Returns the template of a check for a problem without a known cause, such as that of an object which does
+ * not belong to vCluster.
+ */
+function chooseGeneralCheck({ kind }: ObjectOfLine): string {
+  return kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
+}
+
+/** Returns a command that shows more about the problem, whatever its cause is. */
+function suggestFallbackCommand({
+  parsedOutput,
+  problemDetails,
+  diagnosedCluster,
+}: ProblemInvestigation): string {
+  const { subject, lineIndex } = problemDetails.problem
+  const cluster = diagnosedCluster.cluster ?? subject.cluster
+  return suggestNextCommand(parsedOutput, { ...subject, cluster }, lineIndex)
+}
+
+function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInvestigation): MessageSubject {
+  const { subject } = problemDetails.problem
+  return {
+    name: subject.name ?? null,
+    namespace: diagnosedCluster.namespace ?? null,
+    role: subject.role,
+    cluster: diagnosedCluster.cluster?.name ?? null,
+  }
+}
+
+/**
+ * If the user has already pasted the output of the check, the answer says what to look for in that output,
+ * and asks for the fallback command instead.
+ */
+function replaceCheckIfAlreadyPasted(
+  answer: CauseAnswer,
+  fallbackCommand: string,
+  evidence: ParsedOutput,
+): CauseAnswer {
+  const { command, expected } = answer.check
+  if (!containsCommandOutput(command, evidence)) return answer
+  if (containsCommandOutput(fallbackCommand, evidence)) return answer
+  const notes = [...answer.notes]
+  if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
+  return { ...answer, check: { command: fallbackCommand, expected: null }, notes }
+}
+
+/** Checks whether the check of the main cause is the best command to ask for next. */
+function isMainCheckUseful(
+  mainAnswer: CauseAnswer,
+  { mainCause, guessedCause }: SelectedCauses,
+  investigation: ProblemInvestigation,
+): boolean {
+  const template = mainCause.cause.checkCommand
+  const { command } = mainAnswer.check
+  if (guessedCause && assumesVclusterWithoutEvidence(guessedCause, investigation)) return false
+  const isReadOnly = findChangeScopeOfTemplate(template) === 'nothing'
+  if (!isReadOnly) return false
+  // An `argocd` command needs the name of the Argo CD Application, which is unknown.
+  if (template.startsWith('argocd ')) return false
+  const isOnlyForVirtualCluster = mainAnswer.condition?.includesCheck === true
+  if (isOnlyForVirtualCluster) return false
+  if (containsCommandOutput(command, investigation.parsedOutput.evidence)) return false
+  if (showsLessThanDescribingRelease(template, investigation)) return false
+  const isObjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined
+  const isKnownNameLeftOut = isObjectNameKnown && unknownNamePattern.test(command)
+  return !isKnownNameLeftOut
+}
+
+/**
+ * Checks whether a cause is about a virtual cluster, although the message could come from any cluster and
+ * nothing points to a virtual one.
+ */
+function assumesVclusterWithoutEvidence(cause: Cause, { problemDetails }: ProblemInvestigation): boolean {
+  if (!problemDetails.problem.symptom.occursInAnyCluster) return false
+  return !problemDetails.involvesVirtualCluster && doesCauseAssumeVcluster(cause)
+}
+
+/**
+ * Checks whether a command looks at only some objects of a known release. One `kubectl describe` of the whole
+ * release then shows more.
+ */
+function showsLessThanDescribingRelease(
+  template: string,
+  { problemDetails, diagnosedCluster }: ProblemInvestigation,
+): boolean {
+  const { role, isInsideVirtualCluster } = problemDetails.problem.subject
+  if (!diagnosedCluster.cluster || isInsideVirtualCluster) return false
+  return rolesInRelease.includes(role) && podStateCommandPattern.test(template)
+}

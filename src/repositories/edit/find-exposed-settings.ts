@@ -1,0 +1,75 @@
+import { listSecrets } from '../../core/cluster/secrets/index.ts'
+import { isObject, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
+import { getTracedValue } from '../evaluate/traced.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import {
+  type ImportedCluster,
+  listClusterFiles,
+  type TracedClusterWithFiles,
+} from '../upgrades/imported-cluster.ts'
+import type { ClusterEditTask } from './edit-task.ts'
+import { addsSecretToCommittableFile } from './committable-secrets.ts'
+
+// Keeps secrets out of Git when a change is written to the user's files.
+
+/** Lists the changed settings that would put a secret into a file that may be committed. */
+export function findExposedSettings(
+  task: ClusterEditTask,
+  editedTextByFile: ReadonlyMap<NamedFile, string>,
+): readonly Path[] {
+  const editedFiles = listClusterFiles(task.cluster).filter((file) => editedTextByFile.has(file))
+  const exposingChanges = task.changes.filter((change) =>
+    editedFiles.some((file) => {
+      const changedFile = { name: file.name, before: file.text, after: editedTextByFile.get(file) ?? '' }
+      return addsSecretToCommittableFile(changedFile, listForbiddenSecrets(task, change, file))
+    }),
+  )
+  return exposingChanges.map(({ path }) => path)
+}
+
+/**
+ * Lists the secrets that a change may write to `targetFile`, except for those that the user has marked "Not a
+ * secret".
+ */
+function listForbiddenSecrets(
+  task: ClusterEditTask,
+  change: PathChange,
+  targetFile: NamedFile,
+): readonly string[] {
+  if (change.after === undefined) return [] // The setting is removed.
+  const secrets = [
+    ...listSecrets(setAtPath({}, change.path, change.after)),
+    ...listTextsCopiedFromSecret(task.cluster, change, targetFile),
+  ]
+  // The user may have marked a whole value, of which only a part looks like a secret.
+  const isAllowed = (secret: string): boolean =>
+    task.allowedSecrets.some((markedText) => markedText.includes(secret))
+  return secrets.filter((secret) => !isAllowed(secret))
+}
+
+/**
+ * Helm does not merge lists. So to add an item to a list that another file sets, we copy its old items into
+ * `targetFile`. If they may come from a Kubernetes Secret, each of their texts counts as secret, whatever it
+ * looks like. Returns those texts.
+ */
+function listTextsCopiedFromSecret(
+  { importedRelease, tracedCluster }: ImportedCluster,
+  { path, before: oldValue }: PathChange,
+  targetFile: NamedFile,
+): readonly string[] {
+  if (!importedRelease.hasValuesFromSecret || !Array.isArray(oldValue)) return []
+  const sourceFile = tracedCluster && findFileOfSetting(tracedCluster, path)
+  const isCopied = sourceFile !== null && sourceFile !== targetFile
+  return isCopied ? listTexts(oldValue) : []
+}
+
+function findFileOfSetting({ values, getFile }: TracedClusterWithFiles, path: Path): NamedFile | null {
+  const filePath = getTracedValue(values, path)?.location.file
+  return filePath === undefined ? null : getFile(filePath)
+}
+
+/** Lists all non-empty strings in a value, at any depth. */
+function listTexts(value: Json): readonly string[] {
+  if (typeof value === 'string') return value === '' ? [] : [value]
+  return Array.isArray(value) || isObject(value) ? Object.values<Json>(value).flatMap(listTexts) : []
+}

@@ -1,0 +1,288 @@
+import {
+  formatChartTitle,
+  resolveHostlessMode,
+  isMinorAtLeast,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
+import { t, translate } from '../../i18n/index.ts'
+import { podComponentPaths, getReplicasPath } from '../form/pod-components.ts'
+import { readDistroId, distros, platforms } from '../form/conditions.ts'
+import { syncsWorkloadsToHost } from '../form/field.ts'
+import { defaultImageRegistryPath } from '../form/images.ts'
+import type { AnswerOption, ConfigCondition, ConfigWithView } from '../form/step.ts'
+import { listOnOffAnswers } from '../form/switch.ts'
+import { canChooseLoadBalancerScheme, loadBalancerSchemeEntry } from '../steps/access/load-balancer.ts'
+import { findAccessMethod } from '../steps/access/methods.ts'
+import { backingStoreQuestion, describeBackingStore } from '../steps/backing-store/choice.ts'
+import { backingStores } from '../steps/backing-store/stores.ts'
+import { distributionQuestion, describeDistroAndVersion } from '../steps/distro/distribution.ts'
+import {
+  toChartVersionAnswer,
+  toDistroVersionAnswer,
+  chartAndDistroQuestion,
+} from '../steps/distro/version.ts'
+import { listSummarisedReplicasAndVolumes, describeReplicaCounts } from '../steps/summarised-settings.ts'
+import {
+  convertCardToFailuresAnswer,
+  describeAvailability,
+  nodeFailuresQuestion,
+} from '../steps/high-availability/node-failures-question.ts'
+import { readToleratedFailuresAnswer } from '../steps/high-availability/failures.ts'
+import { hardeningQuestion } from '../steps/isolation/hardening-question.ts'
+import {
+  buildOptionQuestion,
+  platformQuestion,
+  presetQuestion,
+  switchDeploymentMode,
+  switchPlatform,
+} from '../steps/start/start-questions.ts'
+import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
+import { readSelectedPresetAnswer, readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
+import {
+  buildDelegatingQuestion,
+  defineEntryQuestion,
+  defineQuestion,
+  type DisplayedQuestion,
+} from './question.ts'
+
+// Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
+// has its own React component, unlike the questions that are entries of a step's form.
+//
+// In a declaration, `behaviour` reads and writes the answer, and the other properties say how it is shown.
+// `paths` are the settings that stand for the answer, so it is empty if there are no particular ones.
+// `dependsOnPaths` are other settings that writing an answer reads.
+
+/** A possible answer, with its title in English. */
+interface AnswerRow {
+  readonly id: string
+  readonly title: string
+  /** The first chart version that offers the answer. */
+  readonly minChartMinor?: string
+}
+
+const backingStorePath = 'controlPlane.backingStore'
+
+/** The sections that configure the pods of the control plane, its store and CoreDNS. */
+const componentPaths = [podComponentPaths.controlPlane, backingStorePath, 'controlPlane.coredns']
+
+/** The deployment mode is `docker` or `standalone`, or null on a host cluster. */
+const hasHostCluster: ConfigCondition = (config) => resolveHostlessMode(config) === null
+const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(config, view)
+
+/**
+ * Takes the place of `hostPlatformQuestion`, under the same title, while Standalone or Docker is selected.
+ * The empty answer leads back to a host cluster.
+ */
+const deploymentModeQuestion = defineQuestion({
+  behaviour: {
+    id: 'mode',
+    read: ({ config }) => resolveHostlessMode(config) ?? '',
+    applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
+    // Switching the mode also answers the question about the starting point, so a click calls it directly.
+    applyCombinedAnswer: switchDeploymentMode,
+  },
+  step: 'start',
+  title: 'Platform',
+  paths: [],
+  when: [lacksHostCluster],
+  answers: () => [
+    { value: '', title: t`Host cluster` },
+    { value: 'docker', title: 'Docker' },
+    { value: 'standalone', title: 'Standalone' },
+  ],
+})
+
+const startingPointQuestion = defineQuestion({
+  behaviour: presetQuestion,
+  step: 'start',
+  title: 'Starting point',
+  summary: { isStartingPointQuestion: true },
+  paths: [],
+  dependsOnPaths: [...componentPaths, 'privateNodes'],
+  answers: listStartingPointAnswers,
+  describeForStepList: (state) =>
+    findAnswerTitle(allPresets, readSelectedPresetAnswer(state)) || t`Your own values`,
+})
+
+const hostPlatformQuestion = defineQuestion({
+  // Choosing a platform also leaves Standalone or Docker, which `switchPlatform` does in one go.
+  behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
+  step: 'start',
+  title: 'Platform',
+  paths: [],
+  dependsOnPaths: componentPaths,
+  when: [hasHostCluster],
+  answers: (state) => listAvailableAnswers(platforms, state),
+  describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
+  describeForStepList: ({ config, view }) =>
+    hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
+})
+
+/** What differs between the on/off options of a starting point, by option ID. */
+const displayByPresetOption = {
+  offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
+  rootless: {
+    paths: [`${podComponentPaths.controlPlane}.security`, `${podComponentPaths.etcd}.security`],
+    dependsOnPaths: componentPaths,
+    answers: listOnOffAnswers,
+  },
+  // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
+  // open.
+  untrusted: { paths: [], answers: () => [] },
+}
+
+const presetOptionQuestions = availablePresetOptions.map(({ id, title }) =>
+  defineQuestion({
+    behaviour: buildOptionQuestion(`option.${id}`),
+    step: 'start',
+    title,
+    ...displayByPresetOption[id],
+  }),
+)
+
+const kubernetesDistroQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
+    id: 'distro',
+    read: ({ config }) => readDistroId(config.overrides),
+    targetQuestion: chartAndDistroQuestion,
+    toTargetAnswer: toDistroVersionAnswer,
+  }),
+  step: 'distro',
+  title: 'Distribution',
+  paths: distributionQuestion.paths,
+  dependsOnPaths: componentPaths,
+  answers: (state) => listAvailableAnswers(distros, state),
+  describeForStepList: describeDistroAndVersion,
+})
+
+const chartVersionQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
+    id: 'chart',
+    read: ({ config }) => config.chart,
+    targetQuestion: chartAndDistroQuestion,
+    toTargetAnswer: toChartVersionAnswer,
+  }),
+  step: 'distro',
+  title: 'vCluster version',
+  paths: [],
+  dependsOnPaths: componentPaths,
+  answers: listChartVersionAnswers,
+  describe: ({ config }) => formatChartTitle(config.chart),
+  describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+})
+
+const storeQuestion = defineQuestion({
+  behaviour: backingStoreQuestion,
+  step: 'backing-store',
+  title: 'Backing store',
+  paths: backingStores.map(({ enabledPath: switchPath }) => switchPath),
+  dependsOnPaths: [podComponentPaths.controlPlane, backingStorePath],
+  answers: (state) => listAvailableAnswers(backingStores, state),
+  describe: describeBackingStore,
+  describeForStepList: describeBackingStore,
+})
+
+const availabilityQuestion = defineQuestion({
+  behaviour: buildDelegatingQuestion({
+    id: 'failures',
+    read: readToleratedFailuresAnswer,
+    targetQuestion: nodeFailuresQuestion,
+    toTargetAnswer: convertCardToFailuresAnswer,
+  }),
+  step: 'high-availability',
+  title: 'Nodes that may fail',
+  summary: {
+    listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
+    formatStepNote: describeReplicaCounts,
+  },
+  paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
+  dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
+  when: [hasHostCluster],
+  answers: () => [
+    { value: 'none', title: t`Stops if a node fails` },
+    { value: 'one', title: t`One node may fail` },
+    { value: 'two', title: t`Two nodes may fail` },
+  ],
+  describe: describeAvailability,
+  describeForStepList: describeAvailability,
+})
+
+const sharedNodesQuestion = defineQuestion({
+  behaviour: hardeningQuestion,
+  step: 'isolation',
+  title: 'Harden shared nodes',
+  paths: [],
+  dependsOnPaths: [
+    'sync.fromHost.nodes',
+    'networking.advanced.proxyKubelets',
+    'policies.resourceQuota',
+    'policies.podSecurityStandard',
+  ],
+  when: [syncsWorkloadsToHost],
+  answers: listOnOffAnswers,
+})
+
+/**
+ * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
+ */
+export const mainQuestions: readonly DisplayedQuestion[] = [
+  deploymentModeQuestion,
+  startingPointQuestion,
+  hostPlatformQuestion,
+  ...presetOptionQuestions,
+  kubernetesDistroQuestion,
+  chartVersionQuestion,
+  storeQuestion,
+  availabilityQuestion,
+  sharedNodesQuestion,
+]
+
+const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>
+  findAccessMethod(effectiveValues)?.id === 'load-balancer' && canChooseLoadBalancerScheme(cluster.platform)
+
+/**
+ * Asks whether the load balancer is public or internal. It is not in the list above, because it can be
+ * answered only after the access method.
+ */
+export const loadBalancerSchemeQuestion = defineEntryQuestion({
+  step: 'access',
+  entry: { ...loadBalancerSchemeEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
+  outerConditions: [usesKnownCloudLoadBalancer],
+})
+
+/**
+ * Lists the starting points of the current deployment mode, followed by "Your own values" if there are such
+ * values.
+ */
+function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[] {
+  const currentMode = resolveHostlessMode(state.config)
+  const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === currentMode)
+  const presetAnswers = listAvailableAnswers(presets, state)
+  const { ownValuesAnswer } = readPresetCardAnswers(state)
+  if (!ownValuesAnswer) return presetAnswers
+  return [...presetAnswers, { value: ownValuesAnswer, title: t`Your own values` }]
+}
+
+/** Lists the chart versions that support the current starting point. */
+function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOption[] {
+  const minChartMinor = allPresets.find(({ id }) => id === config.start.presetId)?.minChartMinor
+  return chartMinorsNewestFirst
+    .filter((minor) => !minChartMinor || isMinorAtLeast(minor, minChartMinor))
+    .map((minor) => ({ value: minor, title: minor }))
+}
+
+/** Converts rows to translated answers, without those that need a newer chart. */
+function listAvailableAnswers(
+  rows: readonly AnswerRow[],
+  { config }: ConfigWithView,
+): readonly AnswerOption[] {
+  return rows
+    .filter(({ minChartMinor }) => minChartMinor === undefined || isMinorAtLeast(config.chart, minChartMinor))
+    .map(({ id, title }) => ({ value: id, title: translate(title) }))
+}
+
+/** Returns the translated title of an answer, or an empty text if no row has it. */
+function findAnswerTitle(rows: readonly AnswerRow[], answer: string | null): string {
+  const row = rows.find(({ id }) => id === answer)
+  return row ? translate(row.title) : ''
+}

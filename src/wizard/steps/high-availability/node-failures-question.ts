@@ -1,0 +1,147 @@
+import {
+  applyPatch,
+  type JsonObject,
+  deriveTopology,
+  type DerivedView,
+  type Config,
+} from '../../../core/index.ts'
+import {
+  buildInstallationModel,
+  judgeWorstCaseSurvival,
+  type InstallationModel,
+} from '../../../core/cluster/failures/index.ts'
+import { t } from '../../../i18n/index.ts'
+import type { ConfigWithView } from '../../form/step.ts'
+import { listSavedAnswers } from '../../actions/saved-answers.ts'
+import {
+  type LoadedCharts,
+  type Question,
+  buildFormState,
+  applyEditsToConfig,
+} from '../../actions/question-input.ts'
+import { changeAnswer } from '../../actions/change-answer.ts'
+import { podComponentPaths, countComponentReplicas } from '../../form/pod-components.ts'
+import { withDottedValue } from '../../form/conditions.ts'
+import { backingStoreQuestion } from '../backing-store/choice.ts'
+import { readStoreId } from '../backing-store/stores.ts'
+import { withDataClaimAllowed } from '../backing-store/with-store.ts'
+import { disruptionBudgetsSwitch, withoutDisruptionBudgets } from './budgets.ts'
+import {
+  describeMissedFailureTolerance,
+  readToleratedFailuresAnswer,
+  toleratedFailuresAnswers,
+  findMissedFailureTolerance,
+  isFailureToleranceMissed,
+} from './failures.ts'
+import { scaleToSurviveFailures } from './scale-replicas.ts'
+
+// The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
+// backing store, the replicas, their anti-affinity and the disruption budgets.
+
+/**
+ * The form shows three cards, `none`, `one` and `two`, but the question has four answers: the card `none` has
+ * this separate answer for SQLite. That way, switching back from `one` also restores SQLite.
+ */
+const noneWithSqliteAnswer = 'sqlite'
+
+export const nodeFailuresQuestion: Question = {
+  id: 'failures',
+  read: (state) => {
+    const answer = readToleratedFailuresAnswer(state)
+    const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effectiveValues) === 'sqlite'
+    return isNoneWithSqlite ? noneWithSqliteAnswer : answer
+  },
+  isAnswerOutdated: isFailureToleranceMissed,
+  applyAnswer: ({ config, view }, answer, charts) => {
+    const currentStore = deriveTopology(view.effectiveValues, config.chart).declaredStore
+    const configWithStore = changeAnswer(
+      config,
+      backingStoreQuestion,
+      chooseStore(currentStore, answer),
+      charts,
+    )
+    const toleratedFailures = toFailureCount(answer)
+    const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, charts)
+    if (toleratedFailures === 0)
+      return applyPatch(scaledConfig, { overrides: withoutDisruptionBudgets(scaledConfig.overrides) })
+
+    const configWithClaims = applyPatch(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) })
+    return turnOnBudgets(configWithClaims, charts)
+  },
+}
+
+/**
+ * Converts the clicked card to an answer. The card `none` means SQLite if that is in use, or if this question
+ * has replaced it with deployed etcd.
+ */
+export function convertCardToFailuresAnswer(config: Config, card: string): string {
+  if (card !== 'none') return card
+  const store = readStoreId(config.overrides)
+  if (store === 'sqlite') return noneWithSqliteAnswer
+  const answersNewestFirst = listSavedAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
+  const lastNoneAnswer = answersNewestFirst.find(
+    (answer) => answer === 'none' || answer === noneWithSqliteAnswer,
+  )
+  const wasSqliteReplaced = store === 'deployed-etcd' && lastNoneAnswer === noneWithSqliteAnswer
+  return wasSqliteReplaced ? noneWithSqliteAnswer : 'none'
+}
+
+/** Returns a text such as `3 replicas, etcd × 3`. */
+export function describeReplicas({ effectiveValues }: DerivedView, { chart }: Config): string {
+  const replicaCount = countComponentReplicas(effectiveValues, 'controlPlane')
+  const replicasText = replicaCount === 1 ? t`One replica` : t`${replicaCount} replicas`
+  if (!deriveTopology(effectiveValues, chart).hasEtcdStatefulSet) return replicasText
+  return `${replicasText}, etcd × ${countComponentReplicas(effectiveValues, 'etcd')}`
+}
+
+/** Describes how many nodes may fail if the pods are placed in the worst way. */
+export function describeAvailability({ config, view }: ConfigWithView): string {
+  const { nodeShortage } = view
+  if (nodeShortage?.neededNodeCount)
+    return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
+  const installation = buildInstallationModel(config, view)
+  // The pods cannot be modelled while the chart is not rendered.
+  if (!installation) return describeReplicas(view, config)
+  const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
+  if (tone === 'error') return describeOutage(installation)
+  const missedTolerance = findMissedFailureTolerance(installation)
+  if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
+  const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
+  return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
+}
+
+/** If the installation works when CoreDNS is left out, only DNS is affected. */
+function describeOutage(installation: InstallationModel): string {
+  const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
+  const isApiDown = judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
+  return isApiDown ? t`The API is down` : t`DNS is down`
+}
+
+/** Returns 1 for `one`, 2 for `two`, and 0 for any other answer. */
+function toFailureCount(answer: string): number {
+  const failureCount = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
+  return failureCount === -1 ? 0 : failureCount
+}
+
+/** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
+function chooseStore(currentStore: string, answer: string): string {
+  if (answer === noneWithSqliteAnswer) return 'sqlite'
+  const isAnswerWithoutSqlite = toleratedFailuresAnswers.some((candidate) => candidate === answer)
+  return currentStore === 'sqlite' && isAnswerWithoutSqlite ? 'deployed-etcd' : currentStore
+}
+
+/**
+ * Gives each pod its own volume claim. Several replicas cannot share one existing volume, and members of
+ * embedded etcd cannot do without one.
+ */
+function withClaimPerPod(values: JsonObject): JsonObject {
+  const existingVolumePath = `${podComponentPaths.controlPlane}.persistence.dataVolume`
+  const valuesWithoutExistingVolume = withDottedValue(values, existingVolumePath, undefined)
+  return withDataClaimAllowed(valuesWithoutExistingVolume)
+}
+
+function turnOnBudgets(config: Config, charts: LoadedCharts): Config {
+  const state = buildFormState(config, charts)
+  const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
+  return applyEditsToConfig(state, budgetEdits)
+}

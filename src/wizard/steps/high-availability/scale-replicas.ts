@@ -1,0 +1,193 @@
+import {
+  applyPatch,
+  isSameJson,
+  isObject,
+  type Json,
+  type JsonObject,
+  mergeValuesInOrder,
+  applyEditToValues,
+  diffValues,
+  toSetOrUnsetEdit,
+  type Config,
+} from '../../../core/index.ts'
+import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
+import {
+  podComponentPaths,
+  nodeSpreadQuestions,
+  type PodComponentId,
+  countComponentReplicas,
+  getReplicasPath,
+} from '../../form/pod-components.ts'
+import { buildSetOrUnsetEdit, hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import type { FormState } from '../../form/step.ts'
+import { readStoreId } from '../backing-store/stores.ts'
+import {
+  buildDeployedEtcd,
+  buildDnsReplicas,
+  buildSsdPersistence,
+  buildProductionResources,
+  buildSpreadScheduling,
+} from '../start/preset-values.ts'
+import { buildStartingPointInput } from '../start/write.ts'
+import { hasDnsPods } from './step.ts'
+import { computeAddedContainerLimits } from '../isolation/policies.ts'
+
+// Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
+// several replicas also gets the settings of the starting point "Highly available" (the preset).
+
+interface ComponentSize {
+  readonly component: PodComponentId
+  readonly replicaCount: number
+}
+
+const presetControlPlaneReplicas = 3
+const presetDnsReplicas = 2
+
+// Two answers to the question whether the pods of a component must run on different nodes.
+const requiredSpreadAnswer = 'always'
+const preferredSpreadAnswer = 'if-possible'
+
+/**
+ * Sets the replicas of each component so that `toleratedFailures` nodes may fail, and requires the replicas
+ * to run on different nodes.
+ */
+export function scaleToSurviveFailures(
+  oldConfig: Config,
+  toleratedFailures: number,
+  charts: LoadedCharts,
+): Config {
+  let config = oldConfig
+  for (const size of listComponentSizes(buildFormState(oldConfig, charts), toleratedFailures)) {
+    config =
+      size.replicaCount > 1 ? scaleToSeveralPods(config, size, charts) : scaleToOnePod(config, size, charts)
+  }
+  return config
+}
+
+/** Lists the replica count for each component that has pods. */
+function listComponentSizes(state: FormState, toleratedFailures: number): readonly ComponentSize[] {
+  const { config, view } = state
+  const sizes: ComponentSize[] = [
+    { component: 'controlPlane', replicaCount: countControlPlaneReplicas(state, toleratedFailures) },
+  ]
+  if (hasEtcdPods(config, view))
+    sizes.push({ component: 'etcd', replicaCount: countEtcdMembers(toleratedFailures) })
+  if (hasDnsPods(config, view)) sizes.push({ component: 'coredns', replicaCount: toleratedFailures + 1 })
+  return sizes
+}
+
+/** A majority of the members must remain after the failures. */
+function countEtcdMembers(toleratedFailures: number): number {
+  return 2 * toleratedFailures + 1
+}
+
+/**
+ * The cluster must tolerate exactly the chosen number of failures, and its weakest component decides that
+ * number. If etcd or CoreDNS has pods on the host, they already fix it, so the control plane can have 3
+ * replicas as in the preset. Otherwise, it gets just one pod more than may fail.
+ */
+function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
+  if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+  const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
+  const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
+  const hasOtherPodsOnHost = hasEtcdPods(config, view) || hasDnsPodsOnHost
+  return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
+}
+
+function scaleToOnePod(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+  const overrides = withoutPresetSpreadRules(config, size.component)
+  return setReplicaCount(applyPatch(config, { overrides }), size, charts)
+}
+
+function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+  const overrides = addPresetValues(config, size.component, charts)
+  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, charts)
+  return requireDifferentNodes(scaledConfig, size.component, charts)
+}
+
+function setReplicaCount(
+  config: Config,
+  { component, replicaCount }: ComponentSize,
+  charts: LoadedCharts,
+): Config {
+  const edit = buildSetOrUnsetEdit(getReplicasPath(component), replicaCount)
+  return applyEditsToConfig(buildFormState(config, charts), [edit])
+}
+
+function requireDifferentNodes(config: Config, component: PodComponentId, charts: LoadedCharts): Config {
+  const state = buildFormState(config, charts)
+  const spreadQuestion = nodeSpreadQuestions[component]
+  if (spreadQuestion.read(state) === requiredSpreadAnswer) return config
+  return applyEditsToConfig(state, spreadQuestion.applyAnswer(state, requiredSpreadAnswer))
+}
+
+/**
+ * Returns the overrides with the preset's values for a component, unless its pods already need different
+ * nodes.
+ */
+function addPresetValues(config: Config, component: PodComponentId, charts: LoadedCharts): JsonObject {
+  const state = buildFormState(config, charts)
+  const hasSeveralPods = countComponentReplicas(state.view.effectiveValues, component) > 1
+  const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
+  if (spreadAnswer === requiredSpreadAnswer) return config.overrides
+
+  // A preferred spread is replaced first, or the preset would add a required one beside it.
+  const { overrides } =
+    spreadAnswer === preferredSpreadAnswer ? requireDifferentNodes(config, component, charts) : config
+  // The preset may replace container limits that the wizard has added, but not those of the user.
+  const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
+  // The first layer keeps the order of the existing keys. The last one lets the user's values win over the
+  // preset.
+  return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
+}
+
+/** Removes from `values` every setting that `settingsToRemove` has. */
+function withoutSettings(values: JsonObject, settingsToRemove: JsonObject): JsonObject {
+  // The difference to an empty map lists every setting as a removal.
+  const removalEdits = diffValues(settingsToRemove, {}).map(toSetOrUnsetEdit)
+  return removalEdits.reduce(applyEditToValues, values)
+}
+
+/** Returns the settings that the preset has for a component, such as resources and scheduling. */
+function buildPresetValues(component: PodComponentId, config: Config): JsonObject {
+  const presetInput = buildStartingPointInput(config)
+  if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
+  if (component === 'coredns')
+    return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
+  const statefulSet: Record<string, Json> = {
+    resources: buildProductionResources(config.chart),
+    scheduling: buildSpreadScheduling('vcluster', presetInput),
+  }
+  if (readStoreId(config.overrides) === 'embedded-etcd')
+    statefulSet['persistence'] = buildSsdPersistence('10Gi', presetInput)
+  return { controlPlane: { statefulSet } }
+}
+
+/**
+ * Returns the overrides without the preset's anti-affinity and topology spread, which a single pod does not
+ * need. Rules that the user wrote are kept.
+ */
+function withoutPresetSpreadRules(config: Config, component: PodComponentId): JsonObject {
+  const presetValues = buildPresetValues(component, config)
+  const schedulingPath =
+    component === 'coredns' ? podComponentPaths.coredns : `${podComponentPaths[component]}.scheduling`
+  let values = config.overrides
+  for (const key of ['affinity.podAntiAffinity', 'topologySpreadConstraints']) {
+    const path = `${schedulingPath}.${key}`
+    const currentRules = withoutStrictness(getDottedValue(config.overrides, path))
+    const presetRules = withoutStrictness(getDottedValue(presetValues, path))
+    if (isSameJson(currentRules, presetRules)) values = withDottedValue(values, path, undefined)
+  }
+  return values
+}
+
+/**
+ * Blanks the fields that distinguish a required topology spread from a preferred one, so that the two compare
+ * as equal.
+ */
+function withoutStrictness(rules: Json | undefined): Json | undefined {
+  if (!Array.isArray(rules)) return rules
+  return rules.map((rule: Json) =>
+    isObject(rule) ? { ...rule, whenUnsatisfiable: null, minDomains: null } : rule,
+  )
+}

@@ -1,0 +1,103 @@
+import { type Store, type Topology, deriveTopology, type Config } from '../../../core/index.ts'
+import { listSavedAnswers, hasSavedValues } from '../../actions/saved-answers.ts'
+import { whenSettingIsTrue } from '../../form/conditions.ts'
+import type { ConfigWithView } from '../../form/step.ts'
+import { countToleratedFailures } from '../high-availability/failures.ts'
+import { allPresets, type PresetId } from './presets.ts'
+
+// Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
+// gives a guarantee, such as "keeps running when a node fails". When the user's edits break that guarantee,
+// the card "Your own values" is selected instead.
+
+type GuaranteeCheck = (topology: Topology, state: ConfigWithView) => boolean
+
+export interface PresetCardAnswers {
+  readonly selectedAnswer: string
+  /** The answer of the card "Your own values", or null if that card is not offered. */
+  readonly ownValuesAnswer: string | null
+}
+
+const survivesNodeFailure: GuaranteeCheck = ({ controlPlaneReplicas, store }, state) => {
+  if (store === 'sqlite' || controlPlaneReplicas <= 1) return false
+  const toleratedFailures = countToleratedFailures(state)
+  // The count is null if the chart cannot be rendered. That is reported elsewhere, and breaks no guarantee.
+  return toleratedFailures === null || toleratedFailures > 0
+}
+
+const survivesWithStore =
+  (requiredStore: Store): GuaranteeCheck =>
+  (topology, state) =>
+    topology.store === requiredStore && survivesNodeFailure(topology, state)
+
+const hasEtcdVolumes = whenSettingIsTrue(
+  'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled',
+)
+
+/** Checks whether the data of the virtual cluster is lost when a pod is deleted. */
+const losesData: GuaranteeCheck = ({ store, dataVolumeKind }, { config, view }) => {
+  if (store === 'deployed-etcd') return !hasEtcdVolumes(config, view)
+  const isExternalStore = store.startsWith('external')
+  return !isExternalStore && dataVolumeKind === 'emptyDir'
+}
+
+/** Presets without a host cluster differ only in their machines, so most of them need no check. */
+const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeCheck>>> = {
+  ha: (topology, state) => survivesNodeFailure(topology, state) && !losesData(topology, state),
+  'try-out': (topology, state) => topology.controlPlaneReplicas === 1 && !losesData(topology, state),
+  'throw-away': (topology, state) => topology.controlPlaneReplicas === 1 && losesData(topology, state),
+  'ha-embedded': survivesWithStore('embedded-etcd'),
+  large: survivesWithStore('embedded-etcd'),
+  'own-nodes': (_, { config, view }) => whenSettingIsTrue('privateNodes.enabled')(config, view),
+  'own-database': survivesWithStore('external-database'),
+  'own-etcd': survivesWithStore('external-etcd'),
+  'own-volume': ({ dataVolumeKind, controlPlaneReplicas }) =>
+    dataVolumeKind === 'volume' && controlPlaneReplicas === 1,
+  'standalone-ha': ({ store }) => store !== 'sqlite',
+}
+
+/**
+ * The answer for "Your own values" is `own:ha` if they began as the preset `ha`, and `own:` if they came from
+ * a file. Preset IDs such as `own-nodes` are unrelated.
+ */
+const ownValuesPrefix = 'own:'
+
+/**
+ * Returns the preset's ID while the values keep its guarantee, and otherwise the answer for "Your own
+ * values".
+ */
+export function readSelectedPresetAnswer(state: ConfigWithView): string {
+  const preset = allPresets.find(({ id }) => id === state.config.start.presetId)
+  if (!preset) return ownValuesPrefix
+  return isGuaranteeKept(preset.id, state) ? preset.id : ownValuesPrefix + preset.id
+}
+
+export function readPresetCardAnswers(state: ConfigWithView): PresetCardAnswers {
+  const selectedAnswer = readSelectedPresetAnswer(state)
+  const areOwnValuesSelected = selectedAnswer.startsWith(ownValuesPrefix)
+  const ownValuesAnswer = areOwnValuesSelected ? selectedAnswer : findRestorableOwnValuesAnswer(state.config)
+  return { selectedAnswer, ownValuesAnswer }
+}
+
+/** Returns `ha` for both `ha` and `own:ha`, and null for `own:`. */
+export function getPresetIdOfAnswer(answer: string): string | null {
+  const presetId = answer.replace(ownValuesPrefix, '')
+  return presetId === '' ? null : presetId
+}
+
+function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
+  const checkGuarantee = guaranteeChecksByPresetId[presetId]
+  if (!checkGuarantee) return true
+  const topology = deriveTopology(state.view.effectiveValues, state.config.chart)
+  return checkGuarantee(topology, state)
+}
+
+/**
+ * Finds an earlier answer "Your own values" whose values the wizard has saved, so that the user can return to
+ * them.
+ */
+function findRestorableOwnValuesAnswer(config: Config): string | null {
+  const restorableAnswer = listSavedAnswers(config, 'preset').find(
+    (earlierAnswer) => earlierAnswer.answer.startsWith(ownValuesPrefix) && hasSavedValues(earlierAnswer),
+  )
+  return restorableAnswer?.answer ?? null
+}

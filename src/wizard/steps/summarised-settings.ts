@@ -1,0 +1,79 @@
+import {
+  findRenderedClusterWorkloads,
+  getDataVolumeFacts,
+  resolveHostlessMode,
+  type Edit,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { podComponentPaths, getReplicasPath } from '../form/pod-components.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
+import type { FormState } from '../form/step.ts'
+
+// The settings that the summary shows in its rows for High availability and Persistence: replica counts,
+// volume size and storage class.
+
+interface ReplicaCount {
+  readonly title: string
+  /** The dotted path of the setting. */
+  readonly path: string
+  readonly count: number
+}
+
+/**
+ * Matches `1Gi` to `999Gi`. The summary may show other sizes differently from how they are written, such as
+ * `20480Mi`.
+ */
+const plainSizePattern = /^[1-9]\d{0,2}Gi$/
+
+/** Matches a name such as `gp3`, but neither an empty text nor one with spaces or special characters. */
+const plainNamePattern = /^[\w.-]+$/
+
+/** Returns a text such as `Control plane × 3, etcd × 3, CoreDNS × 2`. */
+export function describeReplicaCounts(state: FormState): string {
+  return listReplicaCounts(state)
+    .map(({ title, count }) => `${title} × ${count}`)
+    .join(', ')
+}
+
+/**
+ * Lists the settings whose values those rows show, so that the summary does not list them again. Each has the
+ * form of the edit that would set it. Standalone and Docker have none.
+ */
+export function listSummarisedReplicasAndVolumes(state: FormState): readonly Edit[] {
+  const hasHostCluster = resolveHostlessMode(state.config) === null
+  if (!hasHostCluster) return []
+  const replicaSettings = listReplicaCounts(state).map(({ path, count }) => buildSetOrUnsetEdit(path, count))
+  return [...replicaSettings, ...listVolumeSettings(state)]
+}
+
+/** Lists the replicas of each component that has pods of its own. */
+function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[] {
+  const workloads = findRenderedClusterWorkloads(config.chart, view)
+  const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
+  const replicaCounts: ReplicaCount[] = []
+  for (const component of ['controlPlane', 'etcd', 'coredns'] as const) {
+    const count = workloads[component]?.replicas
+    if (count !== undefined)
+      replicaCounts.push({ title: titles[component], path: getReplicasPath(component), count })
+  }
+  return replicaCounts
+}
+
+/**
+ * Lists the size and the storage class of the backing store's volumes, each only if the summary shows it
+ * exactly as it is written.
+ */
+function listVolumeSettings({ config, view }: FormState): readonly Edit[] {
+  const workloads = findRenderedClusterWorkloads(config.chart, view)
+  const dataVolumes = getDataVolumeFacts(workloads)
+  const storeWorkloadPath = workloads.etcd ? podComponentPaths.etcd : podComponentPaths.controlPlane
+  const claimPath = `${storeWorkloadPath}.persistence.volumeClaim`
+  const settings = [
+    { path: `${claimPath}.size`, shownValue: dataVolumes.size, pattern: plainSizePattern },
+    { path: `${claimPath}.storageClass`, shownValue: dataVolumes.storageClass, pattern: plainNamePattern },
+  ]
+  return settings
+    .filter(({ shownValue, pattern }) => pattern.test(shownValue))
+    .filter(({ path, shownValue }) => getDottedValue(view.effectiveValues, path) === shownValue)
+    .map(({ path, shownValue }) => buildSetOrUnsetEdit(path, shownValue))
+}
