@@ -11,6 +11,9 @@ import { createTextCodec } from './text-codec.ts'
 import { useSettingInput } from './use-setting.ts'
 import { SettingFrame } from './SettingFrame.tsx'
 
+/** Without a format, the codec does not trim the text. */
+const noTextFormat = undefined
+
 // The form controls that edit a chart setting in a text area.
 
 interface TextAreaFieldProps extends ControlProps {
@@ -63,7 +66,7 @@ export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps
 
 /** Edits a string of several lines, and stores it exactly as it is typed. */
 export function MultilineField({ setting, entry, ids }: ControlProps): React.JSX.Element {
-  const codec = useMemo(() => createTextCodec({ ...setting, type: 'string' }, undefined), [setting])
+  const codec = useMemo(() => createTextCodec({ ...setting, type: 'string' }, noTextFormat), [setting])
   return <TextAreaField setting={setting} entry={entry} ids={ids} codec={codec} />
 }
 

@@ -27,10 +27,10 @@ import { TargetChoice } from './TargetChoice.tsx'
 import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The last step of the wizard. For a new virtual cluster, it is "Install" and shows the commands for the
-// selected target, such as Helm, Flux or plain manifests. For a running one, it is "Apply" and shows the
-// commands that change it.
+// selected download format (`targetId`), such as Helm, Flux or plain manifests. For a running one, it is
+// "Apply" and shows the commands that change it.
 
-interface TargetProps {
+interface FormatProps {
   readonly targetId: DownloadFormatId
 }
 
@@ -86,7 +86,7 @@ function NewClusterContent(): React.JSX.Element {
 /**
  * Shows the options and steps for secrets, which come before the upgrade plan of a running virtual cluster.
  */
-function SecretsToApply({ targetId }: TargetProps): React.JSX.Element {
+function SecretsToApply({ targetId }: FormatProps): React.JSX.Element {
   const installGuide = useGeneratedFiles('tool')
   return (
     <>
@@ -97,15 +97,15 @@ function SecretsToApply({ targetId }: TargetProps): React.JSX.Element {
 }
 
 /** Shows the questions about the installation, the resulting steps, and further help. */
-function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
+function InstallInstructions({ targetId }: FormatProps): React.JSX.Element {
   const installGuide = useGeneratedFiles('tool')
-  const location = useInstallLocation(targetId)
+  const installLocation = useInstallLocation(targetId)
   return (
     <>
       <InstallQuestions targetId={targetId} />
       <SecretHandlingOptions generatedFiles={installGuide} isBrief />
       {/* On the user's computer, the programs and the host cluster may not exist yet, so they come first. */}
-      {location === 'this-computer' && (
+      {installLocation === 'this-computer' && (
         <Panel className={styles['choices']}>
           <RequiredPrograms targetId={targetId} isLocal />
         </Panel>
@@ -116,7 +116,7 @@ function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
         <NoFilesExplanation reason={installGuide.problem} />
       )}
       <OptionalStepsAndHelp>
-        {location === 'remote-cluster' && <RequiredPrograms targetId={targetId} isLocal={false} />}
+        {installLocation === 'remote-cluster' && <RequiredPrograms targetId={targetId} isLocal={false} />}
         <InstallOptions targetId={targetId} notes={installGuide.notes} />
       </OptionalStepsAndHelp>
     </>
@@ -124,8 +124,8 @@ function InstallInstructions({ targetId }: TargetProps): React.JSX.Element {
 }
 
 /**
- * Returns where the virtual cluster will run. The Docker driver and the platform kind use the user's
- * computer, and Standalone uses servers.
+ * Returns where the virtual cluster will run. The Docker driver and `kind` (Kubernetes in Docker) use the
+ * user's computer, and Standalone uses servers.
  */
 function useInstallLocation(targetId: DownloadFormatId): 'this-computer' | 'remote-cluster' | 'servers' {
   const isKindPlatform = useWizard(({ config }) => config.cluster.platform === 'kind')
@@ -134,7 +134,7 @@ function useInstallLocation(targetId: DownloadFormatId): 'this-computer' | 'remo
   return hostlessInstaller.saveValuesOnServerCommand ? 'servers' : 'this-computer'
 }
 
-function InstallQuestions({ targetId }: TargetProps): React.JSX.Element {
+function InstallQuestions({ targetId }: FormatProps): React.JSX.Element {
   const isFleet = useIsFleet()
   const hasHostCluster = !findHostlessInstaller(getDownloadFormat(targetId))
   const fleetSupport = findFleetSupport(targetId)

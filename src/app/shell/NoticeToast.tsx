@@ -31,17 +31,17 @@ export function NoticeToast(): React.JSX.Element {
 
 function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Element {
   const { tone, text, highlightedText = '', action } = notice
-  // The first occurrence of the subject is bold.
-  const [textBeforeSubject = '', ...laterParts] =
+  // Only the first occurrence of the highlighted text is bold.
+  const [textBeforeHighlight = '', ...laterParts] =
     highlightedText === '' ? [text] : text.split(highlightedText)
-  const textAfterSubject = laterParts.join(highlightedText)
+  const textAfterHighlight = laterParts.join(highlightedText)
   return (
     <>
       <Icon name={tone === 'info' ? 'check' : tone} size={15} />
       <p>
-        {textBeforeSubject}
+        {textBeforeHighlight}
         {highlightedText && <b>{highlightedText}</b>}
-        {textAfterSubject}
+        {textAfterHighlight}
       </p>
       {action && (
         <Button

@@ -5,8 +5,8 @@ import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { useWizard } from '../base/state/store.ts'
 
 // The fields for an HTTP proxy on the first step: its URL, the Secret with its login, and the exemptions,
-// which are hosts that bypass the proxy. Each `TextRow` reads and writes the config itself, as its `name`
-// defines.
+// which are hosts that bypass the proxy. Each `ConfigBoundTextRow` reads and writes the part of the config
+// that its `name` stands for.
 
 const messages = {
   urlHelp: () => t`For the control plane only.`,

@@ -103,7 +103,7 @@ export const CopySummaryButton = (props: {
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
   const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
-  const clusterCount = summary.clusterCount
+  const { clusterCount } = summary
   const footprintTexts = formatTotalFootprint(view, clusterCount)
   const remarks: string[] = []
   if (footprintTexts.length > 0) remarks.push(messages.totalFootprint(footprintTexts.join(' · ')))

@@ -40,7 +40,7 @@ export function buildDiagnosisInput(
     valuesFileNames: ['values.yaml'],
     release: { ...pickStatedReleaseFields(config), ...nonEmptyNames },
     chartVersion: runningRelease?.version ?? runningRelease?.chart,
-    ...(canUseView && { valuesAnalysis: pickDerivedData(view) }),
+    ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view) }),
     installer: isInstallerAssumed(config) ? null : resolveInstaller(config),
     ...(symptomId !== null && { symptomChoiceId: symptomId }),
   }
@@ -52,14 +52,14 @@ export function buildDiagnosisInput(
  */
 export function hasOpenValuesFile(): boolean {
   const { overrides, cluster, start } = getWizardState().config
-  const isStartChosenByPage = start.isGiven === true
-  const isUntouched = isStartChosenByPage && isSameJson(overrides, initialConfig.overrides)
+  const isDefaultStartingPoint = start.isGiven === true
+  const isUntouched = isDefaultStartingPoint && isSameJson(overrides, initialConfig.overrides)
   const hasOwnValues = Object.keys(overrides).length > 0 && !isUntouched
   return cluster.previous !== null || hasOwnValues
 }
 
 /** Accepted (muted) findings are included, because they can still be the cause. */
-function pickDerivedData(view: DerivedView): NonNullable<DiagnosisInput['valuesAnalysis']> {
+function pickValuesAnalysis(view: DerivedView): NonNullable<DiagnosisInput['valuesAnalysis']> {
   const allFindings = [...view.findings, ...view.mutedFindings]
   return {
     effectiveValues: view.effectiveValues,

@@ -94,7 +94,7 @@ export function createFileForUpgradeStep(
     for (const sentence of describeVersionsFromComments(change.versionsFromComments)) io.err(`${sentence}\n`)
     const step = await findUpgradeStep(change, version)
     if (!isOnlyValues) return rewriteRunningFile(change, step, io)
-    const valuesFile = await createFile(change, step, null)
+    const valuesFile = await createStepFile(change, step, null)
     return { ok: true, text: valuesFile.text }
   })
 }
@@ -122,7 +122,7 @@ async function rewriteRunningFile(
   io: ReadingIo,
 ): Promise<FileResult> {
   const { runningSide } = change
-  const newFile = await createFile(change, step, runningSide.file)
+  const newFile = await createStepFile(change, step, runningSide.file)
   const { text } = newFile
   const isInstallerFile = runningSide.installer !== null
   if (!isInstallerFile) return { ok: true, text }
@@ -151,13 +151,12 @@ async function rewriteRunningFile(
  * Returns the original text with the step's version and values, or a plain values file if there is no such
  * text.
  */
-function createFile(change: LoadedChange, step: ChartWithValues, originalText: string | null) {
-  // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
-  const wrapperKey = change.installer.wrapper
+function createStepFile(change: LoadedChange, step: ChartWithValues, originalText: string | null) {
   return createUpgradedFile(originalText, {
     releaseName: change.config.release.name,
     ...step,
-    wrapperChartKey: wrapperKey,
+    // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
+    wrapperChartKey: change.installer.wrapper,
   })
 }
 

@@ -100,8 +100,7 @@ function findTodoValues(effectiveValues: JsonObject, fileText: string): readonly
   const knownInputsByPath = new Map(optionalUserInputs.map((input) => [formatPath(input.path), input]))
   const valuesToFill: ValueToFill[] = []
   for (const comment of findTodoComments(fileText)) {
-    const { path } = comment
-    const description = comment.description
+    const { path, description } = comment
     // `findValuesLeftOutOfUrl` reports these.
     const isLeftOutOfUrl = description === leftOutTodoText
     if (isLeftOutOfUrl || !isEmptyValue(getAtPath(effectiveValues, path))) continue

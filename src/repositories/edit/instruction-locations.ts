@@ -29,8 +29,8 @@ export function findVersionLocation({
     const hasChartVersion = importedRelease.declaredChart !== null
     return hasChartVersion ? file.name : null
   }
-  const versionPosition = findVersionPosition(tracedCluster)
-  return versionPosition ? formatLocation(tracedCluster, versionPosition) : null
+  const versionLine = findVersionLine(tracedCluster)
+  return versionLine ? formatLocation(tracedCluster, versionLine) : null
 }
 
 /**
@@ -46,11 +46,11 @@ export function findSettingLocation(
   if (chosenFile) return findLocationInFile(tracedCluster, change, chosenFile)
   const isNewSetting = change.before === undefined
   if (isNewSetting) return findNewSettingLocation(tracedCluster, change.path)
-  const settingPosition = findSettingPosition(tracedCluster, change.path)
-  return settingPosition ? formatLocation(tracedCluster, settingPosition) : null
+  const settingLine = findSettingLine(tracedCluster, change.path)
+  return settingLine ? formatLocation(tracedCluster, settingLine) : null
 }
 
-function findVersionPosition(cluster: TracedClusterWithFiles): FileLine | null {
+function findVersionLine(cluster: TracedClusterWithFiles): FileLine | null {
   const version = cluster.version ?? cluster.versionRange
   // The version is written out, as in `--version 0.35.1`.
   if (version && readLineText(cluster, version.location).includes(version.value)) return version.location
@@ -81,8 +81,9 @@ function findVersionAssignment(cluster: TracedClusterWithFiles, variableUse: Fil
 }
 
 /**
- * Returns a location in `chosenFile`. It has a line only if that file has the setting, or the nearest parent
- * of a new one. They may instead be in another file, such as a shared base that must stay as it is.
+ * Returns a location in `chosenFile`. It has a line number only if that file has the setting, or the nearest
+ * parent of a new setting. The setting may instead be in another file, such as a shared base that must stay
+ * as it is.
  */
 function findLocationInFile(
   cluster: TracedClusterWithFiles,
@@ -90,9 +91,9 @@ function findLocationInFile(
   chosenFile: NamedFile,
 ): string {
   const isNewSetting = before === undefined
-  const position = isNewSetting ? findParentPosition(cluster, path) : findSettingPosition(cluster, path)
-  const isInChosenFile = position !== null && cluster.getFile(position.file) === chosenFile
-  return isInChosenFile ? formatLocation(cluster, position) : chosenFile.name
+  const fileLine = isNewSetting ? findParentLine(cluster, path) : findSettingLine(cluster, path)
+  const isInChosenFile = fileLine !== null && cluster.getFile(fileLine.file) === chosenFile
+  return isInChosenFile ? formatLocation(cluster, fileLine) : chosenFile.name
 }
 
 /**
@@ -102,15 +103,15 @@ function findLocationInFile(
 function findNewSettingLocation(cluster: TracedClusterWithFiles, path: Path): string {
   const lastValuesFile = listValuesFiles(cluster).at(-1)
   if (lastValuesFile) return lastValuesFile.name
-  const parentPosition = findParentPosition(cluster, path)
-  if (parentPosition) return formatLocation(cluster, parentPosition)
+  const parentLine = findParentLine(cluster, path)
+  if (parentLine) return formatLocation(cluster, parentLine)
   // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
   if (cluster.wrapperChart) return getRootFolderPrefix(cluster) + cluster.wrapperChart.valuesFile
   return cluster.getFile(cluster.values.location.file).name
 }
 
 /** Finds the line that sets an existing setting. Returns null if nothing confirms the traced line. */
-function findSettingPosition(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+function findSettingLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   const lastKey = path.at(-1)
   const setting = getTracedValue(cluster.values, path)
   if (lastKey === undefined || !setting) return null
@@ -124,10 +125,10 @@ function findSettingPosition(cluster: TracedClusterWithFiles, path: Path): FileL
 /**
  * Finds the line of the nearest existing parent of a new setting: that of `a.b`, or else `a`, for `a.b.c`.
  */
-function findParentPosition(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+function findParentLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   for (let parentLength = path.length - 1; parentLength > 0; parentLength--) {
-    const position = findSettingPosition(cluster, path.slice(0, parentLength))
-    if (position) return position
+    const fileLine = findSettingLine(cluster, path.slice(0, parentLength))
+    if (fileLine) return fileLine
   }
   return null
 }
@@ -141,11 +142,11 @@ function getRootFolderPrefix({ getFile, file: filePathInRepository }: TracedClus
   return openedName.slice(0, -filePathInRepository.length)
 }
 
-function readLineText(cluster: TracedClusterWithFiles, position: FileLine): string {
-  const lineTexts = cluster.getFile(position.file).text.split('\n')
-  return lineTexts[position.line - 1] ?? ''
+function readLineText(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
+  const lineTexts = cluster.getFile(fileLine.file).text.split('\n')
+  return lineTexts[fileLine.line - 1] ?? ''
 }
 
-function formatLocation(cluster: TracedClusterWithFiles, position: FileLine): string {
-  return `${cluster.getFile(position.file).name}:${position.line}`
+function formatLocation(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
+  return `${cluster.getFile(fileLine.file).name}:${fileLine.line}`
 }

@@ -60,7 +60,10 @@ interface Destination {
   readonly defaultNamespace: TracedString | null
 }
 
-/** The waiting tasks, by their key. */
+/**
+ * A task is the evaluation of one installer for one host cluster. A queue has the waiting tasks, by their
+ * key.
+ */
 type TaskQueue = Map<string, InstallerTask>
 
 /**
@@ -80,7 +83,7 @@ const workPerTask = 10
 
 /**
  * Applies objects to a host cluster, and follows all that they install, with whichever tool.
- * @param findOutsideObject finds objects that these refer to, but that nothing applies
+ * @param findOutsideObject finds objects that the applied objects refer to, but that nothing applies
  * @throws TooMuchWorkError
  */
 export function simulateApply(
@@ -230,7 +233,7 @@ class ApplySimulation {
   private runArgoObject(task: InstallerTask): void {
     for (const content of evaluateArgoObject(task.object, this.repository, this.installedSourceIds)) {
       const { application, hostCluster, namespace } = content
-      // `server` is null for the cluster in which Argo CD itself runs.
+      // `hostCluster` is null for the cluster in which Argo CD itself runs.
       const hostClusterId = hostCluster === null ? task.hostClusterId : `${task.hostClusterId} ${hostCluster}`
       this.addInstalledContent({ ...task, application }, content, {
         hostClusterId,

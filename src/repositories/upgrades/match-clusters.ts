@@ -15,12 +15,12 @@ interface Matching {
   readonly successorByCluster: Map<ClusterSnapshot, ClusterSnapshot>
 }
 
-const keyByName: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
-const keyByNameAndComparisonKey: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.comparisonKey}`
-const keyByNameAndInstallerStatus: GetKey = (cluster) => `${keyByName(cluster)} ${cluster.isInstallerFound}`
-const keyByFile: GetKey = (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`
+const getNameKey: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
+const getNameAndComparisonKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.comparisonKey}`
+const getNameAndInstallerStatusKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.isInstallerFound}`
+const getFileKey: GetKey = (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`
 /** Identifies the HelmRelease or Application that installs a cluster. */
-const keyByInstallerObject: GetKey = ({ identity, name, comparisonKey }) =>
+const getInstallerObjectKey: GetKey = ({ identity, name, comparisonKey }) =>
   `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${comparisonKey}`
 
 /** Maps each old virtual cluster to its successor. A cluster that is gone has no entry. */
@@ -35,9 +35,9 @@ export function matchClusterSnapshots(
   }
   // The most exact key goes first, so that a removed cluster is not paired with one of the same name on
   // another host cluster.
-  for (const getKey of [keyByNameAndComparisonKey, keyByNameAndInstallerStatus, keyByName])
+  for (const getKey of [getNameAndComparisonKey, getNameAndInstallerStatusKey, getNameKey])
     matchInOrder(matching, getKey)
-  for (const getKey of [keyByInstallerObject, keyByFile]) matchRenamedClusters(matching, getKey)
+  for (const getKey of [getInstallerObjectKey, getFileKey]) matchRenamedClusters(matching, getKey)
   return matching.successorByCluster
 }
 

@@ -79,6 +79,7 @@ function getStorageId(setUp: SetUp): string {
 
 function storeSuspendedValues(setUp: SetUp, config: Config, values: JsonObject): Config {
   const storageId = getStorageId(setUp)
+  // The field names are those of a stored answer: `choice` is its question. Only `wanted` is read back here.
   const savedAnswer = { choice: storageId, answer: 'met', plain: {}, wanted: values }
   return withSavedAnswers(config, storageId, [savedAnswer])
 }

@@ -39,7 +39,7 @@ export async function loadSettingLifetimes(): Promise<
   return lifetimes
 }
 
-/** A node in the tree of the settings of all chart versions. Its value is the lifetime of its setting. */
+/** A node in the tree of the settings of all chart versions. Its data is the lifetime of its setting. */
 export type KnownSettingsTree = PathTreeNode<Lifetime>
 
 let cachedTree: Promise<KnownSettingsTree> | undefined

@@ -34,13 +34,13 @@ export function renderPackage(chart: ParsedChart, input: RenderInput, now: numbe
     if (chart.kubeVersion && !satisfiesVersionConstraint(chart.kubeVersion, input.kubeVersion))
       throw new ChartRejection(`chart requires kubeVersion: ${chart.kubeVersion}`)
     const budget = new WorkBudget(defaultRenderLimits)
-    const data = {
+    const templateData = {
       // Templates may change their values, but the originals belong to the caller.
       Values: deepCopyGoValue(input.values) as GoMap,
       Release: buildHelmReleaseObject(input.release),
     }
     const versionedChart = overrideVersion(chart, input.chartVersion)
-    const outputs = runTemplates(versionedChart, data, input.kubeVersion, { budget, now })
+    const outputs = runTemplates(versionedChart, templateData, input.kubeVersion, { budget, now })
     return { ok: true, manifests: sortManifests(parseManifests(outputs, budget)) }
   } catch (error) {
     return convertToRenderFailure(error)
@@ -180,24 +180,24 @@ function parseTemplatesCached(chart: ParsedChart, files: readonly SourceFile[]):
 }
 
 /** The objects of the last render, by the text of their document. */
-let previousObjects = new Map<string, Manifest['object']>()
+let previousObjectsByDocument = new Map<string, Manifest['object']>()
 
 /**
  * Parses the documents of all outputs. Those that are unchanged since the last render, as most are while the
  * user types, are not parsed again.
  */
 function parseManifests(outputs: readonly TemplateOutput[], budget: WorkBudget): Manifest[] {
-  const currentObjects = new Map<string, Manifest['object']>()
+  const currentObjectsByDocument = new Map<string, Manifest['object']>()
   const manifests = outputs
     .toSorted((a, b) => (a.source < b.source ? -1 : 1))
     .flatMap(({ source, text }) => splitManifests(text).map((document) => ({ source, document })))
     .map(({ source, document }) => {
-      const object = previousObjects.get(document) ?? (fromYaml(document) as Manifest['object'])
+      const object = previousObjectsByDocument.get(document) ?? (fromYaml(document) as Manifest['object'])
       // A few lines with aliases can expand beyond the available memory.
       budget.chargeForValue(object)
-      currentObjects.set(document, object)
+      currentObjectsByDocument.set(document, object)
       return { source, object }
     })
-  previousObjects = currentObjects
+  previousObjectsByDocument = currentObjectsByDocument
   return manifests
 }

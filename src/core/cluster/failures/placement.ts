@@ -325,7 +325,8 @@ function computePodLimit(
     const isAntiAffinity = rule.kind === 'apart'
     if (isAntiAffinity) return areAllNodesLabelled ? 1 : workload.replicaCount
     if (domainCount < rule.minDomains) return rule.skew
-    // The fullest domain has at most `maxSkew` more pods than each of the others.
+    // The fullest domain has at most `skew` (`maxSkew` in Kubernetes) more pods than each of the other
+    // domains.
     return Math.floor((workload.replicaCount + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
   })
   return Math.min(workload.replicaCount, ...limits)

@@ -5,7 +5,7 @@ import { type SecretReason, type SecretSpan, findSecretsInJoinedParts } from './
 import { classifyScalars } from './walk.ts'
 
 // Finds the secrets in the comments of a YAML text, so that they can be redacted. Comments often keep an old
-// password, or lines that were commented out. An `Extent` is a range of the text.
+// password, or lines that were commented out. A "span" is the range of one secret in the text.
 
 /** Matches a `#` at the start of the text, or after a space, a quote or a closing bracket. */
 const commentStartPattern = /(?<=^|[\s"'\]}])#/g
@@ -21,6 +21,12 @@ const commentMarks = ['#', '# ']
 
 const trailingCommentPattern = /^[ \t]+#.*/
 const commentWordPattern = /[^\s#]\S*/g
+/**
+ * Matches the first character after the `#` marks of a comment, or the end of a comment that has only marks.
+ */
+const endOfMarksPattern = /[^#]|$/
+/** Matches the first character of a comment that is neither a mark nor a space. */
+const commentContentPattern = /[^#\s]/
 const maxTrailingCommentLength = 300
 
 /**
@@ -99,7 +105,7 @@ function groupCommentBlocks(
   let isPreviousAloneOnLine = false
   for (const { start, end } of comments) {
     const textSincePrevious = text.slice(previousEnd, start)
-    const markLength = text.slice(start, end).search(/[^#]|$/)
+    const markLength = text.slice(start, end).search(endOfMarksPattern)
     const content = { start: start + markLength, end }
     const continuesBlock = isPreviousAloneOnLine && textSincePrevious.trim() === ''
     if (continuesBlock) blocks.at(-1)?.push(content)
@@ -185,7 +191,7 @@ function restrictSpansToComments(
 
 function clipSpanToComment(text: string, span: SecretSpan, comment: OffsetRange): SecretSpan {
   const commentText = text.slice(comment.start, comment.end)
-  const contentStart = comment.start + commentText.search(/[^#\s]/)
+  const contentStart = comment.start + commentText.search(commentContentPattern)
   const contentEnd = comment.start + commentText.trimEnd().length
   return { ...span, start: Math.max(span.start, contentStart), end: Math.min(span.end, contentEnd) }
 }

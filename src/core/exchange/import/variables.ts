@@ -106,28 +106,29 @@ function recordAssignment(history: VariableHistory, assignment: ParsedAssignment
   const { name, isAppended, followsCondition } = assignment
   const assignments = history.assignmentsByName.get(name) ?? []
   history.assignmentsByName.set(name, assignments)
-  const previous = assignments.at(-1)
+  const previousAssignment = assignments.at(-1)
   const knownValue = isOnlyKnownAtRunTime(history, assignment) ? undefined : assignment.value
   const isInBranch =
-    previous !== undefined && (followsCondition === true || line.block.indent > previous.block.indent)
+    previousAssignment !== undefined &&
+    (followsCondition === true || line.block.indent > previousAssignment.block.indent)
 
   // If an option of the script can override a default, the default is kept.
   if (isInBranch && !isAppended && scriptArgumentPattern.test(assignment.value.text)) return
 
   // A branch after `if [ -z "$NAME" ]` sets a default, which only applies if there is no value yet.
   if (isInBranch && isNearEmptinessTest(history.scriptText, line, name)) {
-    if (!previous.value?.text)
-      assignments.push({ lineIndex: line.index, value: knownValue, block: previous.block })
+    if (!previousAssignment.value?.text)
+      assignments.push({ lineIndex: line.index, value: knownValue, block: previousAssignment.block })
     return
   }
 
-  const changesValue = isAppended === true || previous?.value?.text !== knownValue?.text
-  if (previous && changesValue) history.namesWithSeveralValues.add(name)
+  const changesValue = isAppended === true || previousAssignment?.value?.text !== knownValue?.text
+  if (previousAssignment && changesValue) history.namesWithSeveralValues.add(name)
   if (isAppended) {
     const findVariable = createLookup(history, line.index)
     const oldValue = findVariable(name) ?? { text: createShellPlaceholder(name) }
     const value = appendToVariable(oldValue, assignment.value, { isInBranch })
-    assignments.push({ lineIndex: line.index, value, block: previous?.block ?? line.block })
+    assignments.push({ lineIndex: line.index, value, block: previousAssignment?.block ?? line.block })
     return
   }
   // After `test && NAME=b`, the variable can have the old or the new value.

@@ -55,6 +55,10 @@ export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
+// Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
+// an "upgrade" leads from one state to the next. The "last upgrade" is the one that reaches the new chart;
+// only upgrades of Kubernetes can follow it.
+
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
   /** The steps for machine-readable output: each upgrade has its own commands. */
@@ -108,8 +112,9 @@ export function buildPlan(input: PlanInput): Plan {
   )
 
   const hasUnfixableProblems = unavoidableEffects.length > 0 || remainingErrors.length > 0
-  if (!hasUnfixableProblems) return addUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
-  return completePlan(correctedDraft, [
+  if (!hasUnfixableProblems)
+    return completePlanWithUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
+  return completePlanWithoutUpgrades(correctedDraft, [
     ...buildMigrationSteps(input),
     ...invalidValuesSteps,
     ...correctionSteps,
@@ -140,17 +145,14 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   }
 }
 
-/**
- * Returns the state from which the upgrade to the new chart starts. Only upgrades of Kubernetes follow that
- * one.
- */
+/** Returns the state from which the upgrade to the new chart starts. */
 const getStateBeforeLastUpgrade = (
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
 ): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.runningRelease
 
 /** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
-function addUpgrades(
+function completePlanWithUpgrades(
   input: PlanInput,
   draft: PlanWithoutSteps,
   correctedValues: CorrectedValues,
@@ -162,9 +164,11 @@ function addUpgrades(
     draft.intermediateUpgrades,
     correctedValues,
   )
-  if (upgrades.length === 0) return completePlan(draft, [...buildMigrationSteps(input), ...correctionSteps])
+  if (upgrades.length === 0)
+    return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
 
-  const newHostChecks = input.runningRelease.deploymentMode ? [] : findNewHostChecks(input, draft.to)
+  const hasHostCluster = !input.runningRelease.deploymentMode
+  const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
   const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
@@ -229,7 +233,7 @@ function planUpgrades(
  * Completes a plan that has no upgrades, so that its steps are the same for display and for machine-readable
  * output.
  */
-const completePlan = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
+const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
   ...plan,
   steps,
   stepsForDisplay: steps,
@@ -264,13 +268,13 @@ const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
 /** Returns a plan that only explains why the change cannot be made, or null if nothing blocks it so far. */
 function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
   if (input.newRelease.helmRejections.length > 0)
-    return completePlan(draft, [buildRejectedValuesStep(input.newRelease)])
+    return completePlanWithoutUpgrades(draft, [buildRejectedValuesStep(input.newRelease)])
   if (input.harmfulFileEffects?.length)
-    return completePlan(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
+    return completePlanWithoutUpgrades(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
   for (const { to, unavoidableEffects } of draft.intermediateUpgrades) {
     const errors = findErrorsNotInRunningRelease(input, to)
     if (unavoidableEffects.length > 0 || errors.length > 0)
-      return completePlan(
+      return completePlanWithoutUpgrades(
         { ...draft, effects: unavoidableEffects },
         buildImpossibleUpgradeSteps(to, unavoidableEffects, errors),
       )
@@ -292,17 +296,20 @@ function planLaterKubernetesUpgrades(
   const { runningRelease, newRelease } = input
   // A correction holds Kubernetes back if the new values would skip one of its minor versions.
   const isHeldBack = lastUpgrade.corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
-  let stages: ReturnType<typeof planKubernetesUpgrades> = []
-  if (isHeldBack) stages = planKubernetesUpgrades(lastUpgrade.release, newRelease)
-  else if (runningRelease.catalog.minor !== newRelease.catalog.minor)
-    stages = planUpgradesOfUntestedKubernetes(
+  const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
+  let kubernetesStages: ReturnType<typeof planKubernetesUpgrades> = []
+  if (isHeldBack) {
+    kubernetesStages = planKubernetesUpgrades(lastUpgrade.release, newRelease)
+  } else if (changesChartMinor) {
+    kubernetesStages = planUpgradesOfUntestedKubernetes(
       lastUpgrade.release,
       (overrides) => renderWithOverrides(input, newRelease, overrides),
       isTestedKubernetesVersion,
     )
+  }
   // The user has asked for a newer Kubernetes if they changed its pinned version, or changed nothing else.
   const isRequired = isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
-  const upgrades = planKubernetesStages(input, lastUpgrade.release, stages, file)
+  const upgrades = planKubernetesStages(input, lastUpgrade.release, kubernetesStages, file)
   return isRequired ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }
 

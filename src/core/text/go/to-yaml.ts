@@ -28,7 +28,9 @@ const nextLineCharacter = '\u0085'
 const nextLineRunPattern = /(?<! ) *\u0085(?: *\u0085)* */g
 const rejectedCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/
 const unpairedSurrogatePattern = /\p{Surrogate}/gu
-/** Matches whatever the three patterns above are about, in one quick test. */
+const lineBreakPattern = /[\n\r\u2028\u2029]/
+const finalLineBreakPattern = /[\n\u2028\u2029]$/
+/** Matches U+0085, a rejected character or an unpaired surrogate, in one quick test. */
 const changedByRoundTripPattern = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
 
 /**
@@ -96,8 +98,7 @@ function writeEntry(rawKey: string, value: Json, indent: number): string {
 }
 
 function canBeInlineKey(key: string): boolean {
-  const hasLineBreak = /[\n\r\u2028\u2029]/.test(key)
-  if (hasLineBreak) return false
+  if (lineBreakPattern.test(key)) return false
   const isCertainlyShort = key.length * maxBytesPerUtf16Unit <= maxInlineKeyBytes
   return isCertainlyShort || encodeUtf8(key).length <= maxInlineKeyBytes
 }
@@ -141,7 +142,7 @@ function writeString(text: string, startColumn: number, continuationIndent: numb
 }
 
 function ensureFinalBreak(text: string): string {
-  return /[\n\u2028\u2029]$/.test(text) ? text : `${text}\n`
+  return finalLineBreakPattern.test(text) ? text : `${text}\n`
 }
 
 /** In the round trip, whole numbers of up to 64 bits become integers, and all others floats. */

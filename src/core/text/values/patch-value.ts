@@ -95,7 +95,8 @@ function patchList(state: PatchState, place: ValuePlace, oldList: JsonArray, new
   for (const { oldIndex, newIndex } of alignLists(oldList, newList)) {
     const oldChild = oldIndex === null ? undefined : place.node.children[oldIndex]
     const newItem = newIndex === null ? undefined : newList[newIndex]
-    if (oldIndex === null || !oldChild) {
+    const isAddedItem = oldIndex === null || !oldChild
+    if (isAddedItem) {
       const addedItems = addedItemsByPreviousChild.get(previousChild) ?? []
       addedItemsByPreviousChild.set(previousChild, [...addedItems, newItem ?? null])
     } else if (newItem === undefined) {

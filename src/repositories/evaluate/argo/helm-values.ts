@@ -32,7 +32,7 @@ export interface ArgoChartSource {
   readonly folder: string | null
   /** The other sources of the Application, by their `ref`. */
   readonly sourcesByRef: ReadonlyMap<string, TracedMap>
-  /** The fields of the Application and of this source, in the form that `argo-rules.ts` reads. */
+  /** The fields of the Application and of this source, in the form that `argo-helm-call.ts` reads. */
   readonly fieldReaders: ArgoSource<TracedString>
 }
 

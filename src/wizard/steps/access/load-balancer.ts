@@ -145,9 +145,9 @@ function listAnnotationsInValues(
 ): readonly SchemeAnnotation[] {
   const serviceAnnotations = getDottedValue(values, dottedAnnotationsPath)
   if (!isObject(serviceAnnotations)) return []
-  const { internalAnnotations, legacyInternalAnnotations: legacyAnnotations } = cloud
+  const internalValuesByKey = { ...cloud.internalAnnotations, ...cloud.legacyInternalAnnotations }
   const schemeAnnotations: SchemeAnnotation[] = []
-  for (const [key, internalValue] of Object.entries({ ...internalAnnotations, ...legacyAnnotations })) {
+  for (const [key, internalValue] of Object.entries(internalValuesByKey)) {
     const value = serviceAnnotations[key]
     // Null, a list or a map is not a valid value for an annotation.
     if (value === undefined || typeof value === 'object') continue

@@ -26,9 +26,9 @@ import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { buildStartingPointInput, generateStartingPointValues } from './write.ts'
 import { buildAccessMethodEdits } from '../access/access-question.ts'
 
-// Switches the config to another preset (a ready-made configuration such as "Highly available", stored in
-// `config.start`), to a team's values, or to other options of the preset. It decides which of the user's
-// edits survive the switch.
+// Switches the config to another preset, to a team's values, or to other options of the preset, and decides
+// which of the user's edits survive the switch. A preset, also called a starting point, is a ready-made
+// configuration such as "Highly available". It is stored in `config.start`.
 
 /**
  * The sections of the values that tell presets apart. If a preset does not write one of these sections, it
@@ -48,6 +48,7 @@ const definingSections = [
 /** Below `backingStore`, two keys name a store, as in `etcd.deploy`. */
 const storeKeyCount = 2
 
+/** No access method has this ID, so switching to it turns all of them off. */
 const noExternalAccessId = ''
 
 /**
@@ -55,6 +56,8 @@ const noExternalAccessId = ''
  * such as a proxy, and the size and class of the volume stay.
  */
 export function withPreset(config: Config, presetId: string): Config {
+  // `isGiven` marks the default preset of a first visit. The mark is dropped, because the user has now
+  // chosen.
   const { isGiven: _wasDefaultPreset, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)

@@ -124,10 +124,8 @@ export function readLoadBalancerClass(values: JsonObject): string {
 
 function findOnlyAnnotatedPlatform(values: JsonObject): Platform | null {
   const platforms = listLoadBalancerAnnotations(values).map(({ key }) => findAnnotationPlatform(key))
-  const [firstPlatform = null, ...otherPlatforms] = new Set(
-    platforms.filter((platform) => platform !== undefined),
-  )
-  return otherPlatforms.length === 0 ? firstPlatform : null
+  const distinctPlatforms = [...new Set(platforms.filter((platform) => platform !== undefined))]
+  return distinctPlatforms.length === 1 ? (distinctPlatforms[0] ?? null) : null
 }
 
 function findAnnotationPlatform(key: string): Platform | undefined {

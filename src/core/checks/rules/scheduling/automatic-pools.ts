@@ -21,7 +21,7 @@ import { listNodeLabelAlternatives } from '../../../cluster/needs/label-requirem
 
 const autoModePoolLabel = getPoolLabel('eks', { isAutoMode: true })
 const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
-const dnsSelectorPath = [...valuePaths.coredns, 'deployment', 'nodeSelector']
+const corednsSelectorPath = [...valuePaths.coredns, 'deployment', 'nodeSelector']
 
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
 const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }
@@ -125,7 +125,7 @@ function requiresSystemPool({ key, operator, values }: LabelRequirement): boolea
 
 function checkCorednsComputeClass({ values }: RuleContext): readonly RawFinding[] {
   const tenantLabelPath = [...tenantNodeSelectorPath, computeClassLabel]
-  const corednsLabelPath = [...dnsSelectorPath, computeClassLabel]
+  const corednsLabelPath = [...corednsSelectorPath, computeClassLabel]
   // The node selector of the tenants' pods wins over that of CoreDNS.
   const isSelectedForTenants = read.string(values, tenantLabelPath) !== ''
   const labelPath: Path = isSelectedForTenants ? tenantLabelPath : corednsLabelPath

@@ -20,7 +20,9 @@ export interface DownloadInput {
   /** Facts for the config's chart minor version; `chartVersion` is the installed one. */
   readonly catalog: Catalog
   readonly view: Pick<DerivedView, 'minimalOverrides' | 'valuesYaml' | 'manifests' | 'helmRejections'>
-  /** `omitted` lists the secret settings that move into private files. Null keeps them in place. */
+  /**
+   * `redactedSecrets` lists the secret settings that move into private files. Null keeps them in the values.
+   */
   readonly secrets: Pick<RedactedValues, 'redactedSecrets'> | null
   readonly options: {
     /**
@@ -36,7 +38,10 @@ export type DownloadResult =
   | { readonly ok: true; readonly files: readonly DownloadFile[]; readonly notes: readonly string[] }
   | { readonly ok: false; readonly message: string }
 
-/** How the files in the private folder reach a tool. */
+/**
+ * Tells the user how to get the files with secrets, which are in a private folder outside Git, to the
+ * installer.
+ */
 export interface SecretsInstruction {
   readonly title: string
   readonly note: string
