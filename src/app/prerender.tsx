@@ -97,9 +97,9 @@ function renderPageWithDiagram(): string {
  * Returns the day on which the check results become outdated. Rules use the date only to check whether the
  * chart is still supported. Once support has ended, any later day will do.
  */
-function computeResultsExpiryDate(chart: string): string {
+function computeResultsExpiryDate(chartMinor: string): string {
   const today = getTodayIsoDate()
-  const supportEndDate = getSupportStatus(chart, { today })?.until ?? ''
+  const supportEndDate = getSupportStatus(chartMinor, { today })?.until ?? ''
   if (supportEndDate > today) return supportEndDate
   return `${new Date().getUTCFullYear() + distantExpiryYears}-01-01`
 }

@@ -8,8 +8,8 @@ import { type PathOrText, readPathOrText, getInputName } from './read-input.ts'
 // and storage classes.
 
 /**
- * Takes the files of `--cluster`, and the values files of the same command, because only one of them can be
- * standard input (`-`).
+ * Loads the host facts from the files of `--cluster`. It also takes the values files of the same command, to
+ * check that the facts and the values do not both come from standard input (`-`).
  */
 export type HostFactsLoader = (
   factFiles: readonly PathOrText[] | undefined,
@@ -48,8 +48,8 @@ export async function loadHostFactsAndPrintSummary(
 }
 
 /**
- * Adds a cache to the function above, so that files that several configurations share are read and summarised
- * only once.
+ * Adds a cache to `loadHostFactsAndPrintSummary`, so that files that several configurations share are read
+ * and summarised only once.
  */
 export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
   const cache = new Map<string, Promise<HostFacts | null>>()

@@ -16,8 +16,9 @@ import { getWizardState } from '../base/state/store.ts'
 import { setExportOptions } from '../export/export-options.ts'
 import { messages } from './messages.ts'
 
-// The question "Install with" on the Install step. It selects the target for which files and commands are
-// generated. A target is an installer, such as Helm or Flux, or a plain format, such as rendered manifests.
+// The question "Install with" on the Install step. It selects the download format, for which files and
+// commands are generated: that of an installer, such as Helm or Flux, or a plain one, such as rendered
+// manifests. The export options store the format as `target`.
 
 interface TargetChoiceProps {
   readonly targetId: DownloadFormatId
@@ -26,23 +27,23 @@ interface TargetChoiceProps {
 }
 
 /**
- * The targets that can install several virtual clusters are also the most common ones, so each has its own
+ * The formats that can install several virtual clusters are also the most common ones, so each has its own
  * button.
  */
-const buttonTargetIds = downloadFormatIds.filter((id) => findFleetSupport(id))
+const buttonFormatIds = downloadFormatIds.filter((id) => findFleetSupport(id))
 
-/** These targets are in a list that the button "More" reveals. */
-const moreTargetIds = downloadFormatIds.filter(
-  (id) => !buttonTargetIds.includes(id) && installsOnHostCluster(id),
+/** These formats are in a list that the button "More" reveals. */
+const moreFormatIds = downloadFormatIds.filter(
+  (id) => !buttonFormatIds.includes(id) && installsOnHostCluster(id),
 )
 
 const moreButtonValue = 'more'
-const initialMoreTargetId = 'manifests'
+const initialMoreFormatId = 'manifests'
 
-export function TargetChoice({ targetId, isFleet }: TargetChoiceProps): React.JSX.Element {
+export function TargetChoice({ targetId: formatId, isFleet }: TargetChoiceProps): React.JSX.Element {
   const selectId = useId()
-  const isMoreSelected = moreTargetIds.includes(targetId)
-  const buttonOptions = buttonTargetIds.map(toOption)
+  const isMoreSelected = moreFormatIds.includes(formatId)
+  const buttonOptions = buttonFormatIds.map(toOption)
   if (!isFleet) buttonOptions.push({ value: moreButtonValue, label: messages.more() })
   return (
     <>
@@ -51,17 +52,17 @@ export function TargetChoice({ targetId, isFleet }: TargetChoiceProps): React.JS
           name="tool"
           label={messages.installWith()}
           options={buttonOptions}
-          value={isMoreSelected ? moreButtonValue : targetId}
-          onChange={(value) => selectTarget(value === moreButtonValue ? initialMoreTargetId : value)}
+          value={isMoreSelected ? moreButtonValue : formatId}
+          onChange={(value) => selectFormat(value === moreButtonValue ? initialMoreFormatId : value)}
         />
       </LabelledRow>
       {isMoreSelected && (
         <LabelledRow title={messages.moreTools()} htmlFor={selectId}>
           <SelectInput
             id={selectId}
-            options={moreTargetIds.map(toOption)}
-            value={targetId}
-            onChange={(event) => selectTarget(event.target.value)}
+            options={moreFormatIds.map(toOption)}
+            value={formatId}
+            onChange={(event) => selectFormat(event.target.value)}
           />
         </LabelledRow>
       )}
@@ -73,18 +74,18 @@ export function TargetChoice({ targetId, isFleet }: TargetChoiceProps): React.JS
  * The plain values file installs nothing. Standalone and Docker have no host cluster, and are selected on the
  * Start step.
  */
-function installsOnHostCluster(targetId: DownloadFormatId): boolean {
-  return targetId !== 'values' && !findHostlessInstaller(getDownloadFormat(targetId))
+function installsOnHostCluster(formatId: DownloadFormatId): boolean {
+  return formatId !== 'values' && !findHostlessInstaller(getDownloadFormat(formatId))
 }
 
-function toOption(targetId: DownloadFormatId): { readonly value: string; readonly label: string } {
-  return { value: targetId, label: getDownloadFormat(targetId).title }
+function toOption(formatId: DownloadFormatId): { readonly value: string; readonly label: string } {
+  return { value: formatId, label: getDownloadFormat(formatId).title }
 }
 
-/** Saves the target in the export options. The config records it only if it is an installer. */
-function selectTarget(targetId: string): void {
-  if (isInstallerId(targetId)) dispatchEdit(buildInstallerPatch(getWizardState().config, targetId))
+/** Saves the format in the export options. The config records it only if it is an installer. */
+function selectFormat(formatId: string): void {
+  if (isInstallerId(formatId)) dispatchEdit(buildInstallerPatch(getWizardState().config, formatId))
   else dispatchEdit({ cluster: { tool: undefined } })
   // Saved export options use an older spelling, such as `argocd` for `argo-cd`.
-  setExportOptions({ target: toLegacyInstallerId(targetId) })
+  setExportOptions({ target: toLegacyInstallerId(formatId) })
 }

@@ -41,8 +41,8 @@ export function serveDiagnoses(
 }
 
 /**
- * Diagnoses a text. If it turns out to be about another cluster than the given values, it is diagnosed again
- * without them.
+ * Diagnoses a text. If the text turns out to be about another cluster than `input.values`, it is diagnosed
+ * again without the values.
  */
 function diagnose(input: DiagnosisInput, referenceData: DiagnosisReferenceData): Diagnosis {
   const diagnosis = diagnoseInput(input, referenceData)

@@ -204,7 +204,7 @@ function describeUnreadKinds(facts: HostFacts): string {
   return unreadTitles.length === 0 ? '' : `Not read: ${unreadTitles.join(', ')}\n`
 }
 
-/** Formats a table without its empty columns. Returns nothing if the objects were not read. */
+/** Formats a table without its empty columns. Returns an empty text if the objects were not read. */
 function formatTable(title: string, rows: readonly Row[] | undefined): string {
   if (!rows) return ''
   const [firstRow] = rows
@@ -215,7 +215,7 @@ function formatTable(title: string, rows: readonly Row[] | undefined): string {
   return `${title}\n${formatColumns(printedRows)}`
 }
 
-/** Formats names in one line. Returns nothing if the objects were not read. */
+/** Formats names in one line. Returns an empty text if the objects were not read. */
 function formatNames(title: string, names: readonly string[] | null | undefined): string {
   if (!names) return ''
   const list = names.length === 0 ? 'none' : names.map(toPrintableLine).join(', ')

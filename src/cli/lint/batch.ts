@@ -126,15 +126,12 @@ async function listRedactedFindings(
     kubeVersion: request.kubeVersion,
     previous: runningRelease,
   }
-  const { config, findings } = checkValues(
-    importResult,
-    { chart: chart.catalog.minor, release, cluster },
-    chart,
-    {
-      files: [{ name: '', text: valuesText }],
-      team: null,
-    },
-  )
+  const configFields = { chart: chart.catalog.minor, release, cluster }
+  const unnamedFile = { name: '', text: valuesText }
+  const { config, findings } = checkValues(importResult, configFields, chart, {
+    files: [unnamedFile],
+    team: null,
+  })
 
   const secrets = new KnownSecrets()
     .addInput(valuesText)

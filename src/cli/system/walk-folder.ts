@@ -101,8 +101,8 @@ function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void
     else addUnreadFile(walk, link, 'outside')
     return
   }
-  // A link to a folder above would add the whole repository to the folder that was asked for. It gets the
-  // general reason for whatever is not an ordinary file.
+  // A link to a parent folder could add the whole repository to the folder that was asked for. It gets the
+  // reason `other-kind`, like everything that is not an ordinary file.
   const leadsToUnlistedParent =
     isFolder && containsPath(targetPath, link.diskPath) && !walk.displayPathsByDiskPath.has(targetPath)
   if (leadsToUnlistedParent) addUnreadFolder(walk, link, 'other-kind')
@@ -116,7 +116,7 @@ function canFollowLink(walk: FolderWalk, targetPath: string, repositoryRoot: str
   return !isInIgnoredFolder(relative(repositoryRoot, targetPath))
 }
 
-/** The entry states the reason directly, so that it is passed on whatever the folder is called. */
+/** The entry states the reason directly, so that the folder is reported whatever its name is. */
 function addUnreadFolder(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
   walk.entries.push({ name: displayPath, readerOrUnreadReason: reason })
 }

@@ -136,8 +136,8 @@ function isUnusedCopy(cluster: AssessedCluster, clusters: readonly AssessedClust
 }
 
 /**
- * Something has installed a cluster that runs. If we found no installer, that finding therefore becomes
- * "unknown".
+ * A cluster that runs must have been installed by something. So if we found no installer, `isInstallerFound`
+ * changes from false to null, which means unknown.
  */
 function assumeInstallerExists(cluster: AssessedCluster): AssessedCluster {
   return hasNoInstaller(cluster) ? { ...cluster, isInstallerFound: null } : cluster

@@ -107,7 +107,8 @@ function listExplicitVarFiles(moduleFolder: string, files: readonly NamedFile[])
   return files.filter(({ name }) => {
     if (!varFilePattern.test(name)) return false
     const folder = getFolderPath(name)
-    return folder === moduleFolder ? !automaticVarFilePattern.test(name) : !foldersWithCode.has(folder)
+    if (folder === moduleFolder) return !automaticVarFilePattern.test(name)
+    return !foldersWithCode.has(folder)
   })
 }
 

@@ -16,8 +16,8 @@ import type { Config } from '../../core/index.ts'
 // and how it is shown.
 
 /**
- * The part of a question's display that is declared and used as it is. Four of its properties are the same as
- * in `QuestionEntry`, the type of a question in a step's form.
+ * The properties that `defineQuestion` copies unchanged from a declaration into the `QuestionDisplay`. The
+ * picked ones are shared with `QuestionEntry`, the type of a question in a step's form.
  */
 interface QuestionPresentation extends Pick<
   QuestionEntry,

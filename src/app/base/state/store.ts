@@ -32,7 +32,8 @@ export const useWizard = <T>(select: (state: WizardState) => T): T =>
 
 /**
  * Components render only after `initialiseState`, so there always is a state. But while React hydrates the
- * prerendered page, a store reports its initial value, null. The state that this page shows is then used.
+ * prerendered page, a store reports its initial value, null. `hydrationState`, which is the state that the
+ * prerendered page shows, is then used instead.
  */
 function resolveState(storedState: WizardState | null): WizardState {
   return storedState ?? hydrationState ?? getWizardState()

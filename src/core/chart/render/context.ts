@@ -7,8 +7,8 @@ import type { JsonObject, Json } from '../../text/json.ts'
 export { HelmError, type HelmErrorKind } from '../../text/go/helm-error.ts'
 
 // The Helm templates of the vCluster chart are ported to TypeScript functions. This file defines the context
-// that those functions get, including the pieces of templates that differ between chart minor versions. Only
-// the newest version is written out in full; each older one replaces some templates and pieces of its
+// that those functions get, including the parts of templates that differ between chart minor versions. Only
+// the newest version is written out in full; each older one replaces some templates and parts of its
 // successor. What patch releases changed is in `facts/old-behaviours.ts` instead.
 
 /** A rendered object as Kubernetes would read it. */
@@ -43,13 +43,13 @@ interface OlderChartChanges {
 }
 
 /** Builds an older chart minor version from the next later one, by replacing some templates and parts. */
-export function deriveOlderChart(newer: ChartTemplates, changes: OlderChartChanges): ChartTemplates {
-  const templates: Record<string, Template> = { ...newer.templates }
-  for (const [file, template] of Object.entries(changes.templates ?? {})) {
-    if (template) templates[file] = template
-    else delete templates[file]
+export function deriveOlderChart(newerChart: ChartTemplates, changes: OlderChartChanges): ChartTemplates {
+  const templates: Record<string, Template> = { ...newerChart.templates }
+  for (const [fileName, template] of Object.entries(changes.templates ?? {})) {
+    if (template) templates[fileName] = template
+    else delete templates[fileName]
   }
-  return { templates, versionSpecific: { ...newer.versionSpecific, ...changes.versionSpecific } }
+  return { templates, versionSpecific: { ...newerChart.versionSpecific, ...changes.versionSpecific } }
 }
 
 /** The host's Kubernetes version as templates see it: `v1.31.1`, `1`, `31`. */
@@ -93,6 +93,7 @@ export interface TemplateContext extends TemplateData {
   replaceValues(values: JsonObject): void
 }
 
+/** Caches the results of `splitPath`. */
 const keysByPath = new Map<string, readonly string[]>()
 
 function splitPath(path: string): readonly string[] {
@@ -107,12 +108,12 @@ function splitPath(path: string): readonly string[] {
 function lookUpValue(values: JsonObject, path: string): Json | undefined {
   const keys = splitPath(path)
   let node: Json | undefined = values
-  for (let i = 0; i < keys.length; i++) {
-    const key = keys[i] as string
+  for (let depth = 0; depth < keys.length; depth++) {
+    const key = keys[depth] as string
     if (node === null || node === undefined)
-      throw new HelmError('render', `nil pointer evaluating interface {}.${key}`, keys.slice(0, i))
+      throw new HelmError('render', `nil pointer evaluating interface {}.${key}`, keys.slice(0, depth))
     if (typeof node !== 'object' || Array.isArray(node))
-      throw new HelmError('render', `can't evaluate field ${key} in type interface {}`, keys.slice(0, i))
+      throw new HelmError('render', `can't evaluate field ${key} in type interface {}`, keys.slice(0, depth))
     node = Object.hasOwn(node, key) ? (node as JsonObject)[key] : undefined
   }
   return node ?? undefined

@@ -29,6 +29,10 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
 // pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
 
+// A `Failure` has one field, which names its kind. For example, `nodes` means that nodes stop responding,
+// `removed` that nodes are deleted, `store` that the backing store is unavailable, and `host` that the API
+// server of the host cluster is unavailable.
+
 /**
  * The state of one function of the virtual cluster. Unless it works, `until` says what ends the outage
  * (`hand` is a manual step), and `seconds` how long it lasts at least and at most.
@@ -59,9 +63,15 @@ export interface FailureOutcome {
   readonly refused: readonly BlockedEviction[]
 }
 
-const works: FailureEffect = { state: 'works' }
-const lost: FailureEffect = { state: 'lost', until: 'restore' }
-const allLost = { api: lost, sync: lost, dns: lost, workloads: lost, statefulWorkloads: lost }
+const workingEffect: FailureEffect = { state: 'works' }
+const lostEffect: FailureEffect = { state: 'lost', until: 'restore' }
+const allLostEffects = {
+  api: lostEffect,
+  sync: lostEffect,
+  dns: lostEffect,
+  workloads: lostEffect,
+  statefulWorkloads: lostEffect,
+}
 const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'down', 'lost']
 
 /**
@@ -84,7 +94,7 @@ export function predictFailureOutcome(
     refused: context.blockedEvictions,
   }
   const storeLosses = installation.store === 'deployed-etcd' ? etcd : controlPlane
-  if (isAllDataLost(installation, storeLosses)) return { ...podOutcome, ...allLost }
+  if (isAllDataLost(installation, storeLosses)) return { ...podOutcome, ...allLostEffects }
   const api = predictApi(context, controlPlane, etcd)
   return {
     ...podOutcome,
@@ -144,11 +154,11 @@ function predictApi(
   if ('host' in context.failure) {
     // Several replicas elect a leader, which exits if it cannot renew its Lease on the host cluster.
     const hasLeaderElection = controlPlane.totalCount > 1
-    return hasLeaderElection ? toFailureEffect('partly', { until: 'host' }) : works
+    return hasLeaderElection ? toFailureEffect('partly', { until: 'host' }) : workingEffect
   }
   return hasUnreachableNodes(context.failure)
     ? predictApiWithUnreachableNodes(context, controlPlane, etcd)
-    : works
+    : workingEffect
 }
 
 /** The API needs one control-plane pod and a working store. The list is empty if it has both. */
@@ -169,8 +179,8 @@ function listRecoveriesNeededForApi(
   }
   if ('store' in failure) recoveries.push({ until: 'store' })
   // The leader exits if it cannot renew its Lease, and 1 of 2 members has no quorum.
-  if ('host' in failure && hasEmbeddedEtcd && controlPlane.totalCount === 2)
-    recoveries.push({ until: 'host' })
+  const losesQuorumWithLeader = hasEmbeddedEtcd && controlPlane.totalCount === 2
+  if ('host' in failure && losesQuorumWithLeader) recoveries.push({ until: 'host' })
   return recoveries.filter((recovery) => recovery !== null)
 }
 
@@ -183,7 +193,7 @@ function predictApiWithUnreachableNodes(
   const [minSeconds, maxSeconds] = getNodeDetectionSecondsRange(installation.kubeMinor)
   const hasLostControlPlanePod = controlPlane.failedCount > 0
   const hasLostEtcdPod = installation.store === 'deployed-etcd' && etcd.failedCount > 0
-  if (!hasLostControlPlanePod && !hasLostEtcdPod) return works
+  if (!hasLostControlPlanePod && !hasLostEtcdPod) return workingEffect
   const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
   const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
   return toFailureEffect('partly', buildRecoveryAfterDelays([shortestSeconds, longestSeconds]))
@@ -220,13 +230,13 @@ function predictDns(
   if (installation.dns === 'embedded') return api
   if (coredns.runningCount > 0) {
     const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
-    if (!hasUnreachablePods) return works
+    if (!hasUnreachablePods) return workingEffect
     return toFailureEffect(
       'partly',
       buildRecoveryAfterDelays(getNodeDetectionSecondsRange(installation.kubeMinor)),
     )
   }
-  if (coredns.totalCount === 0) return works
+  if (coredns.totalCount === 0) return workingEffect
   const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
   if (api.state !== 'down' || !api.until) return toFailureEffect('down', earliestRecovery)
   const recoveryAfterApi = api.seconds
@@ -245,8 +255,8 @@ function predictTenantPods(
   { isStateful }: { readonly isStateful: boolean },
 ): FailureEffect {
   const isApiDown = api.state === 'down'
-  if (context.failedNodeNames.size === 0) return works
-  if ('drain' in context.failure && !isApiDown) return works
+  if (context.failedNodeNames.size === 0) return workingEffect
+  if ('drain' in context.failure && !isApiDown) return workingEffect
   const eviction = predictTenantPodEviction(context, isStateful)
   const apiRecovery = isApiDown ? findRecovery(api) : null
   return toFailureEffect('partly', apiRecovery ? pickLaterRecovery(eviction, apiRecovery) : eviction)
@@ -293,7 +303,7 @@ function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Po
   const hasDataWithoutVolume = installation.workloads.some(
     ({ storesClusterData, persistentVolumeScope }) => storesClusterData && persistentVolumeScope === 'none',
   )
-  if (hasDataWithoutVolume) return { ...allLost, ...podOutcome }
+  if (hasDataWithoutVolume) return { ...allLostEffects, ...podOutcome }
   return {
     api: pickWorst(outcomes.map(({ api }) => api)),
     sync: pickWorst(outcomes.map(({ sync }) => sync)),
@@ -309,7 +319,7 @@ function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Po
  * still wait for a leader to sync them.
  */
 function predictDnsAfterQuickDrains(installation: InstallationOnHost): FailureEffect {
-  if (!isDnsUnprotected(installation)) return works
+  if (!isDnsUnprotected(installation)) return workingEffect
   const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
   const [, maxDnsStartSeconds] = recoverySecondsRanges.start.coredns
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxFailoverSeconds + maxDnsStartSeconds]))
@@ -324,7 +334,7 @@ export function isDnsUnprotected({ workloads }: InstallationOnHost): boolean {
 }
 
 function pickWorst(effects: readonly FailureEffect[]): FailureEffect {
-  return effects.toSorted(compareWorstFirst)[0] ?? works
+  return effects.toSorted(compareWorstFirst)[0] ?? workingEffect
 }
 
 function compareWorstFirst(a: FailureEffect, b: FailureEffect): number {

@@ -26,17 +26,17 @@ export interface HostModel {
 /** `cluster` has the counts that the user has stated, and `host` what was read from kubectl. */
 type HostKnowledge = Pick<Config, 'cluster' | 'host'>
 
-/** Larger numbers are usually typos and would only cost time. */
-const maxPods = 100
-const maxNodes = 1000
+// Larger numbers are usually typos and would only cost time.
+const maxSimulatedReplicas = 100
+const maxModelledNodes = 1000
 /** Single-node clusters are rare. */
 const minAssumedNodeCount = 2
 /** Clusters up to this size are always modelled with all their nodes. */
 const minUsefulNodeCount = 60
-const zoneNames = 'abcdefghijklmnopqrstuvwxyz'
+const zoneLetters = 'abcdefghijklmnopqrstuvwxyz'
 
 export const capSimulatedReplicas = (replicas: number): number =>
-  Math.min(maxPods, Math.max(0, Math.floor(replicas)))
+  Math.min(maxSimulatedReplicas, Math.max(0, Math.floor(replicas)))
 
 /**
  * Models the host cluster: the real nodes if they were read, or else the stated number of nodes, distributed
@@ -47,7 +47,7 @@ export function modelHostCluster(
   workloads: readonly Workload[],
   shouldListAllNodes = false,
 ): HostModel {
-  // This is the real replica count, not limited by `maxPods`.
+  // This is the real replica count, not limited by `maxSimulatedReplicas`.
   const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
   // A host that adds nodes on demand grows until each replica has its own.
   const minNodeCount = hasAutomaticNodeProvisioning(hostKnowledge.host) ? maxReplicas : 0
@@ -61,23 +61,25 @@ export function modelHostCluster(
 
   // Each zone needs a node and a name.
   const wantedZoneCount = statedZoneCount ?? countNeededZones(workloads, maxReplicas)
-  const zoneCount = Math.min(wantedZoneCount, nodeCount, zoneNames.length)
+  const zoneCount = Math.min(wantedZoneCount, nodeCount, zoneLetters.length)
 
-  const assumedCounts: ('nodes' | 'zones')[] = []
-  if (statedNodeCount === null) assumedCounts.push('nodes')
-  if (statedZoneCount === null && zoneCount > 0) assumedCounts.push('zones')
+  const unstatedCountNames: ('nodes' | 'zones')[] = []
+  if (statedNodeCount === null) unstatedCountNames.push('nodes')
+  if (statedZoneCount === null && zoneCount > 0) unstatedCountNames.push('zones')
 
-  const maxNodesPerZone = shouldListAllNodes ? maxNodes : countUsefulNodesPerZone(workloads, zoneCount)
+  const maxNodesPerZone = shouldListAllNodes
+    ? maxModelledNodes
+    : countUsefulNodesPerZone(workloads, zoneCount)
   return {
     ...distributeNodes(nodeCount, zoneCount, maxNodesPerZone),
     totalNodeCount: nodeCount,
-    unstatedCountNames: assumedCounts,
+    unstatedCountNames,
   }
 }
 
 /**
- * Finds the nodes that a workload's selectors, tolerations and requests allow. Returns `{}` if all nodes are
- * allowed.
+ * Finds the nodes that a workload's selectors, tolerations and requests allow. If all nodes are allowed, the
+ * result has no `allowedNodeNames`.
  */
 export function findAllowedNodes(
   hostKnowledge: HostKnowledge,
@@ -137,7 +139,7 @@ function modelRealNodes(nodes: readonly SchedulableNode[]): HostModel {
     if (zone !== null) nodeCountsByZone.set(zone, (nodeCountsByZone.get(zone) ?? 0) + 1)
   }
   return {
-    nodes: nodes.slice(0, maxNodes),
+    nodes: nodes.slice(0, maxModelledNodes),
     totalNodeCount: nodes.length,
     zones: [...nodeCountsByZone].map(([name, nodeCount]) => ({ name, nodeCount })),
     unstatedCountNames: [],
@@ -176,9 +178,10 @@ function distributeNodes(
   if (zoneCount === 0) {
     return { nodes: createNumberedNodes(0, Math.min(nodeCount, maxNodesPerZone), null), zones: [] }
   }
+  // With 5 nodes in 2 zones, zone `a` starts at index 0, and zone `b` at index 3.
   const getFirstNodeIndex = (zoneIndex: number): number => Math.ceil((zoneIndex * nodeCount) / zoneCount)
   const zones = Array.from({ length: zoneCount }, (_, zoneIndex) => ({
-    name: zoneNames[zoneIndex] ?? '',
+    name: zoneLetters[zoneIndex] ?? '',
     nodeCount: getFirstNodeIndex(zoneIndex + 1) - getFirstNodeIndex(zoneIndex),
   }))
   const nodes = zones.flatMap((zone, zoneIndex) =>

@@ -22,7 +22,8 @@ export interface HclScope {
 }
 
 /**
- * Limits the work, which nested loops and locals can multiply. Each source and each result costs its length.
+ * Limits the work, which nested loops and locals can multiply. Each expression costs the length of its source
+ * text and of its result.
  */
 interface EvaluationBudget {
   remainingCharacters: number
@@ -80,11 +81,13 @@ function interpolateString(template: string, scope: HclScope, expressionFilter: 
   for (const { index: expressionOffset } of template.matchAll(expressionStartPattern)) {
     const isInReplacedExpression = expressionOffset < unreadOffset
     if (isInReplacedExpression || scope.budget.remainingCharacters < 0) continue
-    const source = readUpToClosingBrace(template, expressionOffset + '${'.length)
-    scope.budget.remainingCharacters -= source.length
-    const result = expressionFilter.test(source) ? parseSource(source)(scope) : undefined
+    const expressionSource = readUpToClosingBrace(template, expressionOffset + '${'.length)
+    scope.budget.remainingCharacters -= expressionSource.length
+    const result = expressionFilter.test(expressionSource)
+      ? parseExpressionSource(expressionSource)(scope)
+      : undefined
     if (result === undefined) continue
-    const expressionLength = source.length + '${}'.length
+    const expressionLength = expressionSource.length + '${}'.length
     if (expressionLength === template.length) return result
     // A list, a map or null cannot be part of a string.
     if (typeof result === 'object') continue
@@ -106,8 +109,8 @@ function readUpToClosingBrace(text: string, startOffset: number): string {
 }
 
 /** Parses the text between `${` and `}`. Unsupported syntax makes the whole expression unknown. */
-function parseSource(source: string): Evaluator {
-  const tokens = new HclTokenStream(source)
+function parseExpressionSource(expressionSource: string): Evaluator {
+  const tokens = new HclTokenStream(expressionSource)
   if (tokens.isTooComplex()) return evaluateAsUnknown
   const evaluate = parseExpression(tokens)
   return tokens.isFullyRead() ? evaluate : evaluateAsUnknown
@@ -115,7 +118,7 @@ function parseSource(source: string): Evaluator {
 
 /** Parses an operation, which may be the condition of `condition ? a : b`. */
 function parseExpression(tokens: HclTokenStream): Evaluator {
-  const evaluateOperation = limitWork(parseOperation(tokens, 0))
+  const evaluateOperation = withBudgetLimit(parseOperation(tokens, 0))
   if (!tokens.skipOptional('?')) return evaluateOperation
   const evaluateIfTrue = parseTerminatedExpression(tokens, ':')
   const evaluateIfFalse = parseExpression(tokens)
@@ -133,7 +136,7 @@ function parseTerminatedExpression(tokens: HclTokenStream, closingToken: string)
 }
 
 /** Charges each result to the budget. Once that is used up, all results are unknown. */
-function limitWork(evaluate: Evaluator): Evaluator {
+function withBudgetLimit(evaluate: Evaluator): Evaluator {
   return (scope) => {
     const value = scope.budget.remainingCharacters < 0 ? undefined : evaluate(scope)
     scope.budget.remainingCharacters -= JSON.stringify(value ?? null).length
@@ -142,14 +145,14 @@ function limitWork(evaluate: Evaluator): Evaluator {
 }
 
 /** Parses the binary operators of one precedence level and all higher ones. Level 0 is the lowest. */
-function parseOperation(tokens: HclTokenStream, level: number): Evaluator {
-  const operators = hclOperatorsByPrecedence[level]
+function parseOperation(tokens: HclTokenStream, precedenceLevel: number): Evaluator {
+  const operators = hclOperatorsByPrecedence[precedenceLevel]
   if (!operators) return parseAccess(tokens)
-  let evaluate = parseOperation(tokens, level + 1)
+  let evaluate = parseOperation(tokens, precedenceLevel + 1)
   while (operators.includes(tokens.peek())) {
     const evaluateLeft = evaluate
     const operator = tokens.take()
-    const evaluateRight = parseOperation(tokens, level + 1)
+    const evaluateRight = parseOperation(tokens, precedenceLevel + 1)
     evaluate = (scope) => applyHclOperator(operator, evaluateLeft(scope), evaluateRight(scope))
   }
   return evaluate
@@ -232,8 +235,9 @@ function parseCommaSeparated<Part>(
 }
 
 /**
- * Parses an item of a list or map. An unknown item becomes the placeholder `${unknown(…)}`. That contains the
- * source of the whole expression without its braces, to show what the item may depend on.
+ * Parses an item of a list or map. An unknown item becomes the placeholder `${unknown(…)}`. To show what the
+ * item may depend on, the placeholder contains the source of the whole expression, with spaces in place of
+ * its braces.
  */
 function parseItem(tokens: HclTokenStream): ItemEvaluator {
   const evaluate = parseExpression(tokens)

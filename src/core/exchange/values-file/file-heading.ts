@@ -30,7 +30,7 @@ const isStandalone = isEnabled(splitDottedPath('controlPlane.standalone.enabled'
 /** Every starting point for Docker mounts this volume. */
 const isInDocker: Condition = hasDockerVolumeForLocalData
 
-const hasWorkers =
+const hasDockerWorkerCount =
   (count: number): Condition =>
   (values) =>
     read.list(values, splitDottedPath('experimental.docker.nodes')).length === count
@@ -79,8 +79,8 @@ const conditionsByName = new Map<string, readonly Condition[]>([
   ['Existing volume', [hasExistingVolume]],
   ['One control plane, Standalone', [isStandalone]],
   ['Three control planes, Standalone', [isStandalone, hasEmbeddedEtcd]],
-  ['One node in Docker', [isInDocker, hasWorkers(0)]],
-  ['Three nodes in Docker', [isInDocker, hasWorkers(2)]],
+  ['One node in Docker', [isInDocker, hasDockerWorkerCount(0)]],
+  ['Three nodes in Docker', [isInDocker, hasDockerWorkerCount(2)]],
   // Names that earlier versions wrote.
   ['Own nodes', [hasPrivateNodes]],
   ['Own database', [hasExternalDatabase]],

@@ -32,7 +32,7 @@ export interface RunbookInput {
   /** The catalog of the chart; `chartVersion` is the version to install. */
   readonly catalog: Catalog
   readonly topology: Topology
-  /** Flux or Argo CD undo nothing at the moment, so no procedure needs to pause them. */
+  /** True if Flux or Argo CD is already paused, so that no procedure needs to pause it. */
   readonly isGitOpsPaused?: boolean
   /** The kubectl context of the host cluster, if it is not the current one. */
   readonly context?: string | undefined
@@ -40,7 +40,7 @@ export interface RunbookInput {
 
 /** Everything that the sections of a runbook need, with the names from the manifests. */
 export interface RunbookContext extends RunbookInput {
-  /** The second part of the chart minor: 36 for `0.36`. */
+  /** The minor version of the chart as a number: 36 for `0.36`. */
   readonly minor: number
   readonly distro: Distro
   readonly rendered: RenderedObjects
@@ -66,6 +66,13 @@ export interface NamedWorkload extends Workload {
   /** Claim names for each pod, in the order of `pods`. */
   readonly claimNamesPerPod: readonly (readonly string[])[]
 }
+
+const defaultEtcdClientPort = '2379'
+const maxNameLength = 63
+/** A shortened name has this prefix, a hyphen and a part of the hash, which together make `maxNameLength`. */
+const shortenedPrefixLength = 52
+const shortenedHashLength = 10
+const lastMinorWithTargetNamespace = 28
 
 /**
  * Returns the value of a `--name=value` argument in a container's command or arguments; the last one counts.
@@ -95,16 +102,17 @@ export function findEtcdClientPort({ rendered }: RunbookContext): string {
     rendered.firstOfTemplate(name),
   )
   const ports = services.flatMap((service) => (service ? read.objectList(service, ['spec', 'ports']) : []))
-  const port = ports.find(({ name }) => name === 'etcd')
-  return (port && read.scalarAsString(port, ['targetPort'])) || '2379'
+  const etcdPort = ports.find(({ name }) => name === 'etcd')
+  const targetPort = etcdPort ? read.scalarAsString(etcdPort, ['targetPort']) : ''
+  return targetPort === '' ? defaultEtcdClientPort : targetPort
 }
 
 /** Checks whether a setting is `true`, as a boolean or a string. */
 export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): boolean =>
   read.switchAsString(view.effectiveValues, path) === 'true'
 
-export const syncsNamespaces = (facts: RunbookContext): boolean =>
-  isEffectiveSettingTrue(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
+export const syncsNamespaces = (context: RunbookContext): boolean =>
+  isEffectiveSettingTrue(context, ['sync', 'toHost', 'namespaces', 'enabled'])
 
 /**
  * Joins the parts of a name or label. If it has more than 63 characters, it is cut and ends with a part of
@@ -113,10 +121,11 @@ export const syncsNamespaces = (facts: RunbookContext): boolean =>
  */
 export function joinAndShortenName(...parts: readonly string[]): string {
   const fullName = parts.join('-')
-  // 52 characters, a hyphen and 10 of the hash make 63. A dot before that hyphen would not be a valid name.
-  return fullName.length > 63
-    ? `${truncateBytes(52, fullName)}-${sha256(fullName).slice(0, 10)}`.replaceAll('.-', '-')
-    : fullName
+  if (fullName.length <= maxNameLength) return fullName
+  const prefix = truncateBytes(shortenedPrefixLength, fullName)
+  const shortHash = sha256(fullName).slice(0, shortenedHashLength)
+  // A dot before the hyphen would not be a valid name.
+  return `${prefix}-${shortHash}`.replaceAll('.-', '-')
 }
 
 /** Rendered objects by chart template and by kind. */
@@ -135,7 +144,7 @@ function indexManifests(manifests: readonly Manifest[]): RenderedObjects {
 }
 
 /** The names of objects that the control plane creates when it runs, so that no manifest contains them. */
-interface RuntimeNames {
+interface SecretAndLeaseNames {
   /** Secret with the certificates; deployed etcd mounts it. */
   readonly certificatesSecret: string
   /** Secret with the administrator's kubeconfig, in the key `config`. */
@@ -151,18 +160,19 @@ interface RuntimeNames {
  * pkg/leaderelection/leaderelection.go at v0.20.6 to v0.36.1. Up to 0.28,
  * `experimental.syncSettings.targetNamespace` sets the namespace of the Lease.
  */
-export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext): RuntimeNames {
+export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext): SecretAndLeaseNames {
   const { name, namespace } = config.release
   const targetNamespace = read.scalarAsString(view.effectiveValues, [
     'experimental',
     'syncSettings',
     'targetNamespace',
   ])
+  const usesTargetNamespace = minor <= lastMinorWithTargetNamespace && targetNamespace !== ''
   return {
     certificatesSecret: `${name}-certs`,
     kubeConfigSecret: `vc-${name}`,
     lease: joinAndShortenName('vcluster', name, 'controller'),
-    leaseNamespace: minor <= 28 && targetNamespace !== '' ? targetNamespace : namespace,
+    leaseNamespace: usesTargetNamespace ? targetNamespace : namespace,
     leaseHolderSuffix: '-external-vcluster-controller',
   }
 }
@@ -184,30 +194,43 @@ function findSecretKey(volume: JsonObject, path: string): string {
 }
 
 /**
- * Returns the Secret and key behind a file in a container; null if it does not come from a Secret. The
- * innermost mount counts.
+ * Returns the Secret and key behind a file in the main container; null if the file does not come from a
+ * Secret.
  */
-export function findSecretOfFile({ containers, podSpec }: Workload, file: string): SecretKey | null {
-  const mounts = read
-    .objectList(containers[0], ['volumeMounts'])
-    .map((mount) => ({
-      volume: read.scalarAsString(mount, ['name']),
-      path: read.scalarAsString(mount, ['mountPath']).replace(/\/+$/, ''),
-      subPath: read.scalarAsString(mount, ['subPath']),
-    }))
-    .filter(({ path }) => file === path || file.startsWith(`${path}/`))
-    .toSorted((a, b) => b.path.length - a.path.length)
-  const mount = mounts[0]
+export function findSecretOfFile(workload: Workload, filePath: string): SecretKey | null {
+  const mount = findInnermostMount(workload, filePath)
   if (!mount) return null
-  const volume = read.objectList(podSpec, ['volumes']).find(({ name }) => name === mount.volume)
-  const secret = volume ? read.scalarAsString(volume, ['secret', 'secretName']) : ''
-  if (!volume || secret === '') return null
-  const pathInVolume = [mount.subPath, file.slice(mount.path.length + 1)]
-    .filter((part) => part !== '')
-    .join('/')
+  const volume = read.objectList(workload.podSpec, ['volumes']).find(({ name }) => name === mount.volumeName)
+  if (!volume) return null
+  const secretName = read.scalarAsString(volume, ['secret', 'secretName'])
+  if (secretName === '') return null
+
+  const pathBelowMount = filePath.slice(mount.mountPath.length + 1)
+  const pathInVolume = [mount.subPath, pathBelowMount].filter((part) => part !== '').join('/')
   const key = findSecretKey(volume, pathInVolume)
-  // The key of a Secret cannot contain a slash, so such a path is not one.
-  return key === '' || key.includes('/') ? null : { secret, key }
+  // The key of a Secret cannot contain a slash.
+  const isValidKey = key !== '' && !key.includes('/')
+  return isValidKey ? { secret: secretName, key } : null
+}
+
+interface ContainerMount {
+  readonly volumeName: string
+  /** The path in the container, without trailing slashes. */
+  readonly mountPath: string
+  readonly subPath: string
+}
+
+/** Among the mounts of the main container that contain a file, finds the one with the longest path. */
+function findInnermostMount({ containers }: Workload, filePath: string): ContainerMount | undefined {
+  const mounts = read.objectList(containers[0], ['volumeMounts']).map((mount) => ({
+    volumeName: read.scalarAsString(mount, ['name']),
+    mountPath: read.scalarAsString(mount, ['mountPath']).replace(/\/+$/, ''),
+    subPath: read.scalarAsString(mount, ['subPath']),
+  }))
+  const [innermostMount] = mounts
+    .filter(({ mountPath }) => filePath === mountPath || filePath.startsWith(`${mountPath}/`))
+    .toSorted((a, b) => b.mountPath.length - a.mountPath.length)
+  return innermostMount
 }
 
 export const listNamedWorkloads = ({
@@ -226,13 +249,13 @@ export const listVolumeClaimRefs = ({ claimNamesPerPod }: NamedWorkload): readon
 const maxListedPods = 20
 
 /** Adds what commands need to address a workload, its pods and its claims; null without a container. */
-function describeForKubectl(workload: Workload | null): NamedWorkload | null {
+function toNamedWorkload(workload: Workload | null): NamedWorkload | null {
   const container = workload?.containers[0]
   if (!workload || !container) return null
   const { kind, name, replicas, matchLabels, claimTemplates } = workload
-  const count = kind === 'StatefulSet' ? Math.min(Math.max(replicas, 0), maxListedPods) : 0
-  const pods = Array.from({ length: count }, (_, index) => `${name}-${index}`)
-  const templates = claimTemplates.map(readObjectName)
+  const podCount = kind === 'StatefulSet' ? Math.min(Math.max(replicas, 0), maxListedPods) : 0
+  const pods = Array.from({ length: podCount }, (_, index) => `${name}-${index}`)
+  const claimTemplateNames = claimTemplates.map(readObjectName)
   return {
     ...workload,
     kindAndName: `${kind.toLowerCase()}/${name}`,
@@ -240,7 +263,9 @@ function describeForKubectl(workload: Workload | null): NamedWorkload | null {
     container,
     containerName: read.scalarAsString(container, ['name']),
     pods,
-    claimNamesPerPod: pods.map((podName) => templates.map((template) => `${template}-${podName}`)),
+    claimNamesPerPod: pods.map((podName) =>
+      claimTemplateNames.map((templateName) => `${templateName}-${podName}`),
+    ),
   }
 }
 
@@ -249,7 +274,7 @@ export function collectRunbookContext(input: RunbookInput): RunbookContext | nul
   const { view, catalog, topology } = input
   const rendered = indexManifests(view.manifests)
   const minor = parseMinorNumber(catalog.minor) ?? 0
-  const controlPlane = describeForKubectl(findControlPlaneWorkload(view.manifests))
+  const controlPlane = toNamedWorkload(findControlPlaneWorkload(view.manifests))
   if (!controlPlane) return null
   const isStoreInControlPlane = topology.store === 'sqlite' || topology.store === 'embedded-etcd'
   return {
@@ -258,7 +283,7 @@ export function collectRunbookContext(input: RunbookInput): RunbookContext | nul
     distro: resolveDistro(view.effectiveValues, minor),
     rendered,
     controlPlane,
-    deployedEtcd: describeForKubectl(findEtcdWorkload(view.manifests)),
+    deployedEtcd: toNamedWorkload(findEtcdWorkload(view.manifests)),
     dataVolume: isStoreInControlPlane ? findVolumeStorage(controlPlane, 'data') : null,
   }
 }

@@ -120,8 +120,9 @@ function findChildSetting(parent: KnownSettingsTree, key: string): KnownSettings
 }
 
 /**
- * Returns the depth of the deepest open map that has a setting of this name, else of the deepest one that
- * takes any key. A map takes each key only once. Returns null if the map is not certain.
+ * Returns the depth of the open map to which a key belongs, or null if that is not certain. Only maps that
+ * lack the key so far count. The deepest map that has a setting of this name wins. If there is none, the
+ * deepest map that takes any key wins: a schemaless map, or one with the child `*`.
  */
 function findKeyDepth(key: string, openLevels: readonly OpenLevel[]): number | null {
   const levelsWithoutKey = openLevels
@@ -130,14 +131,16 @@ function findKeyDepth(key: string, openLevels: readonly OpenLevel[]): number | n
   const schemalessMaps = levelsWithoutKey.filter(({ setting, isList }) => !isList && isSchemaless(setting))
   const schemalessMap = schemalessMaps.at(-1)
 
-  const namingMap = levelsWithoutKey.findLast(({ setting }) => setting.children.has(key))
-  if (namingMap) {
-    // A field of Kubernetes in a list item, such as `name`, can have the same name as a nested setting
-    // further out.
+  const mapWithSetting = levelsWithoutKey.findLast(({ setting }) => setting.children.has(key))
+  if (mapWithSetting) {
+    // A Kubernetes field in a list item, such as `name`, can have the same name as a setting of an outer map.
     const hasDeeperSchemalessItem =
-      schemalessMap && schemalessMap.depth > namingMap.depth && isListItem(schemalessMap.depth, openLevels)
-    const isAmbiguous = namingMap.depth > 0 && hasDeeperSchemalessItem
-    return isAmbiguous ? null : namingMap.depth
+      schemalessMap &&
+      schemalessMap.depth > mapWithSetting.depth &&
+      isListItem(schemalessMap.depth, openLevels)
+    const isNestedSetting = mapWithSetting.depth > 0
+    const isAmbiguous = isNestedSetting && hasDeeperSchemalessItem
+    return isAmbiguous ? null : mapWithSetting.depth
   }
 
   const wildcardMap = levelsWithoutKey.findLast(({ setting }) => setting.children.has('*'))

@@ -55,12 +55,12 @@ const continuationLinePattern = new RegExp(`^${continuationLineSource}$`)
 /** Matches all continuation lines at the start of a text, each with the line break before it. */
 const continuationLinesPattern = new RegExp(String.raw`^(?:\r?\n${continuationLineSource}(?=[\r\n]|$))+`)
 /**
- * Matches a description of only words and commas. No other one is wrapped, because its lines might not be
- * recognised as continuation lines.
+ * Matches a description of only words and commas. Other descriptions are not wrapped, because their lines
+ * might not be recognised as continuation lines.
  */
 const wrappableDescriptionPattern = /^\w[\w ,]*$/
 
-/** Returns the to-do comments of a values text. The result is empty if it is unreadable. */
+/** Returns the to-do comments of a values text, or none if the text cannot be parsed. */
 export function findTodoComments(text: string): readonly TodoComment[] {
   const document = text.includes(todoMarker) ? parseValuesDocumentCached(text) : null
   return document ? findDocumentTodos(document) : []
@@ -74,7 +74,8 @@ export function findDocumentTodos(document: ValuesDocument): readonly TodoCommen
     const parsedTodo = parseTodo(document.source, comment)
     if (!parsedTodo) continue
     const { relativePath, start, end } = parsedTodo
-    const key = relativePath.length === 1 ? (relativePath[0] ?? null) : null
+    const hasParentMap = relativePath.length === 1
+    const key = hasParentMap ? (relativePath[0] ?? null) : null
     const path = [...findParentPath(parsedTodo), ...relativePath]
     todos.push({ description: parsedTodo.description, start, end, key, path })
   }
@@ -161,25 +162,39 @@ function planTodoInsertion(
   // The value itself is no parent. It may exist and lack only a part, such as a node selector without the
   // name of the pool.
   const parents = nodesOnPath.slice(0, path.length)
-  const parentDepth = parents.findLastIndex(
-    (node) => node.children.length > 0 && !node.isFlow && !node.hasUnsupportedSyntax,
-  )
+  const parentDepth = parents.findLastIndex(canTakeCommentLine)
   const siblings = parents[parentDepth]?.children ?? []
   const [firstSibling] = siblings
   if (!firstSibling) return { offset: source.length, column: 0, relativePath: path }
   const column = firstSibling.start - findSourceLine(source, firstSibling.start).start
   const relativePath = path.slice(parentDepth)
-
-  // The comment goes above the key if that exists, else below `enabled`, else above the first entry.
-  const existingChild = siblings.find(
-    (child, index) => (child.keyNode ? child.key : String(index)) === relativePath[0],
-  )
-  const enabledChild = siblings.find((child) => child.key === 'enabled')
   const offset =
-    enabledChild && !existingChild
-      ? findOffsetBelow(source, enabledChild)
-      : findOffsetAbove(source, existingChild ?? firstSibling, column)
+    chooseOffsetAmongSiblings(source, siblings, relativePath[0], column) ??
+    findOffsetAbove(source, firstSibling, column)
   return { offset, column, relativePath }
+}
+
+function canTakeCommentLine(node: YamlNode): boolean {
+  return node.children.length > 0 && !node.isFlow && !node.hasUnsupportedSyntax
+}
+
+/**
+ * A comment goes above its key or list item if that exists, and otherwise below `enabled`. Returns null if
+ * neither exists.
+ */
+function chooseOffsetAmongSiblings(
+  source: string,
+  siblings: readonly YamlChild[],
+  todoKey: string | undefined,
+  column: number,
+): number | null {
+  const existingChild = siblings.find((child, index) => {
+    const keyOrListIndex = child.keyNode ? child.key : String(index)
+    return keyOrListIndex === todoKey
+  })
+  if (existingChild) return findOffsetAbove(source, existingChild, column)
+  const enabledChild = siblings.find((child) => child.key === 'enabled')
+  return enabledChild ? findOffsetBelow(source, enabledChild) : null
 }
 
 function findOffsetBelow(source: string, child: YamlChild): number {

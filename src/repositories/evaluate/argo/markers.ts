@@ -10,7 +10,7 @@ type MarkerKind = 'template' | 'value'
 
 interface PositionedMarker {
   readonly marker: string
-  /** Where the marker is in its line, if no marker counts as a column. */
+  /** The column of the marker in its line. Earlier markers in that line are not counted. */
   readonly column: number
 }
 

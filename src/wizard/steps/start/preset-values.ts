@@ -66,11 +66,11 @@ export interface PresetValuesLayer {
  * the root of the values. Helm fills in the release name.
  */
 export function buildExtraDisruptionBudgets(
-  chart: string,
+  chartMinor: string,
   workloads: { readonly etcd: boolean },
 ): JsonObject {
   const manifests: string[] = []
-  if (!canChartCreateDisruptionBudget(chart)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
+  if (!canChartCreateDisruptionBudget(chartMinor)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
   if (workloads.etcd) manifests.push(buildDisruptionBudgetManifest('vcluster-etcd'))
   if (manifests.length === 0) return {}
   return { experimental: { deploy: { host: { manifestsTemplate: manifests.join('---\n') } } } }
@@ -85,10 +85,10 @@ export const buildSsdPersistence = (size: string, { storageClass }: PresetInput)
  * Builds the requests and limits of a production control plane. The memory limit of 4Gi is the chart default
  * since 0.30.
  */
-export function buildProductionResources(chart: string): JsonObject {
+export function buildProductionResources(chartMinor: string): JsonObject {
   return {
     requests: { cpu: '500m', memory: recommendedMemoryRequest },
-    limits: isMinorAtLeast(chart, '0.30') ? { cpu: '2000m' } : { cpu: '2000m', memory: '4Gi' },
+    limits: isMinorAtLeast(chartMinor, '0.30') ? { cpu: '2000m' } : { cpu: '2000m', memory: '4Gi' },
   }
 }
 

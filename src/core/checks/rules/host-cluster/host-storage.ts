@@ -173,8 +173,7 @@ function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClai
   for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
     if (!hostClass) continue
     const { machines, affectsAllNodes } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
-    if (machines.length > 0)
-      claims.push({ claimClass, machineTypes: machines, affectsAllNodes: affectsAllNodes })
+    if (machines.length > 0) claims.push({ claimClass, machineTypes: machines, affectsAllNodes })
   }
   return claims
 }

@@ -31,7 +31,7 @@ interface Search {
 
 const initialThread: Thread = { address: 0, groupOffsets: [] }
 const neverVisited = -1
-const threadsPerStep = 4
+const threadsPerChargedStep = 4
 const maxSingleUnitCodePoint = 0xffff
 const wordCharacterPattern = /^[0-9A-Za-z_]$/
 
@@ -53,7 +53,7 @@ export function searchFirstMatch(
     // Until there is a match, a new attempt starts at each offset.
     if (!bestMatch) threads.push(initialThread)
     const readyThreads = followControlInstructions(search, threads)
-    chargeSteps(1 + Math.floor(readyThreads.length / threadsPerStep))
+    chargeSteps(1 + Math.floor(readyThreads.length / threadsPerChargedStep))
     const { survivingThreads, match } = readCharacter(search, readyThreads)
     threads = survivingThreads
     if (match) bestMatch = match
