@@ -6,7 +6,8 @@ import { addFileSecrets } from './secrets/add-file-secrets.ts'
 import { UsageError } from './usage-error.ts'
 import { type PathOrText, type NamedText, readBytes, readPathOrText } from './read-input.ts'
 
-// Reads folders and zip files, and the `Chart.yaml` beside a values file.
+// Reads the files that a command is given: single files, folders and zip archives. It also reads the
+// `Chart.yaml` beside a values file, to find the version of vCluster.
 
 /** Matches the last part of a file path, such as `values.yaml` in `chart/values.yaml`. */
 const baseNamePattern = /[^/\\]*$/

@@ -49,24 +49,25 @@ const lastResortTemplates = [
  * the error, if there is one.
  */
 export function suggestNextCommand(
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
   subject: ObjectOfLine = unknownSubject,
   lineIndex?: number,
 ): string {
-  const { evidence, deploymentMode } = parsedOutput
-  const cluster = guessCluster(subject, parsedOutput)
+  const { evidence: pastedOutput, deploymentMode } = outputWithClusters
+  const cluster = guessCluster(subject, outputWithClusters)
   // Without a host cluster, only workloads have pods. Anything else shows in the log of the control plane.
   if (deploymentMode && !isNamedPod(subject)) {
-    const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence))
+    const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(pastedOutput))
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
   }
-  const names = resolveNames(subject, cluster, evidence)
-  const pastedKubeContext = evidence.findSection(lineIndex ?? 0).command?.kubeContext
-  const commands = listTemplates(subject, names, parsedOutput, lineIndex).map(
-    (template) => fillCommandTemplate(template, names, chooseKubeContext(template, pastedKubeContext)).text,
+  const placeholderValues = resolveCommandPlaceholders(subject, cluster, pastedOutput)
+  const pastedKubeContext = pastedOutput.findSection(lineIndex ?? 0).command?.kubeContext
+  const commands = listTemplates(subject, placeholderValues, outputWithClusters, lineIndex).map(
+    (template) =>
+      fillCommandTemplate(template, placeholderValues, chooseKubeContext(template, pastedKubeContext)).text,
   )
-  const newCommand = commands.find((command) => !containsCommandOutput(command, evidence))
-  return newCommand ?? fillCommandTemplate(followUpTemplates.events, names).text
+  const newCommand = commands.find((command) => !containsCommandOutput(command, pastedOutput))
+  return newCommand ?? fillCommandTemplate(followUpTemplates.events, placeholderValues).text
 }
 
 /** A subject without a virtual cluster is taken to belong to the only one in the pasted text. */
@@ -79,17 +80,17 @@ function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithCluste
 }
 
 /** Works out the values of placeholders such as `$NS` and `$POD`. */
-function resolveNames(
+function resolveCommandPlaceholders(
   subject: ObjectOfLine,
   guessedCluster: VirtualCluster | null,
-  evidence: ParsedOutput,
+  pastedOutput: ParsedOutput,
 ): PlaceholderValues {
   // A pod of unknown origin need not be in the namespace of the guessed cluster.
   const isPodOfUnknownOrigin = !subject.cluster && isPod(subject, guessedCluster)
   const cluster = isPodOfUnknownOrigin ? null : guessedCluster
   const hostNamespace = subject.isInsideVirtualCluster
     ? guessedCluster?.namespace
-    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence))
+    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(pastedOutput))
   return resolvePlaceholderValues({ subject, cluster, namespace: hostNamespace })
 }
 
@@ -121,13 +122,13 @@ function chooseKubeContext(template: string, pastedKubeContext: string | undefin
 /** Lists the templates for the error message, then those for its subject, then general ones. */
 function listTemplates(
   subject: ObjectOfLine,
-  names: PlaceholderValues,
-  { evidence, deploymentMode }: OutputWithClusters,
+  placeholderValues: PlaceholderValues,
+  { evidence: pastedOutput, deploymentMode }: OutputWithClusters,
   lineIndex: number | undefined,
 ): readonly string[] {
-  const subjectTemplates = listTemplatesForSubject(subject, names, evidence)
+  const subjectTemplates = listTemplatesForSubject(subject, placeholderValues, pastedOutput)
   if (deploymentMode) return [...subjectTemplates, followUpTemplates.events]
-  const messageTemplates = lineIndex === undefined ? [] : listTemplatesForMessage(lineIndex, evidence)
+  const messageTemplates = lineIndex === undefined ? [] : listTemplatesForMessage(lineIndex, pastedOutput)
   return [...messageTemplates, ...subjectTemplates, ...lastResortTemplates]
 }
 
@@ -137,8 +138,8 @@ function listTemplates(
  */
 function listTemplatesForSubject(
   subject: ObjectOfLine,
-  names: PlaceholderValues,
-  evidence: ParsedOutput,
+  placeholderValues: PlaceholderValues,
+  pastedOutput: ParsedOutput,
 ): readonly string[] {
   const { kind, role } = subject
   if (kind === 'node') return [followUpTemplates.faultyNode]
@@ -146,20 +147,21 @@ function listTemplatesForSubject(
   if (subject.isInsideVirtualCluster) return [followUpTemplates.events, followUpTemplates.controlPlaneLog]
   if (kind === 'service') return [followUpTemplates.services]
 
-  const isReleaseKnown = hasKnownReleaseName(names)
+  const isReleaseKnown = hasKnownReleaseName(placeholderValues)
   const isPartOfRelease = isReleaseKnown && (role === 'control-plane' || role === 'etcd')
-  if (hasKnownPodName(names) && !isPartOfRelease) {
+  if (hasKnownPodName(placeholderValues) && !isPartOfRelease) {
     return [
       followUpTemplates.podDescription,
-      ...listPodLogTemplates(names, evidence),
+      ...listPodLogTemplates(placeholderValues, pastedOutput),
       followUpTemplates.events,
     ]
   }
   if (kind === 'persistentvolumeclaim' && !isReleaseKnown) return [followUpTemplates.volumeClaims]
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return [followUpTemplates.events]
-  const canSelectRelease = isReleaseKnown || hasKnownNamespace(names)
-  if (canSelectRelease) return [kubectlDescribeReleaseTemplate, ...listPodLogTemplates(names, evidence)]
+  const canSelectRelease = isReleaseKnown || hasKnownNamespace(placeholderValues)
+  if (canSelectRelease)
+    return [kubectlDescribeReleaseTemplate, ...listPodLogTemplates(placeholderValues, pastedOutput)]
   return [followUpTemplates.allPods]
 }
 
@@ -167,9 +169,14 @@ function listTemplatesForSubject(
  * Lists the templates for the log of the faulty pod, unless the pasted text shows that it has none. The
  * previous log exists only after a restart.
  */
-function listPodLogTemplates(names: PlaceholderValues, { objects }: ParsedOutput): readonly string[] {
+function listPodLogTemplates(
+  placeholderValues: PlaceholderValues,
+  { objects }: ParsedOutput,
+): readonly string[] {
   const allPods = objects.filter(({ kind }) => kind === 'pod')
-  const pods = hasKnownPodName(names) ? allPods.filter(({ name }) => name === names.POD) : allPods
+  const pods = hasKnownPodName(placeholderValues)
+    ? allPods.filter(({ name }) => name === placeholderValues.POD)
+    : allPods
   const areAllWithoutLog =
     pods.length > 0 && pods.every(({ status = '' }) => statusWithoutLogPattern.test(status))
   if (areAllWithoutLog) return []

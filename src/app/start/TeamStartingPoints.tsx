@@ -14,7 +14,7 @@ export default function TeamStartingPoints({
 }: {
   readonly teamFile: LoadedTeamFile
 }): React.JSX.Element {
-  const parseResult = teamFile.parseResult
+  const { parseResult } = teamFile
   const startingPoints = parseResult.ok ? (parseResult.team.startingPoints ?? []) : []
   return (
     <div className={styles['starts']}>

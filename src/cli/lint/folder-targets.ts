@@ -90,12 +90,12 @@ function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly Na
   const target = buildCommonFields(importedCluster, folderFiles)
   if (!tracedCluster) return { ...target, releaseFromFolder: importedRelease }
 
-  const valueBlocks = listPlacesWithValues(tracedCluster)
+  const placesWithValues = listPlacesWithValues(tracedCluster)
   return {
     ...target,
     // Merging the values has lost duplicate keys and the spelling of scalars, which some rules need.
-    releaseFromRepository: addDuplicateKeysAndSpellings(importedRelease, tracedCluster, valueBlocks),
-    repositoryValuesFiles: [...new Set(valueBlocks.map((block) => block.file))],
+    releaseFromRepository: addDuplicateKeysAndSpellings(importedRelease, tracedCluster, placesWithValues),
+    repositoryValuesFiles: [...new Set(placesWithValues.map((place) => place.file))],
     repository: { traced: tracedCluster, files: folderFiles },
   }
 }

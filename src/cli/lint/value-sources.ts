@@ -33,8 +33,8 @@ export function addDuplicateKeysAndSpellings(
 }
 
 /**
- * `valuesPath` lists the keys under which the YAML has vCluster's values. Only duplicate keys at, above or
- * below that path get a note, because others may belong to another chart.
+ * `keysAboveValues` lists the keys under which the YAML has vCluster's values. Only duplicate keys at, above
+ * or below that path get a note, because others may belong to another chart.
  */
 function listDuplicateKeyNotes({ file, block, keysAboveValues }: PlaceWithValues): readonly ImportNote[] {
   const duplicateKeys = listRepeatedBlockKeys(block).filter(({ path }) =>

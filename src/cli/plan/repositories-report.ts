@@ -144,12 +144,12 @@ function formatSection(style: ReportStyle, title: string, items: readonly string
 
 function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
   const items = mergeClusterSentences(
-    clusters.map(({ label, notes, changedValues, changedEncryptedNames: encryptedValueNames }) => ({
+    clusters.map(({ label, notes, changedValues, changedEncryptedNames }) => ({
       label,
       texts: [
         ...notes,
         ...changedValues.map(describeChangedValue),
-        ...encryptedValueNames.map(describeEncryptedChange),
+        ...changedEncryptedNames.map(describeEncryptedChange),
       ],
     })),
   )
@@ -207,10 +207,10 @@ function describeGap({ file, ...problem }: ImportProblem): readonly string[] {
   return describeRejection(file.name, problem)
 }
 
-function describeTouchedGap({ problem, changedFilePaths: changedFiles }: TouchedGap): readonly string[] {
-  if (changedFiles.length === 0) return describeGap(problem)
-  const namedFiles = changedFiles.slice(0, maxNamedFiles).join(', ')
-  const unnamedCount = changedFiles.length - maxNamedFiles
+function describeTouchedGap({ problem, changedFilePaths }: TouchedGap): readonly string[] {
+  if (changedFilePaths.length === 0) return describeGap(problem)
+  const namedFiles = changedFilePaths.slice(0, maxNamedFiles).join(', ')
+  const unnamedCount = changedFilePaths.length - maxNamedFiles
   const unnamedSuffix = unnamedCount > 0 ? ` and ${unnamedCount} more` : ''
   return describeGap({ ...problem, message: `${problem.message} Changed: ${namedFiles}${unnamedSuffix}` })
 }
@@ -236,24 +236,19 @@ function toGapJson({ file, line, message }: ImportProblem): object {
 }
 
 function toClusterJson(cluster: AffectedCluster): object {
-  const {
-    latestSnapshot: latestRelease,
-    changedEncryptedNames: encryptedValueNames,
-    identityChanges,
-    notes,
-  } = cluster
+  const { latestSnapshot, changedEncryptedNames, identityChanges, notes } = cluster
   return {
-    name: latestRelease.name,
+    name: latestSnapshot.name,
     label: cluster.label,
-    namespace: latestRelease.namespace,
+    namespace: latestSnapshot.namespace,
     change: cluster.change,
     isUnknown: cluster.mayHaveUnknownEffects,
     from: cluster.before?.version ?? null,
     to: cluster.after?.version ?? null,
-    file: latestRelease.file.name,
+    file: latestSnapshot.file.name,
     isOneFile: isChangeInOneFile(cluster),
     effects: cluster.effects.map(toEffectJson),
-    ...(encryptedValueNames.length > 0 && { missing: encryptedValueNames }),
+    ...(changedEncryptedNames.length > 0 && { missing: changedEncryptedNames }),
     ...(identityChanges.length > 0 && { identity: identityChanges }),
     ...(notes.length > 0 && { notes }),
     ...toInstallerReportJson(cluster.installerReport),
@@ -261,16 +256,11 @@ function toClusterJson(cluster: AffectedCluster): object {
 }
 
 /** Checks whether a single file defines both the virtual cluster and its change. */
-function isChangeInOneFile({
-  before,
-  after,
-  latestSnapshot: latestRelease,
-  installerReport,
-}: AffectedCluster): boolean {
+function isChangeInOneFile({ before, after, latestSnapshot, installerReport }: AffectedCluster): boolean {
   const isDefinedInSeveralFiles = before?.isDefinedInOneFile === false || after?.isDefinedInOneFile === false
   // The owner is the object that applies the cluster, so a new owner always involves another file.
   const isChangedInOtherFile = installerReport.changes.some(
-    ({ file, field }) => field === 'owner' || file !== latestRelease.file.name,
+    ({ file, field }) => field === 'owner' || file !== latestSnapshot.file.name,
   )
   return !isDefinedInSeveralFiles && !isChangedInOtherFile
 }

@@ -57,10 +57,7 @@ function formatRequestedNodeFailure(failure: NonNullable<PodsReport['off']>): re
 
 /** Each failure gets a paragraph, because its four effects do not fit side by side in a terminal. */
 function formatUsualFailure({ title, effects }: FailureTableRow): string {
-  const effectRows = effects.map(({ title: effectTitle, tableCellText: briefText }) => [
-    `  ${effectTitle}`,
-    briefText,
-  ])
+  const effectRows = effects.map((effect) => [`  ${effect.title}`, effect.tableCellText])
   return `${toPrintableLine(title)}:\n${formatColumns(effectRows)}`
 }
 

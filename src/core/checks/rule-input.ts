@@ -177,7 +177,7 @@ function summariseRendering(result: RenderResult): RenderedChartSummary {
 }
 
 const listRenderedObjects = (manifests: readonly Manifest[]): readonly JsonObject[] =>
-  manifests.flatMap(({ object }) => (object ? [object] : []))
+  manifests.map(({ object }) => object).filter((object) => object !== null)
 
 /**
  * Returns a function that renders the config with other overrides, cached by the identity of the overrides
@@ -186,10 +186,10 @@ const listRenderedObjects = (manifests: readonly Manifest[]): readonly JsonObjec
 function createObjectRenderer(
   config: Config,
   chart: LoadedChart,
-  codec?: ChartRenderEncoders,
+  fastEncodings?: ChartRenderEncoders,
 ): (overrides: JsonObject) => readonly JsonObject[] {
   return memoizePerObject((overrides: JsonObject) => {
-    const { renderResult } = renderConfig({ ...config, overrides }, chart, codec)
+    const { renderResult } = renderConfig({ ...config, overrides }, chart, fastEncodings)
     return renderResult?.ok ? listRenderedObjects(renderResult.manifests) : []
   })
 }

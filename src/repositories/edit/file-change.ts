@@ -103,10 +103,11 @@ function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): Clus
   const { name, namespace } = planInput.config.release
   // If the files lack the release's name or namespace, we have only assumed it, so no script may list it.
   const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
-  const hasAddress = !planInput.runningRelease.deploymentMode && isReleaseFullyKnown
+  const isOnHostCluster = !planInput.runningRelease.deploymentMode
+  const canScriptListRelease = isOnHostCluster && isReleaseFullyKnown
   return {
     label: cluster.uniqueLabel,
-    names: hasAddress ? { name, namespace, app: planInput.installer.name } : null,
+    names: canScriptListRelease ? { name, namespace, app: planInput.installer.name } : null,
     argoDestination: cluster.tracedCluster?.hostCluster,
     steps: plan.steps,
   }
@@ -200,17 +201,19 @@ async function buildRelativeInput(
     text: '',
     cluster: { ...formInput.config.cluster, previous },
   }
-  const from = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
-  const to = renderReleaseWithGivenPatchVersion(config, chart, overrides)
+  const runningRelease = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
+  const newRelease = renderReleaseWithGivenPatchVersion(config, chart, overrides)
   // If the relative's files lack its name or namespace, commands must have a placeholder for it, because
   // `release` then has that of the edited cluster.
-  const unknown = (['name', 'namespace'] as const).filter((part) => !importedRelease.release[part])
+  const assumedReleaseFields = (['name', 'namespace'] as const).filter(
+    (part) => !importedRelease.release[part],
+  )
   return {
     config,
     chart,
-    runningRelease: from,
-    newRelease: to,
+    runningRelease,
+    newRelease,
     installer: previous.installer,
-    assumedReleaseFields: unknown,
+    assumedReleaseFields,
   }
 }

@@ -64,7 +64,11 @@ export class TooMuchWorkError extends Error {}
 /** The work that every repository may cause. Each character of its files adds one step. */
 const baseStepBudget = 500_000
 
+/** Matches a folder named `templates` in a path, as in `charts/app/templates/service.yaml`. */
+const templatesFolderPattern = /(?<=^|\/)templates\//g
+
 /**
+ * Creates a repository from the texts of its files, by path.
  * @param skippedFiles the paths without a text: files that were not loaded, and symbolic links, which have a
  *   `target`
  */
@@ -112,7 +116,7 @@ export function openRepository(
     resolveLinks: followAllLinks,
     explainSkippedFile: (path) => {
       const cause = findSkipCause(skippedFiles, path)
-      return cause && `${path}: ${cause.reason}`
+      return cause ? `${path}: ${cause.reason}` : null
     },
     isOutsideOrTooLarge: (path) =>
       path.startsWith('..') || findSkipCause(skippedFiles, path)?.isBeyondOurLimits === true,
@@ -175,18 +179,21 @@ function createWorkBudget(files: Repository['files']): (stepCount: number) => vo
   }
 }
 
-/** Maps each folder to its sorted entries. */
+/** Maps each folder to its sorted entries: `a/b.yaml` gives `a/` in the root, and `a/b.yaml` in `a`. */
 function indexFolderEntries(paths: Iterable<string>): ReadonlyMap<string, readonly string[]> {
-  const folders = new Map<string, Set<string>>()
-  const add = (path: string): void => {
-    const folder = getFolderPath(path.replace(/\/$/, ''))
-    const entries = folders.get(folder)
-    if (entries?.has(path)) return
-    folders.set(folder, (entries ?? new Set<string>()).add(path))
-    if (folder !== '') add(`${folder}/`)
+  const entriesByFolder = new Map<string, Set<string>>()
+  const addWithAncestors = (path: string): void => {
+    const pathWithoutFinalSlash = path.replace(/\/$/, '')
+    const folder = getFolderPath(pathWithoutFinalSlash)
+    const entries = entriesByFolder.get(folder) ?? new Set<string>()
+    if (entries.has(path)) return
+    entries.add(path)
+    entriesByFolder.set(folder, entries)
+    const isRoot = folder === ''
+    if (!isRoot) addWithAncestors(`${folder}/`)
   }
-  for (const path of paths) add(path)
-  return new Map([...folders].map(([folder, entries]) => [folder, [...entries].toSorted()]))
+  for (const path of paths) addWithAncestors(path)
+  return new Map([...entriesByFolder].map(([folder, entries]) => [folder, [...entries].toSorted()]))
 }
 
 /**
@@ -195,9 +202,12 @@ function indexFolderEntries(paths: Iterable<string>): ReadonlyMap<string, readon
  */
 export function toNormalizedPath(...parts: readonly string[]): string {
   const segments: string[] = []
-  for (const part of parts.join('/').split(/[/\\]/))
-    if (part === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop()
-    else if (part !== '.' && part !== '') segments.push(part)
+  for (const segment of parts.join('/').split(/[/\\]/)) {
+    if (segment === '.' || segment === '') continue
+    const canGoUp = segments.length > 0 && segments.at(-1) !== '..'
+    if (segment === '..' && canGoUp) segments.pop()
+    else segments.push(segment)
+  }
   return segments.join('/')
 }
 
@@ -246,8 +256,10 @@ export const formatObjectTitle = (object: TracedMap): string =>
  * Checks whether a file is a template of a chart, or of a project generator that puts placeholders into
  * paths.
  */
-export const isTemplateFile = ({ files }: Repository, path: string): boolean =>
-  path.includes('{{') ||
-  [...path.matchAll(/(?<=^|\/)templates\//g)].some(({ index }) =>
-    files.has(toNormalizedPath(path.slice(0, index), 'Chart.yaml')),
-  )
+export function isTemplateFile({ files }: Repository, path: string): boolean {
+  if (path.includes('{{')) return true
+  return [...path.matchAll(templatesFolderPattern)].some((match) => {
+    const possibleChartFolder = path.slice(0, match.index)
+    return files.has(toNormalizedPath(possibleChartFolder, 'Chart.yaml'))
+  })
+}

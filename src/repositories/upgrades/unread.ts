@@ -17,6 +17,8 @@ export type UnreadReason =
   // A kind of file that we never read, such as an image.
   | 'other-kind'
 
+const yamlOrTerraformExtensionPattern = /\.(?:ya?ml|tf)$/i
+
 export function describeUnreadReason(reason: UnreadReason): string {
   if (reason === 'too-large') return t`This file is too large, so it is not read.`
   if (reason === 'damaged') return t`This file is damaged or encrypted, so it is not read.`
@@ -35,9 +37,9 @@ export const isSkippedButPossiblyValid = (reason: UnreadReason): boolean =>
   reason === 'too-large' || reason === 'outside'
 
 /** Checks whether an unread file can contain a virtual cluster, so that a report has to name it. */
-export function mayHideCluster(path: string, reason: UnreadReason): boolean {
-  if (reason === 'too-large') return /\.(?:ya?ml|tf)$/i.test(path)
+export function mayHideCluster(filePath: string, reason: UnreadReason): boolean {
+  if (reason === 'too-large') return yamlOrTerraformExtensionPattern.test(filePath)
   // A broken link has no content. If a virtual cluster needs it, the evaluation reports that itself.
-  if (reason === 'broken-link') return hasVclusterInName(path)
+  if (reason === 'broken-link') return hasVclusterInName(filePath)
   return reason !== 'link' && reason !== 'other-kind'
 }

@@ -30,10 +30,10 @@ export function buildFieldEdits(
   value: Json | undefined,
 ): readonly Edit[] {
   const { lens, listMirroredPaths } = field
-  const paths = [setting.path, ...listMirrorPaths(field, state)]
+  const paths = [setting.path, ...resolveMirrorPaths(field, state)]
   if (!lens) return paths.map((path) => buildEdit(path, value))
   // The mirrors may differ in their other parts, so the lens is applied to each of them separately.
-  if (listMirroredPaths) return paths.map((path) => buildLensEdit(path, lens, state, value))
+  if (listMirroredPaths) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
   const newSetting = lens.write(readWholeSetting(setting, state), value)
   return [buildEdit(setting.path, newSetting)]
 }
@@ -48,8 +48,10 @@ export function buildLensEdits(
   value: Json | undefined,
 ): readonly Edit[] {
   const { lens } = field
-  const paths = [field.path.split('.'), ...listMirrorPaths(field, state)]
-  return paths.map((path) => (lens ? buildLensEdit(path, lens, state, value) : buildEdit(path, undefined)))
+  const paths = [field.path.split('.'), ...resolveMirrorPaths(field, state)]
+  return paths.map((path) =>
+    lens ? buildOverridePartEdit(path, lens, state, value) : buildEdit(path, undefined),
+  )
 }
 
 /**
@@ -60,7 +62,10 @@ function readWholeSetting({ path, type }: ChartSetting, { config, view }: FormSt
   return getAtPath(type === 'object' ? config.overrides : view.effectiveValues, path)
 }
 
-function listMirrorPaths({ listMirroredPaths }: FieldBinding, { config, view }: FormState): readonly Path[] {
+function resolveMirrorPaths(
+  { listMirroredPaths }: FieldBinding,
+  { config, view }: FormState,
+): readonly Path[] {
   const dottedPaths = listMirroredPaths?.(config, view) ?? []
   return dottedPaths.map((dottedPath) => dottedPath.split('.'))
 }
@@ -69,7 +74,7 @@ function listMirrorPaths({ listMirroredPaths }: FieldBinding, { config, view }: 
  * Builds the edit that changes the lens's part of the user's override at `path`, and keeps the rest of that
  * override.
  */
-function buildLensEdit(path: Path, lens: Lens, { config }: FormState, value: Json | undefined): Edit {
+function buildOverridePartEdit(path: Path, lens: Lens, { config }: FormState, value: Json | undefined): Edit {
   const oldOverride = getAtPath(config.overrides, path)
   return buildEdit(path, lens.write(oldOverride, value))
 }

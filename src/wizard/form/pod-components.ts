@@ -19,8 +19,8 @@ export const podComponentPaths: Readonly<Record<PodComponentId, string>> = {
 }
 
 /**
- * The questions that keep the pods of each component on different nodes. `app` is the label that selects the
- * pods.
+ * The questions that keep the pods of each component on different nodes. `appLabel` is the value of the label
+ * `app` that selects the pods.
  */
 export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineAntiAffinityQuestion({
@@ -49,18 +49,16 @@ export const getReplicasPath = (component: PodComponentId): string =>
     ? `${podComponentPaths.coredns}.replicas`
     : `${podComponentPaths[component]}.highAvailability.replicas`
 
-/**
- * Returns the number of pods of a component. `effective` is the chart defaults merged with the user's values.
- */
-export function countComponentReplicas(effective: JsonObject, component: PodComponentId): number {
-  const value = getDottedValue(effective, getReplicasPath(component))
+/** Returns the number of pods of a component. */
+export function countComponentReplicas(effectiveValues: JsonObject, component: PodComponentId): number {
+  const value = getDottedValue(effectiveValues, getReplicasPath(component))
   return typeof value === 'number' ? value : 1
 }
 
 /** Describes how the pods of a component are spread across nodes, such as "one per node". */
-export function describeNodeSpread(effective: JsonObject, component: 'controlPlane' | 'etcd'): string {
+export function describeNodeSpread(effectiveValues: JsonObject, component: 'controlPlane' | 'etcd'): string {
   const appLabel = component === 'etcd' ? 'vcluster-etcd' : 'vcluster'
-  const affinity = getDottedValue(effective, `${podComponentPaths[component]}.scheduling.affinity`)
+  const affinity = getDottedValue(effectiveValues, `${podComponentPaths[component]}.scheduling.affinity`)
   const answer = readAntiAffinityAnswer(affinity, appLabel)
   // Null means that the affinity matches none of the question's answers.
   if (answer === null) return t`custom rules`

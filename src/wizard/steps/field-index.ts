@@ -25,7 +25,7 @@ import { parseSyncedKind, buildSyncedKindQuestion, syncedKindsTableTitles } from
 // field that edits it.
 //
 // A step has groups, and a group has field sets: rows, table cells, tabs and collapsible sections. A field
-// set has entries, each of which is a field or a question.
+// set has entries, each of which is a field (it has a `path`) or a question (it has a `questionId`).
 
 /** The steps that edit values. */
 export const valueEditingSteps: readonly Step[] = [
@@ -40,7 +40,7 @@ export const valueEditingSteps: readonly Step[] = [
   isolationStep,
 ]
 
-/** A field set (a row, table cell, tab or fold) with its ID and the conditions under which it is shown. */
+/** A field set with its ID and the conditions under which it is shown. */
 interface PlacedFieldSet {
   /** The group's title, followed by the set's title or by row and column: `Pods/Security context`. */
   readonly id: string
@@ -68,11 +68,11 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
     }
   for (const { id, ...cell } of listTableCells(group.table))
     yield { ...cell, id: buildFieldSetId(group, id), conditions: [group.when, ...cell.conditions] }
-  const tabsAndFolds: readonly CollapsibleSection[] = [
+  const tabsAndSections: readonly CollapsibleSection[] = [
     ...(group.tabs ?? []),
     ...(group.collapsibleSections ?? []),
   ]
-  for (const { title, entries, when, table } of tabsAndFolds) {
+  for (const { title, entries, when, table } of tabsAndSections) {
     const id = buildFieldSetId(group, title)
     for (const cell of listTableCells(table))
       yield { ...cell, id, conditions: [group.when, when, ...cell.conditions] }
@@ -200,7 +200,9 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
 function listLookupPaths(entry: StepEntry): Iterable<string> {
   if ('questionId' in entry) return entry.paths
   const elementId = getEntryElementId(entry)
-  return new Set([elementId, elementId.replace('/--', '.--'), elementId.replace(slashBeforePartPattern, '.')])
+  const flagAsKeyPath = elementId.replace('/--', '.--')
+  const flagOrVariableAsKeyPath = elementId.replace(slashBeforePartPattern, '.')
+  return new Set([elementId, flagAsKeyPath, flagOrVariableAsKeyPath])
 }
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets
@@ -253,7 +255,10 @@ function findSyncedKindLocations(path: Path): readonly FormLocation[] {
   ]
 }
 
-/** Finds the fields for a path or for its nearest ancestor, in page order. */
+/**
+ * Finds where a path is edited. If nothing edits the path itself, this falls back to its nearest ancestor,
+ * and then to its first descendant.
+ */
 export function findFormLocations(path: Path): readonly FormLocation[] {
   const syncedKindLocations = findSyncedKindLocations(path)
   if (syncedKindLocations.length > 0)

@@ -5,7 +5,7 @@ import { readLocalStorage, writeLocalStorage } from './storage.ts'
 
 // Loads and saves the user's language and colour theme.
 
-const languageKey = 'vcluster-wizard.language'
+const languageStorageKey = 'vcluster-wizard.language'
 
 /** Finds the supported language for a tag, ignoring its region: `de-AT` gives `de`. */
 function parseLanguageId(languageTag: string | null): LanguageId | undefined {
@@ -16,7 +16,7 @@ function parseLanguageId(languageTag: string | null): LanguageId | undefined {
 /** The language selected by the user, otherwise the first supported browser language, otherwise English. */
 function findPreferredLanguage(): LanguageId {
   return (
-    parseLanguageId(readLocalStorage(languageKey)) ??
+    parseLanguageId(readLocalStorage(languageStorageKey)) ??
     navigator.languages.map(parseLanguageId).find((id) => id !== undefined) ??
     'en'
   )
@@ -36,15 +36,16 @@ export async function loadPreferredLanguage(): Promise<void> {
 }
 
 /** Saves the language for the next page load. False if the browser does not allow it. */
-export const trySaveLanguage = (id: LanguageId): boolean => writeLocalStorage(languageKey, id) === 'saved'
+export const trySaveLanguage = (id: LanguageId): boolean =>
+  writeLocalStorage(languageStorageKey, id) === 'saved'
 
 type Theme = 'system' | 'light' | 'dark'
 
-const themeKey = 'vcluster-wizard.theme'
+const themeStorageKey = 'vcluster-wizard.theme'
 const querySystemDark = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)')
 
 function readStoredTheme(): Theme {
-  const value = readLocalStorage(themeKey)
+  const value = readLocalStorage(themeStorageKey)
   return value === 'light' || value === 'dark' ? value : 'system'
 }
 
@@ -67,7 +68,7 @@ export function initialiseTheme(): void {
 
 /** Selects a theme and saves it if the browser allows it. */
 export function setTheme(theme: Theme): void {
-  writeLocalStorage(themeKey, theme)
+  writeLocalStorage(themeStorageKey, theme)
   applyTheme(theme)
 }
 

@@ -44,8 +44,7 @@ import {
 } from './changed-settings.ts'
 
 // Builds the table that shows a change to a running virtual cluster: one row for each changed setting, with
-// its old and new value and its effects. `from` is the running release, and `to` the new one. The row without
-// a path, the "version row", is for the chart version.
+// its old and new value and its effects. The row without a path, the "version row", is for the chart version.
 
 /** One changed setting and its effects. */
 export interface ChangedValueRow {
@@ -107,27 +106,27 @@ const distroPath = splitDottedPath('controlPlane.distro')
  * version row. `effects` are those between the two releases.
  */
 export function buildChangeRows(
-  unmigratedFrom: RenderedRelease,
-  to: RenderedRelease,
+  unmigratedOldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   effects: readonly ChangeEffect[],
 ): readonly ChangedValueRow[] {
   // The running values are migrated first, so that a renamed setting does not look like a changed one.
-  const moves = listMigratedSettings(unmigratedFrom, to)
-  const from: RenderedRelease = {
-    ...unmigratedFrom,
-    overrides: moves.reduce(applyMove, unmigratedFrom.overrides),
-    effectiveValues: moves.reduce(applyMove, unmigratedFrom.effectiveValues),
+  const moves = listMigratedSettings(unmigratedOldRelease, newRelease)
+  const oldRelease: RenderedRelease = {
+    ...unmigratedOldRelease,
+    overrides: moves.reduce(applyMove, unmigratedOldRelease.overrides),
+    effectiveValues: moves.reduce(applyMove, unmigratedOldRelease.effectiveValues),
   }
-  const isRejected = to.helmRejections.length > 0
-  const installsOnHostCluster = !isRejected && !to.deploymentMode
-  const losses = installsOnHostCluster ? listLostProtections(from, to) : []
+  const isRejected = newRelease.helmRejections.length > 0
+  const installsOnHostCluster = !isRejected && !newRelease.deploymentMode
+  const losses = installsOnHostCluster ? listLostProtections(oldRelease, newRelease) : []
   const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
-  const rows = groupEffectsPerSetting(from, to, effects).map((setting) => {
-    let row = buildRow(from, to, setting, defaultGroup)
+  const rows = groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
+    let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
     row = addLoss(row, losses)
     row = addRestartNote(row, effects)
     const isVersionRow = !row.path
-    return isVersionRow && !isRejected ? addVersionNotes(row, from, to, effects) : row
+    return isVersionRow && !isRejected ? addVersionNotes(row, oldRelease, newRelease, effects) : row
   })
   return [...rows, ...moves.map(buildMigratedRow)].toSorted(
     (a, b) => effectGroups.indexOf(a.group) - effectGroups.indexOf(b.group),
@@ -142,16 +141,19 @@ function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectId
  * Lists the running settings that the new chart has renamed or removed, and that the new values have migrated
  * accordingly.
  */
-function listMigratedSettings(from: RenderedRelease, to: RenderedRelease): readonly SettingMove[] {
-  if (from.catalog.minor === to.catalog.minor) return []
-  return migrateValues(from.overrides, to.catalog).moves.filter(({ oldPath, newPaths }) => {
+function listMigratedSettings(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly SettingMove[] {
+  if (oldRelease.catalog.minor === newRelease.catalog.minor) return []
+  return migrateValues(oldRelease.overrides, newRelease.catalog).moves.filter(({ oldPath, newPaths }) => {
     const isOldSettingKept = isSameJson(
-      getAtPath(to.overrides, oldPath) ?? null,
-      getAtPath(from.overrides, oldPath) ?? null,
+      getAtPath(newRelease.overrides, oldPath) ?? null,
+      getAtPath(oldRelease.overrides, oldPath) ?? null,
     )
     if (isOldSettingKept) return false
     const hasNoReplacement = newPaths.length === 0
-    return hasNoReplacement || newPaths.some((path) => isSetByUser(to, path))
+    return hasNoReplacement || newPaths.some((path) => isSetByUser(newRelease, path))
   })
 }
 
@@ -182,26 +184,26 @@ export function describeSettingMove(move: SettingMove): string {
  * version, get an entry too.
  */
 function groupEffectsPerSetting(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   allEffects: readonly ChangeEffect[],
 ): readonly SettingEffects[] {
   const entriesByPath = new Map<string, { path: Path | null; effects: ChangeEffect[] }>()
   const addEntry = (path: Path | null, effects: readonly ChangeEffect[]): void => {
-    const key = path ? path.join('\n') : ''
+    const key = path?.join('\n') ?? ''
     const entry = entriesByPath.get(key) ?? { path, effects: [] }
     entry.effects.push(...effects)
     entriesByPath.set(key, entry)
   }
 
   const effectsToAssign = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
-  const changedPaths = listUserChangedPaths(from, to)
-  const isNewChart = from.catalog.chartVersion !== to.catalog.chartVersion
+  const changedPaths = listUserChangedPaths(oldRelease, newRelease)
+  const isNewChart = oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
   const fallbackPath = isNewChart ? null : guessCausingSetting(changedPaths)
   for (const effect of effectsToAssign) {
     // No setting removes the Namespace, so that effect goes to the row without a path.
     if (effect === namespacePrunedEffect) addEntry(null, [effect])
-    else addEntry(findCauseOfEffect(effect, from, to, changedPaths) ?? fallbackPath, [effect])
+    else addEntry(findCauseOfEffect(effect, oldRelease, newRelease, changedPaths) ?? fallbackPath, [effect])
   }
   const pathsWithEffects = effectsToAssign.flatMap(({ paths }) => paths)
   for (const path of changedPaths) {
@@ -222,15 +224,15 @@ function guessCausingSetting(changedPaths: readonly Path[]): Path | null {
 
 /** @param defaultGroup the group of a setting that has no effects of its own */
 function buildRow(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   { path, effects }: SettingEffects,
   defaultGroup: EffectGroup,
 ): ChangedValueRow {
   const [worstEffect, ...otherEffects] = effects.toSorted(
     (a, b) => getEffectRank(a.name) - getEffectRank(b.name),
   )
-  const { before, after } = formatOldAndNewValue(from, to, path)
+  const { before, after } = formatOldAndNewValue(oldRelease, newRelease, path)
   const explanation = worstEffect ? summariseEffect(worstEffect.name) : ''
   const otherExplanations = new Set(otherEffects.map(({ name }) => summariseEffect(name)))
   otherExplanations.delete(explanation)
@@ -244,7 +246,9 @@ function buildRow(
     upgradeWorkaround: worstEffect && findUpgradeWorkaround(worstEffect),
     furtherExplanations: [...otherExplanations],
     keepOldValueFix:
-      worstEffect && shouldOfferOldValue(worstEffect) ? findValueCorrection(from, to, worstEffect) : null,
+      worstEffect && shouldOfferOldValue(worstEffect)
+        ? findValueCorrection(oldRelease, newRelease, worstEffect)
+        : null,
   }
 }
 
@@ -306,14 +310,20 @@ export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]):
  */
 function addVersionNotes(
   row: ChangedValueRow,
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   effects: readonly ChangeEffect[],
 ): ChangedValueRow {
   // If the upgrade would skip a Kubernetes version, that effect already says so, and the upgrade plan
   // postpones the new version.
-  const kubernetesNotes = hasEffect(effects, 'kubernetes-skips') ? [] : describeKubernetesChange(from, to)
-  const notes = [...kubernetesNotes, ...describeEtcdChange(from, to), ...describeApproximatedCharts(from, to)]
+  const kubernetesNotes = hasEffect(effects, 'kubernetes-skips')
+    ? []
+    : describeKubernetesChange(oldRelease, newRelease)
+  const notes = [
+    ...kubernetesNotes,
+    ...describeEtcdChange(oldRelease, newRelease),
+    ...describeApproximatedCharts(oldRelease, newRelease),
+  ]
   if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
   // A note with both Kubernetes versions makes the general sentence about a new minor version redundant.
@@ -321,7 +331,7 @@ function addVersionNotes(
   const sentences: string[] = []
   if (row.explanation === '') {
     sentences.push(describeRestartedComponents(effects))
-    if (isKubernetesUnchanged(from, to)) sentences.push(t`Kubernetes is unchanged.`)
+    if (isKubernetesUnchanged(oldRelease, newRelease)) sentences.push(t`Kubernetes is unchanged.`)
   } else if (row.explanation !== redundantSentence) {
     sentences.push(row.explanation)
   }
@@ -343,21 +353,24 @@ function describeRestartedComponents(effects: readonly ChangeEffect[]): string {
  * Lists the changed defaults of settings that both versions have and the user has not set, each with an edit
  * that keeps the old value.
  */
-export function listChangedDefaults(from: RenderedRelease, to: RenderedRelease): readonly ChangedDefault[] {
+export function listChangedDefaults(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangedDefault[] {
   const changedDefaults: ChangedDefault[] = []
-  for (const { path, before, after } of diffValues(from.effectiveValues, to.effectiveValues)) {
+  for (const { path, before, after } of diffValues(oldRelease.effectiveValues, newRelease.effectiveValues)) {
     if (before === undefined || after === undefined) continue
     const changesOnlyShape = containsNoValue(before) && containsNoValue(after)
-    if (changesOnlyShape || isSetByUser(from, path) || isSetByUser(to, path)) continue
+    if (changesOnlyShape || isSetByUser(oldRelease, path) || isSetByUser(newRelease, path)) continue
     const keepOldValue: ValueCorrection = {
       title: t`Keep the old value`,
       edits: [{ op: 'set', path, value: before }],
     }
     changedDefaults.push({
       path,
-      before: formatRedactedSetting(from, path),
-      after: formatRedactedSetting(to, path),
-      keepOldValueFix: supportsSetting(to.catalog, path) ? keepOldValue : null,
+      before: formatRedactedSetting(oldRelease, path),
+      after: formatRedactedSetting(newRelease, path),
+      keepOldValueFix: supportsSetting(newRelease.catalog, path) ? keepOldValue : null,
     })
   }
   return changedDefaults

@@ -17,7 +17,7 @@ import type { Pod } from './placement.ts'
 interface EffectTexts {
   /** A sentence, such as `About one call in three fails for 40 to 75 seconds`. */
   readonly text: string
-  /** It must make sense by itself, such as `some requests fail for up to 75 s`. */
+  /** A short form that makes sense by itself, such as `some requests fail for up to 75 s`. */
   readonly tableCellText: string
   /**
    * The published value in the JSON of `whatif`, which programs may compare, such as `some fail, up to 75 s`.
@@ -100,11 +100,11 @@ export function mayHangOnEtcd(
 }
 
 function countFailedPods(workloadName: string, outcome: FailureOutcome): number {
-  const failedPodNames = Object.keys(outcome.back)
+  const recoveryByFailedPodName = outcome.back
   const podNamePrefix = `${workloadName}-`
   const isWorkloadPod = (podName: string): boolean =>
     podName.startsWith(podNamePrefix) && podOrdinalPattern.test(podName.slice(podNamePrefix.length))
-  return failedPodNames.filter(isWorkloadPod).length
+  return Object.keys(recoveryByFailedPodName).filter(isWorkloadPod).length
 }
 
 function describeApi(simulation: SimulatedFailure): FailureEffectDescription {

@@ -73,15 +73,13 @@ export function listSyncedKindChecks(values: JsonObject): readonly HostCheck[] {
 }
 
 function listIntegrationCrdNames(values: JsonObject): readonly string[] {
-  const syncedResources = integrationResources.filter(
-    ({ integration, switchSubpaths: dottedSwitchPaths }) => {
-      const integrationPath = ['integrations', integration]
-      // The switches of an integration differ between chart versions. A missing switch is off.
-      const isSynced = (dottedPath: string): boolean =>
-        isSwitchOn(values, [...integrationPath, ...dottedPath.split('.'), 'enabled'])
-      return isSwitchOn(values, [...integrationPath, 'enabled']) && dottedSwitchPaths.some(isSynced)
-    },
-  )
+  const syncedResources = integrationResources.filter(({ integration, switchSubpaths }) => {
+    const integrationPath = ['integrations', integration]
+    // The switches of an integration differ between chart versions. A missing switch is off.
+    const isSynced = (dottedPath: string): boolean =>
+      isSwitchOn(values, [...integrationPath, ...dottedPath.split('.'), 'enabled'])
+    return isSwitchOn(values, [...integrationPath, 'enabled']) && switchSubpaths.some(isSynced)
+  })
   return syncedResources.map(({ name }) => name)
 }
 

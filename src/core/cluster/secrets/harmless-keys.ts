@@ -40,10 +40,11 @@ export function isHarmlessFlag(argument: string): boolean {
   return value === undefined || isStandardOutput || valuePattern.test(value)
 }
 
-const nginx = 'nginx.ingress.kubernetes.io'
-const aws = 'service.beta.kubernetes.io/aws-load-balancer'
-const azure = 'service.beta.kubernetes.io/azure'
-const matchAnyWord = (words: string): RegExp => new RegExp(`^(?:${splitOnWhitespace(words).join('|')})$`)
+const nginxPrefix = 'nginx.ingress.kubernetes.io'
+const awsPrefix = 'service.beta.kubernetes.io/aws-load-balancer'
+const azurePrefix = 'service.beta.kubernetes.io/azure'
+const buildAnyWordPattern = (words: string): RegExp =>
+  new RegExp(`^(?:${splitOnWhitespace(words).join('|')})$`)
 
 /**
  * Annotations that take no secret, with the pattern of their values. Source: the manuals of ingress-nginx,
@@ -52,29 +53,29 @@ const matchAnyWord = (words: string): RegExp => new RegExp(`^(?:${splitOnWhitesp
  */
 export const harmlessAnnotations: ReadonlyMap<string, RegExp> = new Map([
   ...assignPatternsToKeys({
-    boolean: `${nginx}/ssl-passthrough ${nginx}/ssl-redirect ${nginx}/force-ssl-redirect ${aws}-internal
-      ${aws}-cross-zone-load-balancing-enabled ${azure}-load-balancer-internal kubernetes.io/tls-acme prometheus.io/scrape
+    boolean: `${nginxPrefix}/ssl-passthrough ${nginxPrefix}/ssl-redirect ${nginxPrefix}/force-ssl-redirect ${awsPrefix}-internal
+      ${awsPrefix}-cross-zone-load-balancing-enabled ${azurePrefix}-load-balancer-internal kubernetes.io/tls-acme prometheus.io/scrape
       traefik.ingress.kubernetes.io/router.tls haproxy.org/ssl-passthrough sidecar.istio.io/inject karpenter.sh/do-not-disrupt
       cluster-autoscaler.kubernetes.io/safe-to-evict reloader.stakater.com/auto`,
-    number: `${nginx}/proxy-read-timeout ${nginx}/proxy-send-timeout ${nginx}/proxy-connect-timeout prometheus.io/port
+    number: `${nginxPrefix}/proxy-read-timeout ${nginxPrefix}/proxy-send-timeout ${nginxPrefix}/proxy-connect-timeout prometheus.io/port
       external-dns.alpha.kubernetes.io/ttl argocd.argoproj.io/sync-wave`,
-    quantity: `${nginx}/proxy-body-size`,
-    objectName: `cert-manager.io/cluster-issuer cert-manager.io/issuer kubernetes.io/ingress.class ${azure}-dns-label-name
-      ${azure}-load-balancer-internal-subnet metallb.io/address-pool metallb.universe.tf/address-pool`,
-    namespacedNames: `${aws}-subnets traefik.ingress.kubernetes.io/router.entrypoints`,
+    quantity: `${nginxPrefix}/proxy-body-size`,
+    objectName: `cert-manager.io/cluster-issuer cert-manager.io/issuer kubernetes.io/ingress.class ${azurePrefix}-dns-label-name
+      ${azurePrefix}-load-balancer-internal-subnet metallb.io/address-pool metallb.universe.tf/address-pool`,
+    namespacedNames: `${awsPrefix}-subnets traefik.ingress.kubernetes.io/router.entrypoints`,
     hosts: `external-dns.alpha.kubernetes.io/hostname external-dns.alpha.kubernetes.io/target metallb.io/loadBalancerIPs
       metallb.universe.tf/loadBalancerIPs`,
-    cidrs: `${nginx}/whitelist-source-range service.beta.kubernetes.io/load-balancer-source-ranges`,
+    cidrs: `${nginxPrefix}/whitelist-source-range service.beta.kubernetes.io/load-balancer-source-ranges`,
     absolutePath: 'prometheus.io/path',
     cloudIdentity: 'eks.amazonaws.com/role-arn iam.gke.io/gcp-service-account',
   }),
-  [`${nginx}/backend-protocol`, matchAnyWord('HTTP HTTPS GRPC GRPCS')],
-  [`${aws}-scheme`, matchAnyWord('internal internet-facing')],
-  [`${aws}-type`, matchAnyWord('nlb nlb-ip external')],
-  [`${aws}-nlb-target-type`, matchAnyWord('ip instance')],
-  ['networking.gke.io/load-balancer-type', matchAnyWord('Internal External')],
-  ['cloud.google.com/load-balancer-type', matchAnyWord('Internal External')],
-  ['route.openshift.io/termination', matchAnyWord('passthrough reencrypt edge')],
-  ['linkerd.io/inject', matchAnyWord('enabled disabled')],
-  ['helm.sh/resource-policy', matchAnyWord('keep')],
+  [`${nginxPrefix}/backend-protocol`, buildAnyWordPattern('HTTP HTTPS GRPC GRPCS')],
+  [`${awsPrefix}-scheme`, buildAnyWordPattern('internal internet-facing')],
+  [`${awsPrefix}-type`, buildAnyWordPattern('nlb nlb-ip external')],
+  [`${awsPrefix}-nlb-target-type`, buildAnyWordPattern('ip instance')],
+  ['networking.gke.io/load-balancer-type', buildAnyWordPattern('Internal External')],
+  ['cloud.google.com/load-balancer-type', buildAnyWordPattern('Internal External')],
+  ['route.openshift.io/termination', buildAnyWordPattern('passthrough reencrypt edge')],
+  ['linkerd.io/inject', buildAnyWordPattern('enabled disabled')],
+  ['helm.sh/resource-policy', buildAnyWordPattern('keep')],
 ])

@@ -35,29 +35,35 @@ const domainKindsByTopologyKey: Readonly<Record<string, FailureDomainKind>> = {
   'topology.kubernetes.io/zone': 'zone',
 }
 
+/** The two lists of anti-affinity terms in a pod spec. `termPath` leads from a list item to its term. */
 const antiAffinityLists = [
-  { key: affinityListKeys.required, termPath: [], isStrict: true },
-  { key: affinityListKeys.preferred, termPath: ['podAffinityTerm'], isStrict: false },
+  { key: affinityListKeys.required, termPath: [], isRequired: true },
+  { key: affinityListKeys.preferred, termPath: ['podAffinityTerm'], isRequired: false },
 ] as const
 
-/** The anti-affinity terms of a pod, with the list item that contains each of them. */
-const listAntiAffinityTerms = (
-  pod: JsonObject,
-): readonly { item: Json; term: JsonObject; isStrict: boolean }[] =>
-  antiAffinityLists.flatMap(({ key, termPath, isStrict }) =>
-    read
-      .list(pod, ['affinity', 'podAntiAffinity', key])
-      .map((item) => ({ item, term: read.object(item, termPath), isStrict })),
-  )
+interface AntiAffinityTerm {
+  /** The list item that contains the term. For a preferred term, it also has the weight. */
+  readonly listItem: Json
+  readonly term: JsonObject
+  readonly isRequired: boolean
+}
 
-const readSpreadConstraints = (pod: JsonObject): readonly Json[] =>
-  read.list(pod, ['topologySpreadConstraints'])
+function listAntiAffinityTerms(podSpec: JsonObject): readonly AntiAffinityTerm[] {
+  return antiAffinityLists.flatMap(({ key, termPath, isRequired }) => {
+    const listItems = read.list(podSpec, ['affinity', 'podAntiAffinity', key])
+    return listItems.map((listItem) => ({ listItem, term: read.object(listItem, termPath), isRequired }))
+  })
+}
 
-/** The node labels that any placement rule of a workload names. */
-export const listTopologyKeys = ({ podSpec }: Pick<Workload, 'podSpec'>): readonly string[] =>
-  [...listAntiAffinityTerms(podSpec).map(({ term }) => term), ...readSpreadConstraints(podSpec)].map((rule) =>
-    read.string(rule, ['topologyKey']),
-  )
+const readSpreadConstraints = (podSpec: JsonObject): readonly Json[] =>
+  read.list(podSpec, ['topologySpreadConstraints'])
+
+/** Lists the node labels that the placement rules of a workload name as their `topologyKey`. */
+export function listTopologyKeys({ podSpec }: Pick<Workload, 'podSpec'>): readonly string[] {
+  const antiAffinityTerms = listAntiAffinityTerms(podSpec).map(({ term }) => term)
+  const rules = [...antiAffinityTerms, ...readSpreadConstraints(podSpec)]
+  return rules.map((rule) => read.string(rule, ['topologyKey']))
+}
 
 /**
  * Labels whose value differs for each pod. A rule with one of them in `matchLabelKeys` matches no other pod,
@@ -77,17 +83,17 @@ export function readPlacementRules({
   podLabels,
 }: Pick<Workload, 'podSpec' | 'podLabels'>): readonly PlacementRule[] {
   const rules: PlacementRule[] = []
-  for (const { item, term, isStrict } of listAntiAffinityTerms(podSpec)) {
-    const by = findDomainKindForOwnPods(term, podLabels)
-    if (!by) continue
-    const weight = read.number(item, ['weight']) ?? 1
-    rules.push({ domainKind: by, kind: 'apart', isRequired: isStrict, skew: 1, minDomains: 1, weight })
+  for (const { listItem, term, isRequired } of listAntiAffinityTerms(podSpec)) {
+    const domainKind = findDomainKindForOwnPods(term, podLabels)
+    if (!domainKind) continue
+    const weight = read.number(listItem, ['weight']) ?? 1
+    rules.push({ domainKind, kind: 'apart', isRequired, skew: 1, minDomains: 1, weight })
   }
   for (const constraint of readSpreadConstraints(podSpec)) {
-    const by = findDomainKindForOwnPods(asMap(constraint), podLabels)
-    if (!by) continue
+    const domainKind = findDomainKindForOwnPods(asMap(constraint), podLabels)
+    if (!domainKind) continue
     rules.push({
-      domainKind: by,
+      domainKind,
       kind: 'spread',
       isRequired: read.string(constraint, ['whenUnsatisfiable']) === 'DoNotSchedule',
       skew: Math.max(1, read.number(constraint, ['maxSkew']) ?? 1),
@@ -150,8 +156,13 @@ function findNodeNameExpression(term: JsonObject): JsonObject | undefined {
   )
 }
 
-function readRequiredNodeTerms(pod: JsonObject): readonly JsonObject[] {
-  return read.objectList(pod, ['affinity', 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms'])
+function readRequiredNodeTerms(podSpec: JsonObject): readonly JsonObject[] {
+  return read.objectList(podSpec, [
+    'affinity',
+    'nodeAffinity',
+    affinityListKeys.required,
+    'nodeSelectorTerms',
+  ])
 }
 
 /**

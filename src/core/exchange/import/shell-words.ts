@@ -19,16 +19,17 @@ export interface RawWords {
  * Matches the space between words. A line continues after a backslash, a backtick (PowerShell) or a caret
  * (cmd). A backslash within a line counts too, because some web pages leave it behind from a line break.
  */
-const wordSeparator = /(?:[ \t]|[\\`^][ \t]*\r?\n|\\(?=[ \t]+-))*/y
-const arrayItemSeparator = /(?:\s|\\\r?\n|#.*)*/y
+const wordSeparatorPattern = /(?:[ \t]|[\\`^][ \t]*\r?\n|\\(?=[ \t]+-))*/y
+/** Matches the space between the items of an array, which may include line breaks and comments. */
+const arrayItemSeparatorPattern = /(?:\s|\\\r?\n|#.*)*/y
 /** Matches a line break that is followed by an option, such as `--set` or `-f`. */
-const optionLine = /\r?\n[ \t]*(?=--[a-z]|-[a-z][ \t])/y
+const optionLinePattern = /\r?\n[ \t]*(?=--[a-z]|-[a-z][ \t])/y
 
 /**
  * The sources of the regular expressions for the parts of a word, in the order in which they are tried. The
  * limits on length keep an unclosed part from swallowing the rest of the text.
  */
-const syntax = {
+const wordPartSources = {
   /** `{{ name }}` or `${{ env.NAME }}`. */
   templateTag: /\$?\{\{[^\r\n]{0,500}?\}\}/.source,
   doubleQuoted: /"(?:\\.|[^"\\])*"/.source,
@@ -45,49 +46,53 @@ const syntax = {
 }
 
 /** Matches one word, such as `--set=name="$(whoami)"`. */
-export const shellWordPattern = new RegExp(`(?:${Object.values(syntax).join('|')})+`, 'sy')
+export const shellWordPattern = new RegExp(`(?:${Object.values(wordPartSources).join('|')})+`, 'sy')
 
-const hereDocument = /<<-?[ \t]*["'\\]?[\w-]+["']?/y
-const inputRedirection = /<{3}[ \t]*|<(?![<(])[ \t]*/y
-const outputRedirection = /(?:\d|&)?>>?(?:&[\d-]|[ \t]*[^\s(;&|]+)/y
+/** Matches the start of a here-document, such as `<<EOF` or `<<-'EOF'`. */
+const hereDocumentPattern = /<<-?[ \t]*["'\\]?[\w-]+["']?/y
+/** Matches the operator `<` or `<<<`, without the word after it. */
+const inputRedirectionPattern = /<{3}[ \t]*|<(?![<(])[ \t]*/y
+/** Matches a redirection with its destination, such as `> out.yaml` or `2>&1`. */
+const outputRedirectionPattern = /(?:\d|&)?>>?(?:&[\d-]|[ \t]*[^\s(;&|]+)/y
 /** A file that another command prints: `<(envsubst < values.yaml)`. */
-const processSubstitution = /<\((?:[^()]|\([^()]*\))*\)/y
+const processSubstitutionPattern = /<\((?:[^()]|\([^()]*\))*\)/y
 
 /**
  * Reads the words from an offset to the end of the command. The items of an array continue over line breaks.
  */
 export function readShellWords(text: string, start: number, { isArray = false } = {}): RawWords {
   const words: string[] = []
-  let position = start
-  let input: string | null = null
-  let joinedLineOffset: number | null = null
+  let offset = start
+  let stdinWord: string | null = null
+  let missingBackslashOffset: number | null = null
+  // Returns the text that a pattern matches at the current offset, and moves past it.
   const consume = (pattern: RegExp): string | null => {
-    pattern.lastIndex = position
+    pattern.lastIndex = offset
     const matchedText = pattern.exec(text)?.[0] ?? null
-    position += matchedText?.length ?? 0
+    offset += matchedText?.length ?? 0
     return matchedText
   }
   for (;;) {
-    consume(isArray ? arrayItemSeparator : wordSeparator)
+    consume(isArray ? arrayItemSeparatorPattern : wordSeparatorPattern)
     // The rest of the line is a comment.
-    if (text.charAt(position) === '#') break
-    const redirection = consume(outputRedirection) ?? consume(hereDocument)
+    if (text.charAt(offset) === '#') break
+    const redirection = consume(outputRedirectionPattern) ?? consume(hereDocumentPattern)
     if (redirection !== null) continue
-    const nextWord = consume(shellWordPattern) ?? consume(processSubstitution)
+    const nextWord = consume(shellWordPattern) ?? consume(processSubstitutionPattern)
     if (nextWord !== null) {
       words.push(nextWord)
       continue
     }
-    const inputOperator = consume(inputRedirection)
+    const inputOperator = consume(inputRedirectionPattern)
     if (inputOperator !== null) {
-      input = consume(shellWordPattern)
+      stdinWord = consume(shellWordPattern)
       continue
     }
-    const lineBreakBeforeOption = consume(optionLine)
+    const lineBreakBeforeOption = consume(optionLinePattern)
     if (lineBreakBeforeOption === null) break
-    joinedLineOffset ??= position
+    missingBackslashOffset ??= offset
   }
-  return { words, stdinWord: input, end: position, missingBackslashOffset: joinedLineOffset }
+  return { words, stdinWord, end: offset, missingBackslashOffset }
 }
 
 /** The value of a variable. */
@@ -106,7 +111,7 @@ export type ShellVariableLookup = (name: string) => ShellVariable | undefined
 const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
 
 /** A command that prints the folder of the script, or one above it: `$(dirname "$0")`, `$(cd … && pwd)`. */
-const scriptFolderCommand = new RegExp(
+const scriptFolderCommandPattern = new RegExp(
   String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${parenthesesSource}){1,200}\)`,
   'g',
 )
@@ -115,15 +120,15 @@ const scriptFolderCommand = new RegExp(
 export const scriptFolderPlaceholder = '${script_dir}'
 
 export const replaceScriptFolderCommands = (text: string): string =>
-  text.replaceAll(scriptFolderCommand, () => scriptFolderPlaceholder)
+  text.replaceAll(scriptFolderCommandPattern, () => scriptFolderPlaceholder)
 
 /** Matches a part of a word. Its groups are in the order of the parameters in `unquoteShellWord`. */
 const wordPartPattern = new RegExp(
   [
-    String.raw`"((?:\\.|${syntax.bracedVariable}|[^"\\])*)"`,
+    String.raw`"((?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
     "'([^']*)'",
     String.raw`\\(.)`,
-    String.raw`((?:${syntax.templateTag}|${syntax.bracedVariable}|${syntax.commandSubstitution}|[^"'\\])+)`,
+    String.raw`((?:${wordPartSources.templateTag}|${wordPartSources.bracedVariable}|${wordPartSources.commandSubstitution}|[^"'\\])+)`,
   ].join('|'),
   'gs',
 )
@@ -158,12 +163,15 @@ export function expandShellArguments(text: string, findVariable: ShellVariableLo
   return words.map((word) => unquoteShellWord(word, () => undefined))
 }
 
+/** Matches `${{ env.NAME }}`, `{{ name }}` and `{{.NAME}}`, and captures the name. */
+const ciTemplateVariablePattern = /\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g
+
 /**
  * Fills in the template variables of GitHub Actions, Ansible, Task and just: `${{ env.NAME }}`, `{{ name }}`,
  * `{{.NAME}}`.
  */
 export const fillCiTemplateVariables = (text: string, findVariable: ShellVariableLookup): string =>
-  text.replaceAll(/\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g, (match, name: string) => {
+  text.replaceAll(ciTemplateVariablePattern, (match, name: string) => {
     const variable = findVariable(name)
     return variable?.isSetBeforeShellRuns ? variable.text : match
   })
@@ -176,8 +184,8 @@ const expansionPattern = new RegExp(
   [
     /\\(["\\`$])/.source, // An escaped character.
     /\$\{\{.{0,500}?\}\}/.source, // `${{ tag }}`, which stays as it is.
-    String.raw`\$?(${syntax.commandSubstitution})`,
-    String.raw`\$?(${syntax.bracedVariable})`,
+    String.raw`\$?(${wordPartSources.commandSubstitution})`,
+    String.raw`\$?(${wordPartSources.bracedVariable})`,
     /\$(?:\$(?=[A-Za-z]))?(?:env:)?([A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`, PowerShell's `$env:NAME`.
     /%([A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
     /`([^`]{1,200})`/.source, // A command in backticks.
@@ -224,7 +232,7 @@ export const expandShellVariables = (
 /** Returns the content of `$(…)` or `${…}`. */
 const removeBrackets = (expansion: string): string => expansion.slice(2, -1)
 
-/** Creates a placeholder for text that is only known when the script runs. */
+/** Creates a placeholder for text that is only known when the script runs: `whoami` becomes `${whoami}`. */
 export const createShellPlaceholder = (source: string): string =>
   `\${${source.replaceAll(/[{}`]/g, '').replaceAll(/\s+/g, ' ')}}`
 
@@ -250,7 +258,8 @@ function expandParameter(expression: string, findVariable: ShellVariableLookup):
   if (operator === undefined || operator.endsWith('?'))
     return value ?? createShellPlaceholder(name || expression)
   // `${NAME:-default}` and `${NAME:=default}`. With the colon, an empty value counts as unset.
-  if (/[-=]/.test(operator)) {
+  const isDefaultOperator = /[-=]/.test(operator)
+  if (isDefaultOperator) {
     const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'))
     if (isSet) return value
     // A script that writes `${1:-}` checks its argument later, so the empty default is not the real value.
@@ -260,7 +269,8 @@ function expandParameter(expression: string, findVariable: ShellVariableLookup):
     return expandShellVariables(unquotedDefault, findVariable)
   }
   // `${NAME#prefix}` and `${NAME%suffix}`. Wildcards are not evaluated.
-  if (value === undefined || /[*?[$]/.test(operand)) return createShellPlaceholder(expression)
+  const hasWildcardOrVariable = /[*?[$]/.test(operand)
+  if (value === undefined || hasWildcardOrVariable) return createShellPlaceholder(expression)
   if (operator.startsWith('#')) return value.startsWith(operand) ? value.slice(operand.length) : value
   return value.endsWith(operand) ? value.slice(0, value.length - operand.length) : value
 }

@@ -68,9 +68,8 @@ export function findVclusterDependencies(
   repository.chargeWorkBudget(workStepsPerChart)
   const valuesFile = toNormalizedPath(chart.folder, 'values.yaml')
   const vclusters: VclusterDependency[] = []
-  for (const { declaration, occurrenceIndex } of numberOccurrences(
-    listChartDependencies(repository, chart.folder),
-  )) {
+  const declarations = listChartDependencies(repository, chart.folder)
+  for (const { declaration, occurrenceIndex } of numberOccurrences(declarations)) {
     const dependency = resolveDependency(repository, chart, declaration)
     if (!isDependencyEnabled(dependency, chart.values)) continue
     const { name, valuesKey, values, localSubchart } = dependency
@@ -85,11 +84,8 @@ export function findVclusterDependencies(
         lockedVersion ?? dependency.vclusterCopyVersion ?? getTracedString(declaration, ['version'])
       vclusters.push({ version, values, wrapperChart: { key: [valuesKey], valuesFile } })
     } else {
-      reportExternalChartIfRelevant(
-        repository,
-        { kind: 'scalar', value: name, location: declaration.location },
-        values,
-      )
+      const tracedName: TracedString = { kind: 'scalar', value: name, location: declaration.location }
+      reportExternalChartIfRelevant(repository, tracedName, values)
     }
   }
   return vclusters

@@ -45,12 +45,12 @@ export interface Build {
   readonly hasUnknownObjects: boolean
 }
 
-export const createResource = (object: TracedMap, isHashed = false): Resource => ({
+export const createResource = (object: TracedMap, needsHashSuffix = false): Resource => ({
   object,
   formerIdentities: [],
   prefixes: [],
   suffixes: [],
-  needsHashSuffix: isHashed,
+  needsHashSuffix,
 })
 
 /**
@@ -92,7 +92,8 @@ export const listCurrentAndFormerIdentities = ({
 /** Replaces the object of a resource. The resource can still be found under its former name. */
 export function updateResource(resource: Resource, object: TracedMap): Resource {
   if (object === resource.object) return resource
-  const [before, after] = [getResourceIdentity(resource.object), getResourceIdentity(object)]
+  const before = getResourceIdentity(resource.object)
+  const after = getResourceIdentity(object)
   const isRenamed = before.name !== after.name || before.namespace !== after.namespace
   return {
     ...resource,
@@ -117,12 +118,12 @@ export interface Selector {
  */
 export function createIdentitySelector(object: TracedMap): Selector {
   const { name, namespace } = getResourceIdentity(object)
-  const fits = (resource: Resource): boolean =>
+  const hasSameTypeAndIdentity = (resource: Resource): boolean =>
     formatType(resource.object) === formatType(object) &&
     listCurrentAndFormerIdentities(resource).some(
       (identity) => identity.name === name && identity.namespace === namespace,
     )
-  return { name, namespace, matches: fits }
+  return { name, namespace, matches: hasSameTypeAndIdentity }
 }
 
 /**
@@ -164,16 +165,24 @@ export function parseKustomizeSelector(selector: TracedValue, purpose: SelectorP
   }
 }
 
+/**
+ * Where a selector is written: in the `target` of a patch, in the `select` or `reject` of a replacement, or
+ * in its `source`.
+ */
 type SelectorPurpose = 'patch' | 'replacement' | 'source'
+
+/** Matches a text without the syntax of regular expressions, such as `team-a`. */
+const plainTextPattern = /^[\w-]*$/
 
 /** Returns a field of a selector if it is plain text, and null if it is missing or a regular expression. */
 function readLiteralField(selector: TracedValue, field: string, purpose: SelectorPurpose): string | null {
   const text = getTracedString(selector, [field])?.value
   if (text === undefined) return null
-  const isRegularExpression = purpose !== 'source' && !/^[\w-]*$/.test(text)
+  const isRegularExpression = purpose !== 'source' && !plainTextPattern.test(text)
   return isRegularExpression ? null : text
 }
 
+/** Creates a test of whether a text matches one field of a selector. A missing field matches everything. */
 function createFieldTest(
   selector: TracedValue,
   field: string,
@@ -186,12 +195,13 @@ function createFieldTest(
   return (text) => text === pattern || regex.matches(text)
 }
 
+/** Splits the `apiVersion` of an object: `apps/v1` has the group `apps`, and `v1` has an empty group. */
 export function parseGroupVersionKind(object: TracedValue): GroupVersionKind {
   const apiVersion = getStringOrEmpty(object, ['apiVersion'])
-  const slash = apiVersion.lastIndexOf('/')
+  const slashIndex = apiVersion.lastIndexOf('/')
   return {
-    group: apiVersion.slice(0, Math.max(0, slash)),
-    version: apiVersion.slice(slash + 1),
+    group: apiVersion.slice(0, Math.max(0, slashIndex)),
+    version: apiVersion.slice(slashIndex + 1),
     kind: getStringOrEmpty(object, ['kind']),
   }
 }
@@ -204,6 +214,7 @@ interface SelectorTerm {
   readonly isNegated: boolean
 }
 
+/** Matches one term of a label selector, such as `!legacy` or `env in (a, b)`. */
 const termPattern =
   /^\s*(?<negation>!?)\s*(?<key>[^\s=!]+)\s*(?<operator>==?|!=|in\b|notin\b)?\s*(?<operand>.*?)\s*$/
 
@@ -226,7 +237,8 @@ function createMetadataTest(
 
 function parseSelectorTerm(text: string): SelectorTerm {
   const { negation, key = '', operator, operand = '' } = termPattern.exec(text)?.groups ?? {}
-  const values = operand.replace(/^\(|\)$/g, '').split(/\s*,\s*/)
+  const operandWithoutParentheses = operand.replace(/^\(|\)$/g, '')
+  const values = operandWithoutParentheses.split(/\s*,\s*/)
   return {
     key,
     values: operator ? values : null,

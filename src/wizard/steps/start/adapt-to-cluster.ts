@@ -41,11 +41,10 @@ export function applyPatchAndAdapt(
   config: Config,
   { release, cluster, host, ...otherChanges }: ConfigPatch,
 ): Config {
-  const factsPatch = {
-    ...(release && { release }),
-    ...(cluster && { cluster }),
-    ...(host !== undefined && { host }),
-  }
+  const factsPatch: { -readonly [Key in keyof ConfigPatch]: ConfigPatch[Key] } = {}
+  if (release) factsPatch.release = release
+  if (cluster) factsPatch.cluster = cluster
+  if (host !== undefined) factsPatch.host = host
   const configWithOldFacts = applyPatch(config, otherChanges)
   const configWithNewFacts = applyPatch(configWithOldFacts, factsPatch)
   if (haveSameGeneratorInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts

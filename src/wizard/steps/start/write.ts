@@ -179,10 +179,10 @@ function findPresetLayer({ presetId }: StartingPointSelection): PresetValuesLaye
 /** Lists the selected options. All options concern a host cluster, so Standalone and Docker have none. */
 function listSelectedOptions({
   presetId,
-  presetOptions: optionIds,
+  presetOptions: selectedOptionIds,
 }: StartingPointSelection): typeof availablePresetOptions {
   const isHostless = hostlessPresets.some(({ id }) => id === presetId)
-  return isHostless ? [] : availablePresetOptions.filter(({ id }) => optionIds.includes(id))
+  return isHostless ? [] : availablePresetOptions.filter(({ id }) => selectedOptionIds.includes(id))
 }
 
 /**

@@ -24,6 +24,9 @@ type OptionalField<Key extends string> = { [P in Key]?: never }
 /** Matches a key that contains no YAML syntax, such as `app.kubernetes.io/name`. */
 const plainKeyPattern = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
 
+/** Matches a line feed, or one of the Unicode characters that also end a line in YAML. */
+const lineBreakPattern = /[\n\u0085\u2028\u2029]/
+
 /**
  * Reproduces `{{ range $key, $value := map }}{{ $key }}: {{ $value | quote }}{{ end }}`: values become
  * strings, but keys are unquoted, so YAML may read them as other types (`010` as 8). Null if nothing is
@@ -38,7 +41,8 @@ export function emulateQuotedMapValues(map: Json | undefined): JsonObject | null
   if (keys.every(isReadBackUnchanged)) return Object.fromEntries(entries)
   // Some key may change its type or break the YAML, so print the map and parse it.
   const lines = entries.map(([key, value]) => `  ${key}: ${JSON.stringify(value)}\n`)
-  return (fromYaml(`map:\n${lines.join('')}`) as JsonObject)['map'] as JsonObject
+  const document = fromYaml(`map:\n${lines.join('')}`) as JsonObject
+  return document['map'] as JsonObject
 }
 
 /** Checks that YAML reads an unquoted key as the same string. That is not so for `010` or `true`. */
@@ -69,8 +73,8 @@ const roundTripYaml = (value: Json): Json =>
 /** Parses a text two levels deep, like annotations. A line without indentation ends the block. */
 function parseTwoLevelsDeep(text: string): Json {
   const document = fromYaml(`outer:\n  key:\n${indentTwoSpaces(indentTwoSpaces(text))}`)
-  const outer = isObject(document) ? document['outer'] : null
-  return isObject(outer ?? null) ? ((outer as JsonObject)['key'] ?? null) : null
+  const outer = isObject(document) ? (document['outer'] ?? null) : null
+  return isObject(outer) ? (outer['key'] ?? null) : null
 }
 
 function containsUnicodeBreak(value: Json): boolean {
@@ -95,8 +99,10 @@ export const emulateToYaml = <T>(value: Json | undefined): T => roundTripYaml(va
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export function emulateToYamlAtDocumentEnd<T>(map: JsonObject): T {
-  if (!Object.values(map).some((value) => typeof value === 'string' && /[\n\u0085\u2028\u2029]/.test(value)))
-    return map as T
+  const hasLineBreak = Object.values(map).some(
+    (value) => typeof value === 'string' && lineBreakPattern.test(value),
+  )
+  if (!hasLineBreak) return map as T
   return parseTwoLevelsDeep(toYaml(map).trimEnd()) as T
 }
 
@@ -165,14 +171,14 @@ function toOptionalField<Key extends string>(key: Key, value: unknown): Optional
 export const emulateUnquotedValue = <T>(value: Json | undefined): T => printAndParseUnquoted(value) as T
 
 /** Matches printable ASCII text (from the space to the tilde) without a single quote. */
-const safeInSingleQuotes = /^(?!.*')[ -~]*$/
+const safeInSingleQuotesPattern = /^(?!.*')[ -~]*$/
 
 /**
  * Returns the value of `key: 'text'` if a template inserts the text between the quotes.
  * @throws TemplateError('manifest') where the text breaks the YAML
  */
 export const emulateSingleQuotedValue = (text: string): string =>
-  safeInSingleQuotes.test(text) ? text : toGoString(parseYamlBlock(`'${text}'`))
+  safeInSingleQuotesPattern.test(text) ? text : toGoString(parseYamlBlock(`'${text}'`))
 
 const lettersOnlyPattern = /^[A-Za-z]+$/
 
@@ -181,7 +187,8 @@ const lettersOnlyPattern = /^[A-Za-z]+$/
  * `[ReadWriteOnce ReadWriteMany]` as a list with a single string.
  */
 export function renderAccessModes(modes: Json | undefined): string[] {
-  const [onlyMode] = Array.isArray(modes) && modes.length === 1 ? (modes as readonly Json[]) : []
+  const hasOneMode = Array.isArray(modes) && modes.length === 1
+  const onlyMode: unknown = hasOneMode ? modes[0] : undefined
   // In the usual case of one plain mode, the list does not have to be printed and parsed.
   if (typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode))
     return [emulateUnquotedValue(onlyMode)]

@@ -93,10 +93,10 @@ function findEtcdBudget(context: RuleContext): EtcdBudget | null {
 
 /** Returns null if several budgets select the pods, because Kubernetes does not evict such pods at all. */
 function findOnlyBudget(objects: readonly JsonObject[], workload: RenderedWorkload): JsonObject | null {
-  const [budgetObject = null, ...otherBudgets] = filterByKind(objects, 'PodDisruptionBudget').filter(
-    (object) => selectsWorkload(object, workload),
-  )
-  return otherBudgets.length === 0 ? budgetObject : null
+  const allBudgets = filterByKind(objects, 'PodDisruptionBudget')
+  const selectingBudgets = allBudgets.filter((object) => selectsWorkload(object, workload))
+  if (selectingBudgets.length > 1) return null
+  return selectingBudgets[0] ?? null
 }
 
 function filterByKind(objects: readonly JsonObject[], kind: string): readonly JsonObject[] {
@@ -123,8 +123,9 @@ function checkBudgetKeepsQuorum(context: RuleContext, budget: EtcdBudget): reado
 
   const message = t`The disruption budget allows evicting ${evictableMembers} of ${memberCount} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`
   const manifestText = findManifestText(context, object)
-  // Without the text of the manifest, its name must do to find the setting.
-  const path = findManifestsSettingPath(context.values, manifestText?.trim() ?? readName(object))
+  // If the text of the manifest is unknown, the setting is searched for the name of the budget instead.
+  const searchText = manifestText?.trim() ?? readName(object)
+  const path = findManifestsSettingPath(context.values, searchText)
   const finding = { message, paths: [path] }
   if (!manifestText) return [finding]
 

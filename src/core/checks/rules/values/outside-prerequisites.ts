@@ -132,13 +132,10 @@ function checkOpenshiftIds({ values, cluster }: RuleContext): readonly RawFindin
   const [firstPath] = nonRootIdPaths
   if (!firstPath) return []
 
-  const finding = {
-    paths: nonRootIdPaths,
-    message: t`${readId(firstPath)} must be in the ID range of the namespace, or the service account needs the SCC nonroot-v2.`,
-  }
+  const message = t`${readId(firstPath)} must be in the ID range of the namespace, or the service account needs the SCC nonroot-v2.`
   const mayBeInNamespaceRange = nonRootIdPaths.every((path) => readId(path) >= firstOpenshiftId)
-  if (!mayBeInNamespaceRange) return [finding]
-  return [{ paths: finding.paths, severity: 'info', message: finding.message }]
+  if (mayBeInNamespaceRange) return [{ paths: nonRootIdPaths, severity: 'info', message }]
+  return [{ paths: nonRootIdPaths, message }]
 }
 
 // Builders for the examples of the rules.

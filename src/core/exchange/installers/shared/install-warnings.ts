@@ -6,28 +6,29 @@ import type { DownloadInput } from './target.ts'
 
 // The warnings that accompany the downloaded files of a virtual cluster, whichever installer they are for.
 
-/** RFC 1123 names as in Kubernetes: labels, or several separated by dots. */
-const dnsLabel = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/
-const dnsSubdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
+/** Matches an RFC 1123 label, such as `team-a`. */
+const dnsLabelPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/
+/** Matches one or more such labels, separated by dots, such as `team-a.dev`. */
+const dnsSubdomainPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
 /** Maximum length of a release name (helm pkg/chartutil/validate_name.go). */
-const maxNameLength = 53
+const maxReleaseNameLength = 53
 const maxNamespaceLength = 63
 
 /**
- * Warns of invalid names, the user's own chart, the start with 1 etcd member, and values that the chart
- * rejects.
+ * Lists warnings about invalid names, a chart that the user supplied, new etcd members that must not all
+ * start at once, and values that the chart rejects.
  */
 export function listInstallWarnings({ config, catalog, view }: DownloadInput): readonly string[] {
   const warnings = listNameWarnings(config.release)
-  const { userChart: usersChart } = catalog
-  if (usersChart)
+  const { userChart } = catalog
+  if (userChart)
     warnings.push(
-      t`The chart is ${usersChart.name} ${usersChart.version}, from your package: set the location where your tools find it.`,
+      t`The chart is ${userChart.name} ${userChart.version}, from your package: set the location where your tools find it.`,
     )
-  const members = findNewEtcdMembers(view.manifests, config.release)
-  if (members)
+  const newEtcdMembers = findNewEtcdMembers(view.manifests, config.release)
+  if (newEtcdMembers)
     warnings.push(
-      t`Install with 1 replica first, and with ${members.count} when it is ready: etcd members that start at the same time may form separate clusters.`,
+      t`Install with 1 replica first, and with ${newEtcdMembers.count} when it is ready: etcd members that start at the same time may form separate clusters.`,
     )
   const [rejection] = view.helmRejections
   if (rejection)
@@ -37,11 +38,11 @@ export function listInstallWarnings({ config, catalog, view }: DownloadInput): r
 
 function listNameWarnings({ name, namespace }: Release): string[] {
   const warnings: string[] = []
-  if (name.length > maxNameLength || !dnsSubdomain.test(name))
+  if (name.length > maxReleaseNameLength || !dnsSubdomainPattern.test(name))
     warnings.push(
-      t`Helm and Kubernetes reject this name: use 1 to ${maxNameLength} lowercase letters, digits, hyphens and dots, with a letter or digit at both ends.`,
+      t`Helm and Kubernetes reject this name: use 1 to ${maxReleaseNameLength} lowercase letters, digits, hyphens and dots, with a letter or digit at both ends.`,
     )
-  if (namespace.length > maxNamespaceLength || !dnsLabel.test(namespace))
+  if (namespace.length > maxNamespaceLength || !dnsLabelPattern.test(namespace))
     warnings.push(
       t`Kubernetes rejects the namespace: use 1 to ${maxNamespaceLength} lowercase letters, digits and hyphens, with a letter or digit at both ends.`,
     )
@@ -53,6 +54,7 @@ function listNameWarnings({ name, namespace }: Release): string[] {
 
 /** Checks whether YAML reads a name without quotes as a number, a boolean or null: `2024`, `1e3`, `true`. */
 function isReadAsNonString(name: string): boolean {
-  const parsed = dnsLabel.test(name) ? readValues(`name: ${name}`) : null
-  return parsed?.ok === true && typeof parsed.values['name'] !== 'string'
+  if (!dnsLabelPattern.test(name)) return false
+  const parseResult = readValues(`name: ${name}`)
+  return parseResult.ok && typeof parseResult.values['name'] !== 'string'
 }

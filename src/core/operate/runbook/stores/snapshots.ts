@@ -33,7 +33,7 @@ interface PausedAnnotationCommands {
   readonly remove: readonly PrintedCommand[]
 }
 
-/** Stands for vCluster 0.30, like the `minor` of the runbook context. */
+/** Minor versions of the chart: 30 stands for vCluster 0.30. */
 const firstMinorWithSnapshotStatus = 30
 const firstMinorWithDriverOption = 34
 const firstMinorWithoutPausedAnnotation = 34
@@ -42,7 +42,7 @@ export const snapshotProcedures: BackupProcedures = {
   backUp: (context, saveValuesCommands) => [
     runbookBlock.text(t`Use a vCluster CLI of the same minor version as the chart.`),
     ...buildTakeSnapshotBlocks(getSnapshotCli(context), saveValuesCommands),
-    ...buildArchiveCheckBlocks({ expectsSyncerMappings: snapshotListsSyncerMappings(context) }),
+    ...buildArchiveCheckBlocks({ expectsSyncerMappings: hasSyncerMappingsInSnapshot(context) }),
   ],
   restore: (context) => [
     runbookBlock.text(describeRestore(context)),
@@ -84,7 +84,7 @@ function getSnapshotCli(context: RunbookContext): SnapshotCli {
  * The syncer's mappings are keys in the backing store that record the synced objects. A snapshot of embedded
  * etcd lists no keys, because it is one file, and private nodes have no syncer.
  */
-function snapshotListsSyncerMappings(context: RunbookContext): boolean {
+function hasSyncerMappingsInSnapshot(context: RunbookContext): boolean {
   return context.topology.store === 'sqlite' && !isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
 }
 
@@ -107,7 +107,7 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
 /** Builds commands that check the downloaded copy and, if the CLI can, the snapshot at its address. */
 function buildSnapshotChecks(context: RunbookContext): readonly PrintedCommand[] {
   const archiveChecks = buildArchiveCheckCommands({
-    expectsSyncerMappings: snapshotListsSyncerMappings(context),
+    expectsSyncerMappings: hasSyncerMappingsInSnapshot(context),
   })
   const cli = getSnapshotCli(context)
   if (!cli.canQuerySnapshotStatus) return archiveChecks
