@@ -56,7 +56,7 @@ export interface ReadingIo {
   readonly folder?: string
   /** The files in a folder and its subfolders; null if it is not a folder. */
   listFilesRecursively?(folder: string): Promise<readonly FolderEntry[] | null>
-  /** Shows how far a long command is, in place of what it showed before; missing if nobody watches. */
+  /** Shows the progress of a long command, replacing the previous text; missing if nobody watches. */
   progress?(text: string): void
 }
 
@@ -107,7 +107,7 @@ export const createCliEnvironment = (): DeriveOptions => ({
   today: new Date().toISOString().slice(0, 10),
 })
 
-/** Options that only the terminal has, and `config`, which is declared again below. */
+/** Options that only the terminal has, and `config`, which `OptionsWithInlineFiles` gives another type. */
 type TerminalOptionKey = 'config' | 'printConfig' | 'output' | 'batch'
 
 /**

@@ -124,20 +124,20 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
   if (clusterKind === 'host') return t`The host cluster answered.`
   if (clusterKind === 'virtual') return t`The virtual cluster answered.`
   if (isFromSyncer) return t`vCluster usually writes to the host cluster here, so look there first.`
-  if (hasSignOfWhichCluster(investigation)) return null
+  if (doesTextIdentifyCluster(investigation)) return null
   const remark = t`The text does not say which cluster answered, the host cluster or a virtual one.`
   if (!logSources.has('kubectl')) return remark
   return `${remark} ${t`This shows it: ${formatInlineCommand('kubectl config current-context')}`}`
 }
 
 /** Checks whether anything in the pasted text tells which cluster the error is from. */
-function hasSignOfWhichCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
+function doesTextIdentifyCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
   const { subject, logSources } = problemDetails.problem
   const hasVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
   // CoreDNS runs in both clusters.
-  const hasTellingRole = subject.role !== 'unknown' && subject.role !== 'coredns'
+  const doesRoleIdentifyCluster = subject.role !== 'unknown' && subject.role !== 'coredns'
   const hasKubeContext = diagnosedCluster.kubeContext !== undefined
-  if (hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || hasTellingRole) return true
+  if (hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || doesRoleIdentifyCluster) return true
   return hasKubeContext || logSources.has('etcd')
 }
 

@@ -47,10 +47,10 @@ function watchFocusAndScrolling(
   setPosition: (position: DOMRect | null) => void,
 ): () => void {
   // The tag belongs to a button, a table row or a form row.
-  const owner = tag.closest('button, tr, [data-path]')
+  const owningControl = tag.closest('button, tr, [data-path]')
   const closeTooltip = (): void => setPosition(null)
   const updateTooltip = (): void => {
-    const shouldBeOpen = tag.matches(':hover') || (owner !== null && hasKeyboardFocus(owner))
+    const shouldBeOpen = tag.matches(':hover') || (owningControl !== null && hasKeyboardFocus(owningControl))
     setPosition(shouldBeOpen ? measureVisibleTag(tag) : null)
   }
   const closeOnEscape = ({ key }: KeyboardEvent): void => {
@@ -58,8 +58,8 @@ function watchFocusAndScrolling(
   }
   const abortController = new AbortController()
   const listenerOptions = { signal: abortController.signal, capture: true }
-  owner?.addEventListener('focusin', updateTooltip, listenerOptions)
-  owner?.addEventListener('focusout', closeTooltip, listenerOptions)
+  owningControl?.addEventListener('focusin', updateTooltip, listenerOptions)
+  owningControl?.addEventListener('focusout', closeTooltip, listenerOptions)
   document.addEventListener('scroll', updateTooltip, listenerOptions)
   document.addEventListener('keydown', closeOnEscape, listenerOptions)
   return () => abortController.abort()

@@ -31,7 +31,7 @@ interface InputError {
   readonly kind: 'too-long' | 'too-long-together' | 'no-text' | 'failed'
 }
 
-type Result = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | InputError
+type DiagnosisResult = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | InputError
 
 /** The part of the state that is reset for each new result. */
 interface ResultState {
@@ -53,7 +53,10 @@ interface ResultState {
 
 /** This state exists only in memory, and is never part of the configuration, a draft or a link. */
 interface DiagnosisState extends ResultState {
-  /** `ask`: nothing was diagnosed yet. `answer`: a cause is shown. `more`: another output is needed. */
+  /**
+   * `ask`: nothing was diagnosed yet. `answer`: a cause is shown. `healthy`: the text shows no fault. `more`:
+   * another output is needed.
+   */
   readonly stage: 'ask' | 'answer' | 'healthy' | 'more'
   /** Everything that was added so far. */
   readonly text: string
@@ -69,7 +72,7 @@ type DiagnosisTask = () => Promise<StateUpdate | null>
 
 const maxFileBytes = 20 * 1024 * 1024
 
-const noResult: ResultState = {
+const emptyResultState: ResultState = {
   typedOutput: '',
   isDiagnosing: false,
   inputError: null,
@@ -84,7 +87,7 @@ const noResult: ResultState = {
 export const useDiagnosisState = create<DiagnosisState>()(() => ({
   stage: 'ask',
   text: '',
-  ...noResult,
+  ...emptyResultState,
   enteredNames: {},
   resultCount: 0,
 }))
@@ -112,19 +115,19 @@ export function addDiagnosisOutput(output: string): void {
   void runTask(() => diagnoseWithOutput(output))
 }
 
-/** Shows the cause at a position, or asks for another output after the last one. */
+/** Shows the cause with this index, or asks for another output after the last cause. */
 export const showCause = (causeIndex: number): void => setState(buildCauseUpdate(causeIndex))
 
 /** Asks for the output that belongs to a symptom. */
 export function chooseSymptom(symptomId: string): void {
   cancelDiagnosis()
-  setState({ ...noResult, stage: 'more', choice: symptomId, resultCount: getState().resultCount + 1 })
+  setState({ ...emptyResultState, stage: 'more', choice: symptomId, resultCount: getState().resultCount + 1 })
 }
 
-/** Returns to the text and the symptoms. */
+/** Returns to the first stage, in which the user pastes a text or chooses a symptom. */
 export function returnToQuestion(): void {
   cancelDiagnosis()
-  setState({ ...noResult, stage: 'ask' })
+  setState({ ...emptyResultState, stage: 'ask' })
 }
 
 /** Stores typed text. It is diagnosed only when the user asks for it. */
@@ -135,7 +138,7 @@ export function setTypedDiagnosisText(text: string): void {
   setState({ ...textUpdate, isDiagnosing: false, inputError: null })
 }
 
-/** Fills in names, which changes all commands. */
+/** Stores the names that the user typed, and diagnoses again, because the shown commands contain them. */
 export function setEnteredNames(names: EnteredNames): void {
   setState({ enteredNames: { ...getState().enteredNames, ...names } })
   refreshDiagnosis()
@@ -246,7 +249,7 @@ async function refreshInconclusiveResult(
 async function diagnose(
   text: string,
   { symptomId }: { readonly symptomId: string | null },
-): Promise<Result | null> {
+): Promise<DiagnosisResult | null> {
   const input = buildDiagnosisInput(text, { choice: symptomId, enteredNames: getState().enteredNames })
   const diagnosis = await diagnosisClient.diagnose(input)
   return diagnosis && toResult(diagnosis)
@@ -256,7 +259,7 @@ async function diagnose(
  * Two kinds of diagnosis can have a recognised message: `cause`, and `unknown` if the message is only the
  * consequence of an unknown cause. Both become an `ExplainedMessage`.
  */
-function toResult(diagnosis: Diagnosis | InputError): Result {
+function toResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
   if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
   const explain = (message: DiagnosedMessage, nextCommand: string | null): ExplainedMessage => ({
     ...message,
@@ -270,18 +273,18 @@ function toResult(diagnosis: Diagnosis | InputError): Result {
 }
 
 /** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
-function buildResultUpdate(result: Result, text: string, recognisedText = text): StateUpdate {
-  const reset: StateUpdate = { ...noResult, text, resultCount: getState().resultCount + 1 }
+function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText = text): StateUpdate {
+  const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
     return {
-      ...reset,
+      ...resetState,
       stage: result.next === null ? 'answer' : 'more',
       recognisedMessage: result,
       recognisedText,
     }
   }
-  if (result.kind === 'healthy') return { ...reset, stage: 'healthy', healthyResult: result }
-  if (result.kind === 'unknown') return { ...reset, stage: 'more', inconclusiveResult: result }
+  if (result.kind === 'healthy') return { ...resetState, stage: 'healthy', healthyResult: result }
+  if (result.kind === 'unknown') return { ...resetState, stage: 'more', inconclusiveResult: result }
   return { inputError: result.kind }
 }
 
@@ -299,16 +302,20 @@ function buildCauseUpdate(causeIndex: number): StateUpdate {
 }
 
 /** Two results with the same first cause count as the same message. */
-function hasSameFirstCause(result: Result, message: ExplainedMessage): boolean {
+function hasSameFirstCause(result: DiagnosisResult, message: ExplainedMessage): boolean {
   return result.kind === 'found' && result.answers[0].id === message.answers[0].id
 }
 
-/** The position in a new result of the cause that was shown before; 0 if it is no longer there. */
-function findSameCauseIndex(result: Result, oldMessage: ExplainedMessage, oldCauseIndex: number): number {
+/** Returns the index, in a new result, of the cause that was shown before; 0 if it is no longer there. */
+function findSameCauseIndex(
+  result: DiagnosisResult,
+  oldMessage: ExplainedMessage,
+  oldCauseIndex: number,
+): number {
   if (result.kind !== 'found') return 0
-  const causeId = oldMessage.answers[oldCauseIndex]?.id
-  return Math.max(
-    result.answers.findIndex(({ id }) => id === causeId),
-    0,
-  )
+  const { answers: oldCauses } = oldMessage
+  const { answers: newCauses } = result
+  const causeId = oldCauses[oldCauseIndex]?.id
+  const newCauseIndex = newCauses.findIndex(({ id }) => id === causeId)
+  return Math.max(newCauseIndex, 0)
 }

@@ -28,7 +28,7 @@ import type { NamedText } from '../read-input.ts'
 // reports the findings that remain.
 
 /** The file to fix, with its findings and the options of the command. */
-interface Repair extends FixInputs {
+interface FixRequest extends FixInputs {
   readonly originalFile: NamedText
   /** The file to overwrite with `--write`; null to print the result instead. */
   readonly outputFilePath: string | null
@@ -54,7 +54,7 @@ interface FixedFile {
 const notFixedExitCode = 2
 
 /** Fixes one file and keeps its comments. The applied fixes are listed on standard error. */
-export async function fixValuesFile(request: Repair, io: Io): Promise<ExitCode> {
+export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCode> {
   const fixedFile = await fixInMemory(request)
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
@@ -71,7 +71,7 @@ export async function fixValuesFile(request: Repair, io: Io): Promise<ExitCode> 
 }
 
 /** Returns null if the fixed values would add a secret to the file. */
-async function fixInMemory(request: Repair): Promise<FixedFile | null> {
+async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
   const { importResult, chart } = request
   const originalConfig = request.verdict.config
   const fixResult = computeSafeFixes(request, request.options)
@@ -92,7 +92,7 @@ async function fixInMemory(request: Repair): Promise<FixedFile | null> {
 }
 
 /** Prints the fixed file on standard output, and everything else on standard error. */
-async function printFixedFile(request: Repair, fixedFile: FixedFile, io: Io): Promise<ExitCode> {
+async function printFixedFile(request: FixRequest, fixedFile: FixedFile, io: Io): Promise<ExitCode> {
   printAppliedFixes(request, fixedFile.fixResult, io)
   const { report, exitCode } = lintFixedFile(request, fixedFile)
   if (!fixedFile.isRestOfFileKept) {
@@ -105,7 +105,7 @@ async function printFixedFile(request: Repair, fixedFile: FixedFile, io: Io): Pr
 
 /** Saves the file only if it reads back as the fixed values, and everything around them stays as it is. */
 async function overwriteFile(
-  request: Repair,
+  request: FixRequest,
   fixedFile: FixedFile,
   filePath: string,
   io: Io,
@@ -130,7 +130,7 @@ async function overwriteFile(
 }
 
 /** Leaves the file as it is, and reports its findings. */
-async function reportWithoutFixing(request: Repair, io: Io, reason?: string): Promise<ExitCode> {
+async function reportWithoutFixing(request: FixRequest, io: Io, reason?: string): Promise<ExitCode> {
   if (reason) io.err(`${request.originalFile.name} was not changed: ${reason}.\n`)
   const report = formatFileReport(request, request.verdict, request.importResult.locateValue)
   // Without `--write`, standard output is reserved for the values.
@@ -139,7 +139,7 @@ async function reportWithoutFixing(request: Repair, io: Io, reason?: string): Pr
   return notFixedExitCode
 }
 
-function printAppliedFixes(request: Repair, fixResult: SafeFixesResult, io: Io): void {
+function printAppliedFixes(request: FixRequest, fixResult: SafeFixesResult, io: Io): void {
   const originalConfig = request.verdict.config
   const fixedConfig = fixResult.config
   for (const { rule, fix } of fixResult.applied) {
@@ -151,7 +151,7 @@ function printAppliedFixes(request: Repair, fixResult: SafeFixesResult, io: Io):
 
 /** Runs the rules on the fixed file, to report the findings that remain. */
 function lintFixedFile(
-  request: Repair,
+  request: FixRequest,
   fixedFile: FixedFile,
 ): { readonly report: string; readonly exitCode: ExitCode } {
   const { fixResult, reimportResult } = fixedFile
@@ -179,7 +179,7 @@ function lintFixedFile(
 }
 
 /** Takes the format of the values and the team's check from the new text, if that can be read. */
-function buildOptionsForFixedFile(request: Repair, { text, reimportResult }: FixedFile): DeriveOptions {
+function buildOptionsForFixedFile(request: FixRequest, { text, reimportResult }: FixedFile): DeriveOptions {
   const originalOptions = buildFixDeriveOptions(request)
   if (!reimportResult.ok) return { ...originalOptions, convertedFromDistro: null }
   const files = [{ ...request.originalFile, text }]
@@ -191,7 +191,7 @@ function buildOptionsForFixedFile(request: Repair, { text, reimportResult }: Fix
 }
 
 function formatFileReport(
-  request: Repair,
+  request: FixRequest,
   verdict: LintVerdict,
   locateValue: ValueLocator | undefined,
 ): string {

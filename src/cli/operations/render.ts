@@ -35,6 +35,12 @@ interface RenderInput extends ReleaseInput {
   readonly explain?: boolean | undefined
 }
 
+interface ExplainSettings {
+  readonly values: JsonObject
+  readonly isUpgrade: boolean
+  readonly kubeVersion: string
+}
+
 interface RenderSuccess {
   readonly ok: true
   /**
@@ -85,11 +91,7 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
 async function explainManifests(
   manifests: readonly ManifestWithOrigins[],
   { chart, release }: LoadedRelease,
-  {
-    values,
-    isUpgrade,
-    kubeVersion,
-  }: { readonly values: JsonObject; readonly isUpgrade: boolean; readonly kubeVersion: string },
+  { values, isUpgrade, kubeVersion }: ExplainSettings,
 ): Promise<readonly ManifestWithOrigins[]> {
   const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
   const traces = traceSettings(chart, { overrides: values, release: { ...release, isUpgrade }, kubeVersion })
@@ -98,5 +100,6 @@ async function explainManifests(
       `--explain takes at most ${tracingLimits.characters} characters of values, and ${tracingLimits.settings} settings with the defaults`,
     )
   }
-  return attachOrigins(manifests, [...traces.yours, ...traces.defaults].flat())
+  const { yours: userSettingTraces, defaults: chartDefaultTraces } = traces
+  return attachOrigins(manifests, [...userSettingTraces, ...chartDefaultTraces].flat())
 }

@@ -95,11 +95,11 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
 /** Plans the steps from the running release to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis> {
   const { runningSide } = change
-  const runningVersion = summariseRunningSide(change)
-  const newVersion = summariseNewSide(change)
-  const installerReport = compareInstallers(runningVersion, newVersion)
+  const runningSideSummary = summariseRunningSide(change)
+  const newSideSummary = summariseNewSide(change)
+  const installerReport = compareInstallers(runningSideSummary, newSideSummary)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = mergeValuesThatFluxPreserves(runningVersion, newVersion)
+  const newValues = mergeValuesThatFluxPreserves(runningSideSummary, newSideSummary)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
     ({ severity }) => severity === 'error',

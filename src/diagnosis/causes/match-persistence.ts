@@ -3,8 +3,8 @@ import { symptoms } from '../symptoms/index.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 
-// Judges the symptoms (known error messages) in a log by how they go on. A harmless message becomes a fault
-// if it is repeated for long, and a fault no longer counts if it is rare or a later line resolves it.
+// Judges the symptoms (known error messages) in a log by what follows them. A harmless message becomes a
+// fault if it is repeated for long, and a fault no longer counts if it is rare or a later line resolves it.
 
 /** Matches `2026-12-22T09:00:00` and `2026-12-22 09:00:00`. */
 const timestampPattern = /(?<date>\d{4}-\d\d-\d\d)[T ](?<time>\d\d:\d\d:\d\d)/
@@ -56,31 +56,31 @@ export function parseLogTime(line: string): number {
 }
 
 /**
- * Drops the matches of faults that are resolved, too rare, or left without a line that counts. Harmless
- * symptoms always stay.
+ * Drops the matches of faults that are resolved or too rare, or whose lines are all explained by other
+ * symptoms. Harmless symptoms always stay.
  */
 export function keepRelevantMatches(
   matches: readonly SymptomMatch[],
   output: ParsedOutput,
 ): readonly SymptomMatch[] {
   const lines = output.faultCandidateLines
-  const listCountingLines = createLineFilter(matches, output)
+  const listUnexplainedLines = createUnexplainedLineLister(matches, output)
   const relevantMatches: SymptomMatch[] = []
   for (const match of matches) {
     if (match.symptom.precedenceGroup === 'harmless') {
       relevantMatches.push(match)
       continue
     }
-    const lineIndices = listCountingLines(match)
+    const lineIndices = listUnexplainedLines(match)
     const isRelevant =
-      lineIndices.length > 0 && !isResolvedLater(match, lines) && !isTooRare(match, lines.length)
+      lineIndices.length > 0 && !isFollowedByResolvedPattern(match, lines) && !isTooRare(match, lines.length)
     if (isRelevant) relevantMatches.push({ ...match, lineIndices })
   }
   return relevantMatches
 }
 
 /** Returns a function that lists the lines of a match, without those that another symptom explains. */
-function createLineFilter(
+function createUnexplainedLineLister(
   matches: readonly SymptomMatch[],
   output: ParsedOutput,
 ): (match: SymptomMatch) => readonly number[] {
@@ -121,7 +121,10 @@ export function isResolvedByLaterLine(
   )
 }
 
-function isResolvedLater({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
+function isFollowedByResolvedPattern(
+  { symptom, lastLineIndex }: SymptomMatch,
+  lines: readonly string[],
+): boolean {
   const { resolvedPattern } = symptom
   if (!resolvedPattern) return false
   return lines.some((line, lineIndex) => lineIndex > lastLineIndex && resolvedPattern.test(line))

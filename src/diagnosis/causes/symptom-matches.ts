@@ -57,7 +57,7 @@ function searchSingleLines(
 
 /**
  * Searches for messages that were broken into several lines. If the single lines already show a specific
- * fault, it tries only plain texts, because a wildcard could connect unrelated lines.
+ * fault, only patterns that are plain text are tried, because a wildcard could connect unrelated lines.
  */
 function searchWrappedLines(lines: readonly string[], collector: MatchCollector): void {
   const hasSpecificFault = collector.matches.some(({ symptom }) => isSpecificFault(symptom))

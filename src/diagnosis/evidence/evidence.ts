@@ -8,6 +8,9 @@ import { type OutputSection, readSections } from './sections.ts'
 import type { PastedObject } from './seen-object.ts'
 import { convertColumnBarsToTabs } from './table-rows.ts'
 
+// Parses the output of kubectl and other tools that a user has pasted, so that the diagnosis can search it
+// for symptoms.
+
 export type { OutputSection, PastedObject }
 
 /**
@@ -48,6 +51,9 @@ const keptEndLength = 5000
 
 /** An output that is repeated thousands of times says nothing new, so only the latest objects count. */
 const maxObjectsPerName = 20
+
+/** Matches what narrows the output of `kubectl get`: a pipe, a name as in `pod/web`, or a selector. */
+const commandFilterPattern = /[|/]| -l|selector/
 
 /** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
 export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput {
@@ -104,13 +110,13 @@ function findFullyListedNamespaces(sections: readonly OutputSection[]): Readonly
     // Only a table of pods has the column RESTARTS.
     if (command?.verb !== 'get' || !tableHeading?.titles.includes('RESTARTS')) continue
     const namesOnlyKind = command.args.length === 1
-    // These are a pipe, a name as in `pod/web`, and a label selector.
-    const hasFilter = /[|/]| -l|selector/.test(command.text)
+    const hasFilter = commandFilterPattern.test(command.text)
     if (namesOnlyKind && !hasFilter && command.namespace !== undefined) namespaces.add(command.namespace)
   }
   return namespaces
 }
 
+/** Gives a pod whose namespace is still unknown the namespace that a message of the kubelet names. */
 function completeNamespacesFromKubelet(
   lines: readonly string[],
   findObjects: ParsedOutput['findObjectsByName'],
@@ -123,9 +129,9 @@ function completeNamespacesFromKubelet(
 }
 
 function createSectionFinder(sections: readonly OutputSection[]): ParsedOutput['findSection'] {
-  const starts = sections.map(({ start }) => start)
+  const sectionStartLines = sections.map(({ start }) => start)
   return (line) => {
-    const sectionIndex = findLineIndex(starts, line)
+    const sectionIndex = findLineIndex(sectionStartLines, line)
     return sections[sectionIndex] ?? { start: 0, command: null, describedObject: null, tableHeading: null }
   }
 }

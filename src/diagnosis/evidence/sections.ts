@@ -60,7 +60,7 @@ class SectionReader {
   #section: OutputSection = { start: 0, command: null, describedObject: null, tableHeading: null }
   /** The release whose objects `helm status` is listing. */
   #helmRelease: PastedObject | null = null
-  /** The kind in the title of its current table; empty outside of `helm status`. */
+  /** The kind in the title of the current table of `helm status`; empty outside of that output. */
   #helmTableKind = ''
   /** The line of the latest row of `helm history`. */
   #revisionLineIndex = 0

@@ -50,8 +50,8 @@ export function checkPostBuild(comparison: InstallerComparison): InstallerChange
 }
 
 /**
- * In an evaluated folder, the variables are already filled in, so their effect shows in the values of both
- * sides.
+ * Compares `postBuild` before and after the change. The whole folder was evaluated, so both sets of values
+ * already have their variables filled in.
  */
 function comparePostBuilds(comparison: InstallerComparison): InstallerChange | null {
   const { before, after } = comparison

@@ -9,6 +9,7 @@ import { isScriptOrModuleFile } from './installer-files.ts'
 
 /** Matches `values.yaml.j2`. */
 const templateFilePattern = /\.(?:j2|jinja2?|tmpl)$/i
+/** Matches the name of a program's source file, such as `index.ts` or `Tiltfile`. */
 const programFilePattern = /\.(?:jsonnet|libsonnet|cue|nix|ts|js|py|go|cs)$|(?:^|[/\\])Tiltfile$/
 
 /** Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. */

@@ -40,7 +40,7 @@ interface FindingMessageProps {
   readonly docs?: readonly string[] | undefined
   /** The recommended fix first, then alternatives. */
   readonly fixes?: readonly FindingAction[]
-  /** Other actions: go to the field or line, or mute the rule. */
+  /** Other actions: go to the field or line, or accept the finding. */
   readonly links?: readonly FindingAction[]
 }
 

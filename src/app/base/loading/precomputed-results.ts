@@ -14,8 +14,8 @@ export interface PrecomputedResults {
 }
 
 /**
- * Matches a line that is not a comment. It tells whether `standard.yaml`, the file with a team's rules that
- * is served next to the page, has any rules. The build did not know them, so its results then do not apply.
+ * Matches a line that is neither blank nor a comment. If a team's `standard.yaml`, served next to the page,
+ * has such a line, it has rules that the build did not know. The precomputed results then do not apply.
  */
 export const nonCommentLinePattern = /^[ \t]*[^#\s]/m
 

@@ -57,8 +57,8 @@ function findLosslessMoves(overrides: JsonObject, catalog: Catalog): readonly Se
 }
 
 /**
- * Settings of the running release may have been moved when the user chose the current chart. This gives those
- * that were not edited since their original form again.
+ * Choosing the current chart may have moved settings of the running release to new paths. This moves each
+ * setting back, with its original value, unless the user has edited it since.
  */
 function undoUneditedMoves(
   overrides: JsonObject,

@@ -38,18 +38,19 @@ export function extractVclusterSection(fileText: string, sectionPath: Path): Vcl
   return { ...findSection(fileText, sectionPath), replaceInWholeFile }
 }
 
-/** Descends one key of the path at a time, and collects the values beside it. */
+/**
+ * Descends one key of the path at a time, and collects the values beside it. For the path `vcluster`,
+ * `{ a: 1, vcluster: { b: 2 } }` gives the text `b: 2` and the wrapper values `{ a: 1 }`.
+ */
 function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'text' | 'wrapperValues'> {
   const [key, ...remainingKeys] = sectionPath
   const parsedFile = readValues(text)
   if (key === undefined || !parsedFile.ok) return { text, wrapperValues: {} }
   const { [key]: value = null, ...siblingValues } = parsedFile.values
   const innerSection = findSection(extractKeyText(text, key, value), remainingKeys)
-  return {
-    text: innerSection.text,
-    wrapperValues:
-      remainingKeys.length === 0 ? siblingValues : { ...siblingValues, [key]: innerSection.wrapperValues },
-  }
+  const isLastKey = remainingKeys.length === 0
+  const wrapperValues = isLastKey ? siblingValues : { ...siblingValues, [key]: innerSection.wrapperValues }
+  return { text: innerSection.text, wrapperValues }
 }
 
 /**

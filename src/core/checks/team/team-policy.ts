@@ -95,8 +95,8 @@ function applySeverities(findings: readonly Finding[], settings: TeamSettings): 
   const severityEntries = Object.entries(settings.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
-    const [, teamSeverity] =
-      severityEntries.find(([ruleId]) => doesAcceptedRuleIdCoverFinding(ruleId, finding)) ?? []
+    const matchingEntry = severityEntries.find(([ruleId]) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
+    const [, teamSeverity] = matchingEntry ?? []
     if (teamSeverity === 'ignore') continue
     const markedFinding = markIfEnforced(finding, settings)
     keptFindings.push(

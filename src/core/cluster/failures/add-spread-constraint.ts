@@ -13,8 +13,8 @@ import type { InstallationModel } from './installation.ts'
 import type { SimulatedWorkload } from './placement.ts'
 import { areEnoughPodsCertainToSurvive, isZoneSpreadLeftToChance, judgeApiSurvival } from './survival.ts'
 
-// Finds out whether nothing makes the pods of a virtual cluster spread over nodes or zones, and builds the
-// patch that adds a topology spread constraint.
+// Finds out whether the pods of a virtual cluster may all end up on the same node or in the same zone, and
+// builds the patch that adds a topology spread constraint. A "domain" is a node or a zone.
 
 type PodLabels = Readonly<Record<string, string>>
 
@@ -73,7 +73,7 @@ export function buildSpreadConstraintPatch(
   domainKind: FailureDomainKind,
   { workloads, nodes, zones }: InstallationModel,
   { release }: Pick<Config, 'release'>,
-  effective: JsonObject,
+  effectiveValues: JsonObject,
 ): ConfigPatch {
   const edits: Edit[] = []
   for (const workload of workloads) {
@@ -81,15 +81,15 @@ export function buildSpreadConstraintPatch(
     if (!settings || areEnoughPodsCertainToSurvive(workload, domainKind, nodes)) continue
     const path = [...settings.schedulingPath, 'topologySpreadConstraints']
     const podLabels = { app: settings.appLabel, release: release.name }
-    const existing = { constraints: read.list(effective, path), podLabels }
+    const existingSpread = { constraints: read.list(effectiveValues, path), podLabels }
     if (domainKind === 'zone') {
       const requiredZoneCount = Math.min(zones.length, workload.replicaCount)
-      edits.push({ op: 'set', path, value: addStrictZoneSpread(existing, requiredZoneCount) })
+      edits.push({ op: 'set', path, value: addStrictZoneSpread(existingSpread, requiredZoneCount) })
     } else {
-      edits.push({ op: 'set', path, value: addStrictNodeSpread(existing) })
+      edits.push({ op: 'set', path, value: addStrictNodeSpread(existingSpread) })
       const hasMorePodsThanNodes = workload.replicaCount > nodes.length
       if (hasMorePodsThanNodes)
-        edits.push(...listEditsAvoidingControlPlaneNodes(settings.schedulingPath, effective))
+        edits.push(...listEditsAvoidingControlPlaneNodes(settings.schedulingPath, effectiveValues))
     }
   }
   return { edits }
@@ -99,17 +99,20 @@ export function buildSpreadConstraintPatch(
  * The scheduler only counts zones that have a node. While the last node of a zone is replaced, its pod would
  * move to another zone and never return. `minDomains` makes the pod wait instead.
  */
-function addStrictZoneSpread(existing: WorkloadConstraints, requiredZoneCount: number): readonly Json[] {
-  return setConstraint(existing, 'zone', { ...strictSpreadFields, minDomains: requiredZoneCount })
+function addStrictZoneSpread(
+  existingSpread: WorkloadConstraints,
+  requiredZoneCount: number,
+): readonly Json[] {
+  return setConstraint(existingSpread, 'zone', { ...strictSpreadFields, minDomains: requiredZoneCount })
 }
 
 /**
  * Also adds a soft constraint for zones, because any constraint turns off the default spread of Kubernetes
  * over zones.
  */
-function addStrictNodeSpread(existing: WorkloadConstraints): readonly Json[] {
-  const { podLabels } = existing
-  const constraints = setConstraint(existing, 'node', strictSpreadFields)
+function addStrictNodeSpread(existingSpread: WorkloadConstraints): readonly Json[] {
+  const { podLabels } = existingSpread
+  const constraints = setConstraint(existingSpread, 'node', strictSpreadFields)
   const hasZoneConstraint = constraints.some((constraint) =>
     isMatchingConstraint(constraint, 'zone', podLabels),
   )
@@ -151,13 +154,16 @@ function isMatchingConstraint(
  * Keeps the pods off the control-plane nodes of the host cluster. With more pods than nodes, such a tainted
  * node would count as an empty one, and some pods would stay Pending.
  */
-function listEditsAvoidingControlPlaneNodes(schedulingPath: Path, effective: JsonObject): readonly Edit[] {
+function listEditsAvoidingControlPlaneNodes(
+  schedulingPath: Path,
+  effectiveValues: JsonObject,
+): readonly Edit[] {
   const affinityPath = [...schedulingPath, 'affinity']
-  const affinity = read.object(effective, affinityPath)
+  const affinity = read.object(effectiveValues, affinityPath)
   if (avoidsHostControlPlaneNodes({ podSpec: { affinity } })) return []
 
   const termsPath = [...affinityPath, 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
-  const existingTerms = read.objectList(effective, termsPath)
+  const existingTerms = read.objectList(effectiveValues, termsPath)
   const termsToExtend = existingTerms.length > 0 ? existingTerms : [{}]
   const expression = { key: controlPlaneNodeLabel, operator: 'DoesNotExist' }
   // The terms are alternatives, so each of them needs the expression.

@@ -39,7 +39,7 @@ export function listStorageChecks(
   // If the host facts list the classes, a check is no work for the user, so every class gets one.
   const canCheckAutomatically = Boolean(hostFacts?.storageClasses)
   for (const className of classNames) {
-    if (!canCheckAutomatically && doesPlatformDecideClass(className, cluster)) continue
+    if (!canCheckAutomatically && isClassKnownFromPlatform(className, cluster)) continue
     const isDefaultClass = className === unsetClassName
     checks.push(
       isDefaultClass ? buildDefaultClassCheck(platform) : buildStorageClassCheck(className, platform, driver),
@@ -56,7 +56,7 @@ function listClaimedClassNames(objects: readonly JsonObject[]): readonly string[
 }
 
 /** Whether the platform already tells us if the class exists, so that the user need not look. */
-function doesPlatformDecideClass(
+function isClassKnownFromPlatform(
   className: string,
   { platform, kubeVersion }: StatedAndReadHostFacts['cluster'],
 ): boolean {
@@ -139,11 +139,8 @@ function buildStorageClassCheck(className: string, platform: Platform | null, dr
   // Google's Hyperdisk class has the same name as its disk type.
   if (diskType !== 'gp3' && diskType !== hyperdiskTypeAndClassName) return check
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const manifest = formatClassManifest(
-    className,
-    diskType,
-    driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`,
-  )
+  const provisioner = driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
+  const manifest = formatClassManifest(className, diskType, provisioner)
   const help = { label: t`Copy its manifest`, kind: 'manifest', text: manifest } as const
   const mayUseAutoMode = driver === null
   if (!mayUseAutoMode) return { ...check, help }

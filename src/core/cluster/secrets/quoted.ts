@@ -26,7 +26,10 @@ const singleQuotedCharacterPattern = /(?<!\n)\r?\n +|''|[^]/g
 const lineContinuationPattern = /^\\\r?\n *(?=[^])/
 const foldedLineBreakPattern = /^\r?\n +/
 
-/** `escapedText` is the string without its quotes. The returned spans are positions in it. */
+/**
+ * Runs `findSecrets` on the unescaped string. `escapedText` is the string as written, without its quotes, and
+ * the returned spans are offsets in `escapedText`.
+ */
 export function findSecretsInQuotedString(
   escapedText: string,
   quote: string,

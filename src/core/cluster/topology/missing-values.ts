@@ -41,7 +41,7 @@ const lacksGateway = (values: JsonObject): boolean =>
   read.list(values, [...tlsRoutePath, 'parentRefs']).length === 0 &&
   read.list(values, [...tlsRoutePath, 'spec', 'parentRefs']).length === 0
 
-const lacksDatabase = (values: JsonObject): boolean =>
+const lacksDatabaseConnection = (values: JsonObject): boolean =>
   read.isTrue(values, valuePaths.externalDatabaseEnabled) &&
   [valuePaths.externalDataSource, [...valuePaths.externalDatabase, 'connector']].every(
     (path) => read.string(values, path).trim() === '',
@@ -49,7 +49,7 @@ const lacksDatabase = (values: JsonObject): boolean =>
 
 const etcdEndpointPath = [...valuePaths.externalEtcd, 'endpoint']
 
-const lacksEtcd = (values: JsonObject): boolean =>
+const lacksEtcdEndpoint = (values: JsonObject): boolean =>
   read.isTrue(values, valuePaths.externalEtcdEnabled) && read.string(values, etcdEndpointPath).trim() === ''
 
 /** The `claimName` paths of the `dataVolume` entries that refer to a volume claim without naming one. */
@@ -72,7 +72,7 @@ const apiServerArgsPath = [...valuePaths.k8sDistro, 'apiServer', 'extraArgs']
  */
 export function findMissingOidcFlags(
   values: JsonObject,
-  names = ['issuer-url', 'client-id'],
+  requiredFlagSuffixes = ['issuer-url', 'client-id'],
 ): readonly Path[] {
   const args = read
     .list(values, apiServerArgsPath)
@@ -83,7 +83,7 @@ export function findMissingOidcFlags(
   if (!usesOidcFlags || usesConfigFile) return []
   // A flag with nothing after its `=` counts as missing.
   const isSet = (flag: string): boolean => args.some((arg) => arg.startsWith(flag) && arg !== `${flag}=`)
-  const missingFlags = names.map((name) => `--oidc-${name}`).filter((flag) => !isSet(flag))
+  const missingFlags = requiredFlagSuffixes.map((name) => `--oidc-${name}`).filter((flag) => !isSet(flag))
   return missingFlags.map((flag) => [...apiServerArgsPath, flag])
 }
 
@@ -93,7 +93,7 @@ const nodeSelectorPath = splitDottedPath('controlPlane.statefulSet.scheduling.no
  * Whether a node pool label in the node selector has an empty value. Other labels, such as
  * `node-role.kubernetes.io/infra`, may be empty.
  */
-const lacksPool = (values: JsonObject): boolean =>
+const lacksNodePoolName = (values: JsonObject): boolean =>
   poolLabels.some((label) => read.object(values, nodeSelectorPath)[label] === '')
 
 /** Whether the node selector still has the example label that is written while the platform is unknown. */
@@ -126,13 +126,13 @@ const requiredInputs: readonly UserInput[] = [
     title: () => t`Connection string`,
     help: () => t`Address, user and password of your database`,
     todoCommentText: 'the connection string of your database',
-    findMissingPaths: (values) => (lacksDatabase(values) ? [valuePaths.externalDataSource] : []),
+    findMissingPaths: (values) => (lacksDatabaseConnection(values) ? [valuePaths.externalDataSource] : []),
   },
   {
     title: () => t`Address of your etcd`,
     help: () => t`Host and port, without https://`,
     todoCommentText: 'host and port of your etcd',
-    findMissingPaths: (values) => (lacksEtcd(values) ? [etcdEndpointPath] : []),
+    findMissingPaths: (values) => (lacksEtcdEndpoint(values) ? [etcdEndpointPath] : []),
   },
   {
     title: () => t`Volume claim`,
@@ -145,7 +145,7 @@ const requiredInputs: readonly UserInput[] = [
     help: () => t`Its name in your host cluster`,
     todoCommentText: 'the name of your node pool',
     isPlaceholderInSetting: true,
-    findMissingPaths: (values) => (lacksPool(values) ? [[...nodeSelectorPath, 'POOL']] : []),
+    findMissingPaths: (values) => (lacksNodePoolName(values) ? [[...nodeSelectorPath, 'POOL']] : []),
   },
   {
     title: () => t`Label of the pool`,
@@ -188,8 +188,8 @@ export interface UserInputAtPath extends Omit<UserInput, 'findMissingPaths'> {
 
 /** Finds all inputs that the effective values need and lack. */
 export const findMissingUserInputs = (values: JsonObject): readonly UserInputAtPath[] =>
-  requiredInputs.flatMap(({ findMissingPaths, ...rest }) =>
-    findMissingPaths(values).map((path) => ({ path, ...rest })),
+  requiredInputs.flatMap(({ findMissingPaths, ...input }) =>
+    findMissingPaths(values).map((path) => ({ path, ...input })),
   )
 
 /**

@@ -59,8 +59,8 @@ export function readResourceAmount(
   resource: string,
 ): ResourceSetting {
   const path = [...container.path, kind, resource]
-  const configured = getAtPath(values, path) ?? undefined
-  return { path, rawValue: configured, amount: quantityToNumber(configured) }
+  const rawValue = getAtPath(values, path) ?? undefined
+  return { path, rawValue, amount: quantityToNumber(rawValue) }
 }
 
 /**

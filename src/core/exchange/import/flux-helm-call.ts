@@ -10,8 +10,8 @@ import { buildSetOption, buildSetStringOption } from './set-options.ts'
 import type { InstalledBy } from './result.ts'
 
 // Reproduces how Flux turns a HelmRelease into a Helm call: the release name, the chart and the order of
-// `valuesFrom`. The functions return whole fields where possible, because a field from a repository also
-// knows its line.
+// `valuesFrom`. Where possible, the functions return a `Field` instead of its bare value, because a field
+// that was read from a repository also knows its line.
 
 /** The name and namespace of the HelmRelease object, and its settings that our commands must respect. */
 type HelmReleaseObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>

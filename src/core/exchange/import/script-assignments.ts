@@ -32,6 +32,7 @@ interface ValueAndEnd {
 const maxLineLength = 2000
 /** The assignments of a shell can continue in later lines, as an array does. */
 const maxShellAssignmentsLength = 2 * maxLineLength
+/** This many characters after an assignment are searched for the start of a command. */
 const commandSearchLength = 80
 
 /** Matches the key in `NAME: a`. */
@@ -39,7 +40,7 @@ const yamlKeyPattern = /^(?<name>[\w-]+):(?= )/
 /**
  * Matches the start of an assignment in Make, just, PowerShell or Groovy, such as `NAME :=` or `$env:NAME =`.
  */
-const toolAssignmentPattern = new RegExp(
+const nonShellAssignmentPattern = new RegExp(
   [
     /^(?:(?:export|override|def)[ \t]+|\$(?:env:)?)?/.source,
     /(?<name>[A-Za-z_][\w-]*)/.source,
@@ -90,22 +91,22 @@ export function* parseLineAssignments(
   findVariable: ShellVariableLookup,
 ): Generator<ParsedAssignment> {
   if (line.content.length > maxLineLength) return
-  const toolPattern = line.isVariableMapEntry ? yamlKeyPattern : toolAssignmentPattern
-  const toolMatch = toolPattern.exec(line.content)
-  if (!toolMatch) {
+  const nonShellPattern = line.isVariableMapEntry ? yamlKeyPattern : nonShellAssignmentPattern
+  const nonShellMatch = nonShellPattern.exec(line.content)
+  if (!nonShellMatch) {
     yield* parseShellStatements(scriptText, line, findVariable)
     return
   }
-  const { name = '', makeOperator, spacedOperator } = toolMatch.groups ?? {}
+  const { name = '', makeOperator, spacedOperator } = nonShellMatch.groups ?? {}
   const keepsExistingValue = makeOperator === '?=' && findVariable(name) !== undefined
   if (keepsExistingValue) return
   const textAfterOperator = scriptText.slice(
-    line.contentOffset + toolMatch[0].length,
+    line.contentOffset + nonShellMatch[0].length,
     line.contentOffset + maxLineLength,
   )
   yield {
     name,
-    value: parseToolValue(name, textAfterOperator, findVariable),
+    value: parseNonShellValue(name, textAfterOperator, findVariable),
     isAppended: spacedOperator === '+=',
   }
 }
@@ -114,7 +115,7 @@ export function* parseLineAssignments(
  * Reads a value up to the end of its line, without its quotes and comment. A value that we cannot know
  * becomes the placeholder `${NAME}`.
  */
-function parseToolValue(
+function parseNonShellValue(
   name: string,
   textAfterOperator: string,
   findVariable: ShellVariableLookup,
@@ -193,10 +194,10 @@ function readStringValue(
 ): ValueAndEnd {
   const word = matchAtOffset(shellWordPattern, text, valueOffset)?.[0] ?? ''
   const endOffset = valueOffset + word.length
+  // If an unquoted `$(…)` spans several lines, the word ends before its bracket.
+  const endsBeforeBracket = text.charAt(endOffset) === '('
   const isCommandOutput =
-    word.startsWith('`') ||
-    text.charAt(endOffset) === '(' ||
-    replaceScriptFolderCommands(word).startsWith('"$(')
+    word.startsWith('`') || endsBeforeBracket || replaceScriptFolderCommands(word).startsWith('"$(')
   const valueText = isCommandOutput ? createShellPlaceholder(name) : unquoteShellWord(word, findVariable)
   return { value: { text: valueText }, endOffset }
 }

@@ -14,7 +14,10 @@ import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from 
 // Reads a release from the objects that an installation leaves in the host cluster: vCluster's config Secret
 // and Helm's release Secret. A reader returns null for other objects.
 
-/** Matches the start of `team-a:/Secret:…` and of `argo_team-a:/Secret:…`. */
+/**
+ * Matches the Application's name, with an optional namespace, at the start of Argo CD's tracking ID:
+ * `team-a:/Secret:…` or `argo_team-a:/Secret:…`.
+ */
 const argoTrackingIdPattern = /^(?:(?<namespace>[^_:]+)_)?(?<name>[^_:]+):/
 /** Matches `vcluster-0.30.1`. Quotes around it are ignored. */
 const chartLabelPattern = /^"?(?<name>.*?)-(?<version>\d+\.\d+\.\d+.*?)"?$/
@@ -62,10 +65,10 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
 function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
   const readFluxLabel = (key: string): string | null =>
     readNonEmptyText(object, ['metadata', 'labels', `helm.toolkit.fluxcd.io/${key}`])
-  if (readFluxLabel('name') !== null)
-    return {
-      installer: { tool: 'flux', ...toNameAndNamespace(readFluxLabel('name'), readFluxLabel('namespace')) },
-    }
+  const fluxName = readFluxLabel('name')
+  if (fluxName !== null) {
+    return { installer: { tool: 'flux', ...toNameAndNamespace(fluxName, readFluxLabel('namespace')) } }
+  }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
   const { namespace = 'argocd', name } = argoTrackingIdPattern.exec(trackingId ?? '')?.groups ?? {}
   if (name === undefined) return {}
@@ -93,8 +96,8 @@ const maxUnpackedBytes = 8 * 1024 * 1024
 const chunkBytes = 1024
 
 /** Decodes base64 and gunzips the result; null if the text is not valid or unpacks to more than 8 MiB. */
-export function gunzipText(encoded: string): string | null {
-  const bytes = decodeBase64Bytes(encoded.replaceAll(/\s/g, '')) ?? new Uint8Array()
+export function gunzipText(base64Text: string): string | null {
+  const bytes = decodeBase64Bytes(base64Text.replaceAll(/\s/g, '')) ?? new Uint8Array()
   const chunks: Uint8Array[] = []
   let unpackedBytes = 0
   const stream = new Gunzip((chunk) => {
@@ -124,15 +127,13 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   const name = readNonEmptyText(object, ['metadata', 'name'])
   if (!name?.startsWith('sh.helm.release.v1.')) return null
   const releaseData = readNonEmptyText(object, ['data', 'release']) ?? ''
-  const storedRelease = unpackStoredRelease(
-    object['kind'] === 'Secret' ? decodeBase64(releaseData.replaceAll(/\s/g, '')) : releaseData,
-  )
+  const isSecret = object['kind'] === 'Secret'
+  const gzipAsBase64 = isSecret ? decodeBase64(releaseData.replaceAll(/\s/g, '')) : releaseData
+  const storedRelease = unpackStoredRelease(gzipAsBase64)
   const userValues = isObject(storedRelease) ? (storedRelease['config'] ?? null) : null
-  if (
-    !isObject(storedRelease) ||
-    countValuesWithinLimits(userValues, inputLimits.depth) > inputLimits.expandedValues
-  )
+  if (!isObject(storedRelease) || exceedsInputLimits(userValues)) {
     return createUnreadableObjectFailure(objectInDocument, t`The release in ${name} cannot be read.`)
+  }
   const releaseName = readNonEmptyText(storedRelease, ['name']) ?? ''
   const revision = getAtPath(storedRelease, ['version'])
   return buildRelease(objectInDocument, {
@@ -148,7 +149,11 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   })
 }
 
-function unpackStoredRelease(encoded: string | null): Json {
-  const json = encoded === null ? null : gunzipText(encoded)
+function exceedsInputLimits(values: Json): boolean {
+  return countValuesWithinLimits(values, inputLimits.depth) > inputLimits.expandedValues
+}
+
+function unpackStoredRelease(base64Text: string | null): Json {
+  const json = base64Text === null ? null : gunzipText(base64Text)
   return json === null ? null : (parseJson(json) ?? null)
 }

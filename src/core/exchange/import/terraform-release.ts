@@ -62,7 +62,8 @@ export function buildTerraformRelease(
   file: TerraformFile,
 ): FoundRelease | ImportFailure {
   const { type, label, body, span, iteration } = block
-  // The readers below add the variables and locals that they fill in, for a note.
+  // The readers below add to this set the names of the variables and locals that they fill in. A note lists
+  // them.
   const usedVariables = new Set<string>()
   const releaseValues = readReleaseValues(block, file, usedVariables)
   if (!releaseValues.ok) return releaseValues
@@ -155,7 +156,8 @@ function listSetArgumentsAndBlocks({ attributes, blocks }: HclBody): readonly un
 /** Lists the lines that have an expression, in all strings of a value, however deeply they are nested. */
 function listExpressionLines(value: unknown): readonly string[] {
   if (typeof value === 'string') return value.split('\n').filter((line) => expressionStartPattern.test(line))
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(listExpressionLines) : []
+  if (typeof value !== 'object' || value === null) return []
+  return Object.values(value).flatMap(listExpressionLines)
 }
 
 /** An expression counts as enabled, because it may be true. */
@@ -225,11 +227,9 @@ function listUnknownInputNotes({ attributes, blocks }: HclBody): readonly Import
     block.name === 'postrender' ? [buildPostRendererNote([block.name])] : listDynamicSetNotes(block),
   )
   const reusesValues = attributes['reuse_values'] === true && attributes['reset_values'] !== true
-  return [
-    ...listSetExpressionNotes(attributes),
-    ...blockNotes,
-    ...(reusesValues ? [buildReusedValuesNote(['reuse_values'])] : []),
-  ]
+  const notes = [...listSetExpressionNotes(attributes), ...blockNotes]
+  if (reusesValues) notes.push(buildReusedValuesNote(['reuse_values']))
+  return notes
 }
 
 function listUsedVariableNotes(names: ReadonlySet<string>): readonly ImportNote[] {

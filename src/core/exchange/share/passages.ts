@@ -1,13 +1,18 @@
-/**
- * Shortens shared links: it replaces passages that also occur in a known text with their position in that
- * text. Deflate cannot do that for long texts such as a backup job: it looks back only 32 KiB, and a match
- * ends after 258 bytes.
- */
+// Shortens shared links by replacing passages that also occur in a known text with a reference to that text.
+// Deflate cannot do that for long texts such as a backup job: it looks back only 32 KiB, and a match ends
+// after 258 bytes.
+
 export interface KnownTextShortener {
   /** `a,b,c,x` becomes `␁0.3␁x` if the known text begins with the three tokens `a,b,c,`. */
   readonly shorten: (json: string) => string
-  /** Reverses `shorten`. Returns null if a position does not exist, or the result would exceed the limit. */
-  readonly expand: (text: string, limit: number) => string | null
+  /** Reverses `shorten`. Returns null if a reference is invalid, or the result would exceed `maxLength`. */
+  readonly expand: (text: string, maxLength: number) => string | null
+}
+
+/** Consecutive tokens of the known text. */
+interface Passage {
+  readonly startIndex: number
+  readonly tokenCount: number
 }
 
 /** Encloses a reference. JSON never has this character unescaped. */
@@ -30,19 +35,22 @@ const splitTokens = (json: string): readonly string[] => json.split(tokenEndPatt
 /** Creates the shortener for a known text. */
 export function createKnownTextShortener(knownText: string): KnownTextShortener {
   const knownTokens = splitTokens(knownText)
-  const positionsByToken = new Map<string | undefined, number[]>(knownTokens.map((token) => [token, []]))
-  for (const [position, token] of knownTokens.entries()) positionsByToken.get(token)?.push(position)
+  const knownIndexesByToken = new Map<string | undefined, number[]>(knownTokens.map((token) => [token, []]))
+  for (const [index, token] of knownTokens.entries()) knownIndexesByToken.get(token)?.push(index)
 
-  function findLongestPassage(
-    tokens: readonly string[],
-    firstIndex: number,
-  ): { start: number; count: number } {
-    let longest = { start: 0, count: 0 }
-    for (const start of positionsByToken.get(tokens[firstIndex]) ?? []) {
-      let count = 1
-      while (firstIndex + count < tokens.length && tokens[firstIndex + count] === knownTokens[start + count])
-        count++
-      if (count > longest.count) longest = { start, count }
+  /** Finds the longest passage of the known text that `tokens` repeat from `firstIndex` on. */
+  function findLongestPassage(tokens: readonly string[], firstIndex: number): Passage {
+    const remainingCount = tokens.length - firstIndex
+    let longest: Passage = { startIndex: 0, tokenCount: 0 }
+    for (const startIndex of knownIndexesByToken.get(tokens[firstIndex]) ?? []) {
+      let tokenCount = 1
+      while (
+        tokenCount < remainingCount &&
+        tokens[firstIndex + tokenCount] === knownTokens[startIndex + tokenCount]
+      ) {
+        tokenCount++
+      }
+      if (tokenCount > longest.tokenCount) longest = { startIndex, tokenCount }
     }
     return longest
   }
@@ -50,11 +58,17 @@ export function createKnownTextShortener(knownText: string): KnownTextShortener 
   function shorten(json: string): string {
     const tokens = splitTokens(json)
     let text = ''
-    for (let index = 0; index < tokens.length;) {
-      const { start, count } = findLongestPassage(tokens, index)
-      const isLongEnough = knownTokens.slice(start, start + count).join('').length >= minPassageLength
-      text += isLongEnough ? `${referenceMark}${start}.${count}${referenceMark}` : tokens[index]
-      index += isLongEnough ? count : 1
+    let index = 0
+    while (index < tokens.length) {
+      const { startIndex, tokenCount } = findLongestPassage(tokens, index)
+      const passageText = knownTokens.slice(startIndex, startIndex + tokenCount).join('')
+      if (passageText.length >= minPassageLength) {
+        text += `${referenceMark}${startIndex}.${tokenCount}${referenceMark}`
+        index += tokenCount
+      } else {
+        text += tokens[index]
+        index++
+      }
     }
     return text
   }
@@ -62,17 +76,18 @@ export function createKnownTextShortener(knownText: string): KnownTextShortener 
   function resolveReference(reference: string): string | null {
     const groups = referencePattern.exec(reference)?.groups
     if (!groups) return null
-    const start = Number(groups['start'])
-    const end = start + Number(groups['count'])
-    return end <= knownTokens.length ? knownTokens.slice(start, end).join('') : null
+    const startIndex = Number(groups['start'])
+    const endIndex = startIndex + Number(groups['count'])
+    return endIndex <= knownTokens.length ? knownTokens.slice(startIndex, endIndex).join('') : null
   }
 
-  function expand(text: string, limit: number): string | null {
+  function expand(text: string, maxLength: number): string | null {
     let json = ''
     for (const [index, part] of text.split(referenceMark).entries()) {
       // Plain text and references alternate.
-      const piece = index % 2 === 0 ? part : resolveReference(part)
-      if (piece === null || json.length + piece.length > limit) return null
+      const isReference = index % 2 === 1
+      const piece = isReference ? resolveReference(part) : part
+      if (piece === null || json.length + piece.length > maxLength) return null
       json += piece
     }
     return json

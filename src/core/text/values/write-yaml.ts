@@ -40,8 +40,8 @@ export const dumpYaml = (value: Json): string =>
 export const dumpYamlFragment = (value: Json): string => dumpYaml(value).replace(/\n$/, '')
 
 /**
- * Returns the comment in which Helm names the template of a document; templates of the vCluster chart are
- * stored without the chart name.
+ * Returns the comment in which Helm names the template of a document. Paths of the vCluster chart lack the
+ * chart's name, so `templates/service.yaml` gives `# Source: vcluster/templates/service.yaml`.
  */
 export const formatSourceComment = (source: string): string =>
   `# Source: ${source.startsWith('templates/') ? 'vcluster/' : ''}${source}\n`

@@ -33,6 +33,7 @@ interface RenderContext {
 /** For the limit on the work for a repository, this many characters count as one step. */
 const charactersPerWorkStep = 10
 
+// An "action" is an expression in a template. The operator writes it as `<< … >>`, and Go as `{{ … }}`.
 const actionOpening = '<<'
 const actionClosing = '>>'
 /** Matches a string that consists of one input, such as `<< inputs.name | quote >>`. */

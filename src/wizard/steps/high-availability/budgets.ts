@@ -27,7 +27,7 @@ const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 const defaultMaxUnavailable = 1
 
 /** Tells the manifests of the budgets apart from other host manifests. */
-const budgetManifests: OwnedValues = {
+const budgetManifestOwnership: OwnedValues = {
   ownsItemByListPath: {
     [hostManifestsPath]: (item) => disruptionBudgetComponents.some((app) => isBudgetItem(item, app)),
   },
@@ -49,7 +49,7 @@ export const disruptionBudgetsSwitch = defineSwitch(
 
 export const disruptionBudgetsSetUp: SetUp = {
   question: disruptionBudgetsSwitch,
-  ...budgetManifests,
+  ...budgetManifestOwnership,
   updateAfterChange: (before, after) => updateMaxUnavailable(before.config.overrides, after.config.overrides),
 }
 
@@ -73,7 +73,7 @@ export function buildChartDisruptionBudgetValues(chartMinor: string): JsonObject
 }
 
 export const withoutDisruptionBudgets = (values: JsonObject): JsonObject =>
-  withoutOwnedValues(values, { ...budgetManifests, ownedPaths: [budgetPath] })
+  withoutOwnedValues(values, { ...budgetManifestOwnership, ownedPaths: [budgetPath] })
 
 /** Adds the budget of an app to the host manifests, unless it is already there. */
 export function withBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): JsonObject {

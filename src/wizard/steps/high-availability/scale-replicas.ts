@@ -83,8 +83,8 @@ function countEtcdMembers(toleratedFailures: number): number {
 
 /**
  * The cluster must tolerate exactly the chosen number of failures, and its weakest component decides that
- * number. If etcd or CoreDNS has pods on the host, they already fix it, so the control plane can have 3
- * replicas as in the preset. Otherwise, it gets just one pod more than may fail.
+ * number. If etcd or CoreDNS has pods on the host, those components already set that limit, so the control
+ * plane can have 3 replicas as in the preset. Otherwise, it gets just one pod more than may fail.
  */
 function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
   if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)

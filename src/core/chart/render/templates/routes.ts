@@ -62,15 +62,16 @@ const buildIngressRule = (context: TemplateContext): JsonObject => ({
 export const tlsRouteTemplate: Template = (context) => {
   const readSetting = (name: string): Json | undefined => context.getValue(`${tlsRouteSection}.${name}`)
   if (!isTruthyInGo(readSetting('enabled'))) return []
-  const chartFields = {
-    ...(!isTruthyInGo(readSetting('spec.parentRefs')) &&
-      emulateToYamlIfSet('parentRefs', readSetting('parentRefs'))),
-    ...(!isTruthyInGo(readSetting('spec.hostnames')) && {
-      hostnames: [toGoStringOrNull(readSetting('host'))],
-    }),
-    ...(!isTruthyInGo(readSetting('spec.rules')) && {
-      rules: [{ backendRefs: [{ name: printAndParseUnquoted(context.release.name), port: 443 }] }],
-    }),
+  const isSetInSpec = (field: string): boolean => isTruthyInGo(readSetting(`spec.${field}`))
+  const chartFields: Record<string, Json> = {}
+  if (!isSetInSpec('parentRefs')) {
+    Object.assign(chartFields, emulateToYamlIfSet('parentRefs', readSetting('parentRefs')))
+  }
+  if (!isSetInSpec('hostnames')) chartFields['hostnames'] = [toGoStringOrNull(readSetting('host'))]
+  if (!isSetInSpec('rules')) {
+    chartFields['rules'] = [
+      { backendRefs: [{ name: printAndParseUnquoted(context.release.name), port: 443 }] },
+    ]
   }
   return [
     {
@@ -107,7 +108,10 @@ export function renderTemplatedSpec(
   return document['spec'] || null
 }
 
-/** Returns the user's spec unchanged, followed by the fields that the chart adds. */
+/**
+ * Returns the user's spec unchanged, followed by the fields that the chart adds. The unused context gives
+ * this function the same signature as `renderTemplatedSpec`.
+ */
 export const mergeSpecWithoutTemplating = (
   _: TemplateContext,
   spec: Json | undefined,

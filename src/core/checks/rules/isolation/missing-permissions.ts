@@ -31,8 +31,8 @@ export function findMissingRbacRules(
   overrides: JsonObject,
 ): readonly JsonObject[] {
   const userGrants = renderRbacGrants(context, overrides)
-  // The cluster-wide grants of the chart defaults count as present: they are only for volume snapshots, and
-  // nothing else needs them.
+  // With no overrides, the chart grants cluster-wide permissions only for volume snapshots. Nothing else
+  // needs them, so they are never reported as missing.
   const snapshotGrants = renderRbacGrants(context, {}).filter(isClusterWide)
   const presentGrants = [...userGrants, ...snapshotGrants]
   const neededGrants = renderRbacGrants(context, restoreDefaultRole(overrides, rolePath))

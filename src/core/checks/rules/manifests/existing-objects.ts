@@ -108,7 +108,10 @@ function checkDuplicateObjects(context: RuleContext): readonly RawFinding[] {
   return findings
 }
 
-/** Returns the rendered objects, but only if the user has chosen a name. Otherwise no name can clash. */
+/**
+ * Returns the rendered objects, but only if the user has named a service account or added host manifests.
+ * Otherwise no name can clash.
+ */
 function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
   const { values } = context
   const hasAccountName = serviceAccountPaths.some((path) => read.string(values, [...path, 'name']) !== '')

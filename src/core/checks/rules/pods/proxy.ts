@@ -94,7 +94,9 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
   const variables = expandVariables(context)
   const hasProxy = variables.some(({ name }) => proxyVariableNamePattern.test(name))
   const noProxy = findProxyVariable(variables, 'NO_PROXY')
-  const hasPlaceholderInEnv = context.placeholderPaths.some((keys) => keys.includes('env'))
+  const hasPlaceholderInEnv = context.placeholderPaths.some((placeholderPath) =>
+    placeholderPath.includes('env'),
+  )
   const isNoProxyUnknown = noProxy?.value === null || hasPlaceholderInEnv
   if (!hasProxy || isNoProxyUnknown) return []
 
@@ -154,8 +156,8 @@ function findProxiedConnections(
 ): readonly ProxiedConnection[] {
   const { values, release } = context
   const { platform } = context.cluster
-  // The destinations are checked with the actual release name, whereas new entries may have to refer to it
-  // through a variable. So we list them twice, which gives the same order.
+  // The destinations are checked with the actual release name, whereas new entries may have to refer to that
+  // name through a variable. So the destinations are listed twice, and both lists have the same order.
   const destinations = listEgressDestinations(values, { release, platform })
   const newEntries = listEgressDestinations(values, {
     release: getReleaseForNewEntries(context),

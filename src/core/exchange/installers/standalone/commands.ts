@@ -30,7 +30,7 @@ const systemdUnit = 'vcluster.service'
 
 const latestReleaseUrlPath = 'latest/download'
 
-function formatReleaseUrlPath(chart: ChartVersionOrDetails): ShellWord {
+function buildReleaseUrlPath(chart: ChartVersionOrDetails): ShellWord {
   return concatShellWords('download/v', getChartVersionWord(chart))
 }
 
@@ -57,11 +57,11 @@ function buildInstallScriptCommand(
 export const buildSystemctlCommand = (verb: 'restart' | 'start' | 'stop' | 'is-active'): PrintedCommand =>
   buildShellCommand(`systemctl ${verb}`, systemdUnit)
 
-const makeFolderCommand = buildShellCommand('mkdir', ['--parents'], '/etc/vcluster')
+const createValuesFolderCommand = buildShellCommand('mkdir', ['--parents'], '/etc/vcluster')
 
 /** The command that saves its standard input as the values file of the machine. */
 export const saveStandaloneValuesCommand = joinCommandLines(
-  makeFolderCommand,
+  createValuesFolderCommand,
   buildShellCommand('tee', standaloneValuesFilePath, redirectToFile('/dev/null')),
 ).text
 
@@ -87,7 +87,7 @@ function buildInstallStep(input: HostlessInstallInput): HostlessStep {
 
   // Without a file, an earlier command has already saved the values on the machine.
   const copyCommands =
-    valuesFileName === null ? [] : [makeFolderCommand, buildCopyValuesCommand(valuesFileName)]
+    valuesFileName === null ? [] : [createValuesFolderCommand, buildCopyValuesCommand(valuesFileName)]
   const notes = [t`The cluster has no load balancer, Ingress controller or metrics until you add them.`]
   if (isLicensed) {
     notes.unshift(
@@ -99,7 +99,7 @@ function buildInstallStep(input: HostlessInstallInput): HostlessStep {
     title: plan.machines.length === 1 ? t`Install` : t`Install on the first machine`,
     commands: joinCommandLines(
       ...copyCommands,
-      buildInstallScriptCommand(formatReleaseUrlPath(chart), ...scriptArguments),
+      buildInstallScriptCommand(buildReleaseUrlPath(chart), ...scriptArguments),
     ),
     result: '',
     note: notes.join(' '),
@@ -115,7 +115,7 @@ function describeOpenPorts({ machines, controlPlaneCount, store }: MachinePlan):
     : t`Open port 8443 (TCP) on the control plane, and 8472 (UDP) between all machines.`
 }
 
-const buildCheckStep = (plan: MachinePlan): HostlessStep => ({
+const buildMachineCheckStep = (plan: MachinePlan): HostlessStep => ({
   id: 'check',
   title: plan.machines.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
   commands: joinCommandLines(
@@ -183,7 +183,7 @@ const buildConnectStep = (): HostlessStep => ({
 
 /** Returns all steps from empty machines to a reachable cluster. */
 export const buildStandaloneInstallSteps = (input: HostlessInstallInput): readonly HostlessStep[] => [
-  buildCheckStep(input.machines),
+  buildMachineCheckStep(input.machines),
   buildInstallStep(input),
   ...buildJoinSteps(input.machines),
   buildNodeCheckStep(input.machines),
@@ -202,7 +202,7 @@ export const buildStandaloneUpgradeCommand = (
 ): PrintedCommand =>
   chainCommands(
     buildCopyValuesCommand(file),
-    buildInstallScriptCommand(formatReleaseUrlPath(chart), '--vcluster-name', name, ...options),
+    buildInstallScriptCommand(buildReleaseUrlPath(chart), '--vcluster-name', name, ...options),
     buildSystemctlCommand('restart'),
   )
 

@@ -24,7 +24,7 @@ import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildRetainVolumesCommands } from './workload-volumes.ts'
 
-// The shell commands that the backup and restore procedures of all backing stores share. A `Word` is one
+// The shell commands that the backup and restore procedures of all backing stores share. A `ShellWord` is one
 // argument of a shell command, which may contain variables. The "work folder" is a temporary folder for the
 // files of one procedure.
 
@@ -35,14 +35,14 @@ import { buildRetainVolumesCommands } from './workload-volumes.ts'
 export interface BackupProcedures {
   /** @param extraCommands commands that save more, after the data */
   readonly backUp: (
-    facts: RunbookContext,
+    context: RunbookContext,
     extraCommands: readonly PrintedCommand[],
   ) => readonly RunbookBlock[]
   /**
    * Checks the backup and retains the volumes of workloads before it stops anything. If the data is not
    * restored, the control plane ends up stopped.
    */
-  readonly restore: (facts: RunbookContext) => readonly RunbookBlock[]
+  readonly restore: (context: RunbookContext) => readonly RunbookBlock[]
 }
 
 /**
@@ -60,16 +60,14 @@ export const buildBackupNamePrompt = (): RunbookBlock =>
 /** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
 export const newBackupVariable = wordWithShellVariables('$backup')
 
+const currentTimeWord = wordWithShellVariables('$(date +%Y%m%d-%H%M%S)')
+
 /** Sets `$backup` to a new name: the prefix, the current time, and the suffix. */
-export const buildSetBackupNameCommand = (prefix: ShellWord, suffix: ShellWord = ''): PrintedCommand =>
-  assignShellVariable(
-    'backup',
-    concatShellWords(
-      prefix,
-      wordWithShellVariables('$(date +%Y%m%d-%H%M%S)'),
-      ...(suffix === '' ? [] : [suffix]),
-    ),
-  )
+export function buildSetBackupNameCommand(prefix: ShellWord, suffix: ShellWord = ''): PrintedCommand {
+  const nameParts: ShellWord[] = [prefix, currentTimeWord]
+  if (suffix !== '') nameParts.push(suffix)
+  return assignShellVariable('backup', concatShellWords(...nameParts))
+}
 
 export const printBackupNameCommand = shellCode`echo "Backup: $backup"`
 
@@ -110,14 +108,7 @@ export const buildSaveValuesCommands = (
   printValuesCommand: PrintedCommand,
 ): readonly PrintedCommand[] => [
   assignShellVariable('values', printValuesCommand),
-  assignShellVariable(
-    'file',
-    concatShellWords(
-      `${config.release.name}-`,
-      wordWithShellVariables('$(date +%Y%m%d-%H%M%S)'),
-      '.values.yaml',
-    ),
-  ),
+  assignShellVariable('file', concatShellWords(`${config.release.name}-`, currentTimeWord, '.values.yaml')),
   shellCode`umask 077`,
   buildShellCommand(
     'printf',
@@ -132,7 +123,7 @@ export const incompleteBackupMessage =
   'the backup is empty or incomplete. Restoring it would remove workloads.'
 
 /** The C locale lets grep read binary data on macOS. */
-const countSystemKeys = (...files: readonly ShellWord[]): PrintedCommand =>
+const buildCountSystemKeysCommand = (...files: readonly ShellWord[]): PrintedCommand =>
   shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(markAsReadFile))}`
 
 /**
@@ -142,7 +133,9 @@ const countSystemKeys = (...files: readonly ShellWord[]): PrintedCommand =>
  */
 export function requireNonEmptyBackup(backup: ShellWord | PrintedCommand): PrintedCommand {
   return buildShellAssertion(
-    isCommand(backup) ? pipeCommands(backup, countSystemKeys()) : countSystemKeys(backup),
+    isCommand(backup)
+      ? pipeCommands(backup, buildCountSystemKeysCommand())
+      : buildCountSystemKeysCommand(backup),
     incompleteBackupMessage,
   )
 }
@@ -196,29 +189,35 @@ export const buildStartWorkloadCommands = (
  */
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
-export const buildStopControlPlaneForRestore = (facts: RunbookContext): readonly PrintedCommand[] => [
-  ...buildRetainVolumesCommands(facts),
-  kubectl(facts, 'annotate', facts.controlPlane.kindAndName, `${restoringAnnotation}=true`, ['--overwrite']),
-  ...buildStopWorkloadCommands(facts, facts.controlPlane),
+export const buildStopControlPlaneForRestore = (context: RunbookContext): readonly PrintedCommand[] => [
+  ...buildRetainVolumesCommands(context),
+  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}=true`, [
+    '--overwrite',
+  ]),
+  ...buildStopWorkloadCommands(context, context.controlPlane),
 ]
 
-export const buildStartControlPlaneAfterRestore = (facts: RunbookContext): readonly PrintedCommand[] => [
+export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
   // A trailing hyphen makes kubectl remove the annotation.
-  kubectl(facts, 'annotate', facts.controlPlane.kindAndName, `${restoringAnnotation}-`),
-  ...buildStartWorkloadCommands(facts, facts.controlPlane),
+  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`),
+  ...buildStartWorkloadCommands(context, context.controlPlane),
 ]
 
 /** Marks where `toJsonWordWithVariables` inserts a shell variable. */
 export const jsonVariableSlot = '\0'
 
 /**
- * Returns an object as JSON in one shell argument, with `variables` in place of its placeholders, in order.
- * Unlike a here-document, it can be pasted with any indentation.
+ * Returns an object as JSON in one shell argument, with `variables` in place of each `jsonVariableSlot`, in
+ * order. Unlike a here-document, the argument can be pasted with any indentation.
  */
 export function toJsonWordWithVariables(object: Json, ...variables: readonly ShellWord[]): ShellWord {
-  // JSON writes the placeholder as `\u0000`.
-  const [first = '', ...others] = JSON.stringify(object).split(String.raw`\u0000`)
-  return concatShellWords(first, ...others.flatMap((text, index) => [variables[index] ?? '', text]))
+  const slotAsJson = String.raw`\u0000`
+  const [textBeforeFirstSlot = '', ...textsAfterSlots] = JSON.stringify(object).split(slotAsJson)
+  const parts: ShellWord[] = [textBeforeFirstSlot]
+  for (const [slotIndex, textAfterSlot] of textsAfterSlots.entries()) {
+    parts.push(variables[slotIndex] ?? '', textAfterSlot)
+  }
+  return concatShellWords(...parts)
 }
 
 /**
@@ -227,23 +226,33 @@ export function toJsonWordWithVariables(object: Json, ...variables: readonly She
  * @param checks commands that verify the chosen backup, which may use the work folder
  */
 export const buildManualRestoreBlocks = (
-  facts: RunbookContext,
+  context: RunbookContext,
   instructions: RunbookBlock,
   checks: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] => [
-  ...(checks.length > 0
-    ? [
-        buildBackupNamePrompt(),
-        runbookBlock.introduction(t`Check the backup, and stop the control plane:`),
-        runbookBlock.command(runWithWorkFolder(...checks, ...buildStopControlPlaneForRestore(facts))),
-      ]
-    : [
-        runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
-        runbookBlock.command(buildFailFastSubshell(...buildStopControlPlaneForRestore(facts))),
-      ]),
+  ...buildCheckAndStopBlocks(context, checks),
   instructions,
   runbookBlock.introduction(
     t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,
   ),
-  runbookBlock.command(buildStartControlPlaneAfterRestore(facts)),
+  runbookBlock.command(buildStartControlPlaneAfterRestore(context)),
 ]
+
+/** Stops the control plane after the checks of the backup. Without checks, the user is asked to check it. */
+function buildCheckAndStopBlocks(
+  context: RunbookContext,
+  checks: readonly PrintedCommand[],
+): readonly RunbookBlock[] {
+  const stopCommands = buildStopControlPlaneForRestore(context)
+  if (checks.length === 0) {
+    return [
+      runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
+      runbookBlock.command(buildFailFastSubshell(...stopCommands)),
+    ]
+  }
+  return [
+    buildBackupNamePrompt(),
+    runbookBlock.introduction(t`Check the backup, and stop the control plane:`),
+    runbookBlock.command(runWithWorkFolder(...checks, ...stopCommands)),
+  ]
+}

@@ -61,19 +61,29 @@ const throwJsonError = (message: string): never => {
 }
 const parseJson = (text: string): Json => JSON.parse(text) as Json
 
+/** Matches the JSON escapes of `<`, `>` and `&`, such as `\u003c`. */
+const htmlEscapePattern = /\\u00(?<hexCode>3c|3e|26)/g
+
 /** Restores the HTML characters that `toJson` escapes. */
 const unescapeHtml = (json: string): string =>
-  json.replace(/\\u00(3c|3e|26)/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
+  json.replace(htmlEscapePattern, (_, hexCode: string) => String.fromCharCode(Number.parseInt(hexCode, 16)))
 
-/** The Adler-32 checksum of RFC 1950. 65521 is the largest prime below 2 ** 16. */
-function adler32(text: string): string {
-  let [a, b] = [1, 0]
+/** This is the largest prime below 2 ** 16. */
+const adlerModulus = 65521
+
+/** Computes the Adler-32 checksum of RFC 1950, which joins two sums of 16 bits each. */
+function computeAdler32(text: string): string {
+  let byteSum = 1
+  let sumOfSums = 0
   for (const byte of goStringToBytes(text)) {
-    a = (a + byte) % 65521
-    b = (b + a) % 65521
+    byteSum = (byteSum + byte) % adlerModulus
+    sumOfSums = (sumOfSums + byteSum) % adlerModulus
   }
-  return String(b * 65536 + a)
+  return String(sumOfSums * 2 ** 16 + byteSum)
 }
+
+/** The names of the functions that also exist with the prefix `must`, such as `mustToJson`. */
+const namesWithMustAlias = ['toYaml', 'toJson', 'toPrettyJson', 'toRawJson']
 
 export const encodingFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
@@ -96,7 +106,7 @@ export const encodingFunctions: GoFunctionTable = addMustPrefixedAliases(
     sha1sum: defineGoFunction(['string'], ([text]) => bytesToHex(sha1(goStringToBytes(text)))),
     sha256sum: defineGoFunction(['string'], ([text]) => bytesToHex(sha256(goStringToBytes(text)))),
     sha512sum: defineGoFunction(['string'], ([text]) => bytesToHex(sha512(goStringToBytes(text)))),
-    adler32sum: defineGoFunction(['string'], ([text]) => adler32(text)),
+    adler32sum: defineGoFunction(['string'], ([text]) => computeAdler32(text)),
   },
-  ['toYaml', 'toJson', 'toPrettyJson', 'toRawJson'],
+  namesWithMustAlias,
 )
