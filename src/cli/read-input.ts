@@ -21,8 +21,8 @@ const byteOrderMarkPattern = /^\ufeff/
 export const getInputName = (input: PathOrText): string => (typeof input === 'string' ? input : input.name)
 
 /**
- * Reads an input, and registers the secrets in it so that they are hidden in the output. @throws UsageError
- * if it cannot be read
+ * Reads an input, and registers the secrets in it so that they are hidden in the output.
+ * @throws UsageError if it cannot be read
  */
 export async function readPathOrText(io: ReadingIo, input: PathOrText): Promise<NamedText> {
   const namedText =
@@ -39,7 +39,10 @@ async function readTextFile(io: ReadingIo, filePath: string): Promise<NamedText>
   return { name: filePath === '-' ? 'stdin' : filePath, ...content }
 }
 
-/** Reads a file, or standard input for `-`. @throws UsageError if it cannot be read */
+/**
+ * Reads a file, or standard input for `-`.
+ * @throws UsageError if it cannot be read
+ */
 export async function readBytes(io: ReadingIo, filePath: string): Promise<Uint8Array> {
   try {
     const isStdin = filePath === '-'

@@ -34,8 +34,8 @@ export function listFileRemarks(importedRelease: ImportedRelease): readonly File
 }
 
 /**
- * Accepts notes about values that the import left out or changed, and about keys from before chart 0.20. The
- * others include those about unknown settings, which the rules report anyway.
+ * Accepts notes about values that the import left out or changed, and about keys from before chart 0.20.
+ * Other notes are dropped, such as notes about unknown settings, which the rules report anyway.
  */
 function isWorthReporting({ kind, isAboutLegacyKey }: ImportNote): boolean {
   return kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true

@@ -69,7 +69,6 @@ export async function buildPullRequestText(
     ? fileChange.clusterPlans.map(({ planInput }) => planInput.config.release.name)
     : [getWizardState().config.release.name]
   const installerReport = (await buildCurrentInstallerReport()) ?? emptyInstallerReport
-  const unreadableSourceNotes: readonly string[] = []
   return formatPullRequestComment(
     {
       name: releaseNames.join(', '),
@@ -77,7 +76,7 @@ export async function buildPullRequestText(
       to: analysis.newRelease,
       effects: analysis.effects,
       plan,
-      unreadableValuesNotes: unreadableSourceNotes,
+      unreadableValuesNotes: [],
       installerReport,
     },
     changedFiles,
@@ -91,7 +90,7 @@ export async function buildPullRequestText(
 function listPublishableFiles({ files, clusterPlans }: FileChangePlan) {
   const publicFiles = files.filter(({ name }) => !isInSecretsFolder(name))
   const isSecretInvolved = clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
-  // The type of the mark allows only true and undefined.
+  // `hasValuesFromSecret` can only be true or undefined, never false.
   return publicFiles.map((file) => ({ ...file, hasValuesFromSecret: isSecretInvolved || undefined }))
 }
 

@@ -31,8 +31,8 @@ const configOperations: ConfigOperations = {
 
 /**
  * Builds the share link for the exported files, or returns null if it is too long. The user cannot review
- * what this link reveals. So it is as cautious as the URL in the address bar: it has only the settings that
- * are allowed there, and the names of the others.
+ * what this link reveals, so it is as cautious as the URL in the address bar: it has values only for the
+ * settings that are allowed there, and only the names of all other settings.
  */
 const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
   const fragment = encodeAddressBarFragment(config, defaultConfig)
@@ -80,8 +80,10 @@ function buildRequest(kind: DeliveryKind): DeliveryRequest {
 }
 
 /**
- * In a fleet, the files for an installer cover all virtual clusters. The values file and the manifests are
- * those of the one that the page shows; the argument says what it shows by default.
+ * Returns the state from which the files are generated. In a fleet (several virtual clusters that share one
+ * values file), the files for an installer cover all members. The values file and the manifests are for the
+ * member that the page shows. The argument of `getShownMemberState` says what to use if the user has selected
+ * no member.
  */
 function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
   const isValuesFile = kind === 'text'

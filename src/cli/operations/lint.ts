@@ -97,12 +97,12 @@ export async function resolveLintPaths(input: LintInput, io: ReadingIo): Promise
  * @throws UsageError if it has mistakes
  */
 async function validateTeamFile(teamFile: PathOrText, io: ReadingIo): Promise<void> {
-  await loadTeamFile(io, { config: teamFile }, undefined)
+  await loadTeamFile(io, { config: teamFile }, /* valuesFile */ undefined)
 }
 
 /**
- * A gap is a part of a folder that could not be checked, such as a broken file. It needs the rules of its
- * team, because they can change the severity of that finding.
+ * Adds the rules of the responsible team to each gap. A gap is a part of a folder that could not be checked,
+ * such as a broken file. It is reported as a finding, whose severity the team's rules can change.
  */
 async function attachTeamRulesToGaps(coverage: Coverage, input: LintInput, io: ReadingIo): Promise<Coverage> {
   const teamFilesByFilePath = new Map<string, TeamFile | null>()

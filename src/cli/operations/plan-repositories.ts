@@ -28,7 +28,10 @@ interface RepositoriesPlan {
   readonly isSafeToApply: boolean
 }
 
-/** The sort order, worst first. `error`: something is lost or rejected. `warning`: for example a restart. */
+/**
+ * The sort order, worst first. `error`: something is lost or rejected. `warning`: for example a restart.
+ * `notRunning`: the virtual cluster is new, or nothing installed it.
+ */
 const severityRanks = { error: 0, unknown: 1, warning: 2, info: 3, notRunning: 4 } as const
 
 /** Finds the virtual clusters that differ between two versions of a repository, with the effects on each. */
@@ -67,8 +70,8 @@ async function assessCluster(
 
   const affectedCluster = await assessClusterDifference(cluster, fallbackChartVersion)
   const headerVersions = releases.flatMap((release) => getVersionKnownOnlyFromHeader(release) ?? [])
-  const versionSentences = new Set(headerVersions.map(describeHeaderVersion))
-  return { ...affectedCluster, notes: [...affectedCluster.notes, ...versionSentences] }
+  const headerVersionNotes = new Set(headerVersions.map(describeHeaderVersion))
+  return { ...affectedCluster, notes: [...affectedCluster.notes, ...headerVersionNotes] }
 }
 
 function compareWorstFirst(a: AffectedCluster, b: AffectedCluster): number {
@@ -87,6 +90,8 @@ function getSeverityRank(cluster: AffectedCluster): number {
     const isInstallerMissing = cluster.latestSnapshot.isInstallerFound === false
     return isInstallerMissing && !isReplaced ? severityRanks.notRunning : severityRanks.error
   }
+  // The rank is that of the worst effect. If there may be unknown effects, it is at least as bad as
+  // `unknown`.
   const mildestRank = cluster.mayHaveUnknownEffects ? severityRanks.unknown : severityRanks.info
   return Math.min(mildestRank, ...cluster.effects.map(({ severity }) => severityRanks[severity]))
 }

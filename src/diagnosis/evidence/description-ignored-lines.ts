@@ -24,7 +24,10 @@ const containerStateFieldNames = new Set(['State', 'Reason', 'Message', 'Exit Co
 const reportingFieldNames = new Set(['Name', 'Events', 'Taints', 'Unschedulable', 'Warning'])
 const stateWordPattern = /Status|State|Phase|Reason|Message|Error/
 
-/** These fields count as those of kubectl even if only one space follows the colon. */
+/**
+ * `kubectl describe` normally pads a field with several spaces. These fields are taken for its output even if
+ * only one space follows the colon.
+ */
 const wellKnownFieldNames = new Set(['Namespace', 'Kind', 'Labels', 'Image', 'Node', 'Replicas'])
 
 /** Matches a field with at least two spaces after its colon, such as `Priority:  0`. */
@@ -39,6 +42,7 @@ export function findIgnoredBlocks(
   fields: DescribedFields,
   object: PastedObject,
 ): readonly LineBlock[] {
+  // This is undefined if the events were not pasted.
   const hasRestartEvent = fields.get('Events')?.lines.some(isRecentRestartEvent)
   const ignoredBlocks = [...fields].flatMap(([name, field]) => {
     if (name.endsWith('Containers')) return findIgnoredContainerBlocks(field, hasRestartEvent)

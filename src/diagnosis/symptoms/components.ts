@@ -14,7 +14,7 @@ const commandFailedPatterns = [
   /command failed.*"err": "(?!context deadline)/,
 ]
 
-/** The fields that all causes in a flag of the API server share. */
+/** The fields shared by all causes that are about a wrong flag of the API server. */
 const apiServerFlagFields: Omit<Cause, 'title'> = {
   relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
   checkCommand: 'helm get values $VC --namespace=$NS',
@@ -209,7 +209,8 @@ export const componentSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Its late precedence group lets an error of etcd or of a flag come first. Source: pkg/k8s/k8s.go.
+  // Symptoms about etcd or a flag are in earlier precedence groups, so they rank above this one. Source:
+  // pkg/k8s/k8s.go.
   {
     id: 'apiserver-not-up',
     precedenceGroup: 'client',

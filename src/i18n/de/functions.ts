@@ -68,10 +68,10 @@ export const remainingInflectedTranslations: Translations = {
   ) =>
     `Ein Service vom Typ ${type} braucht ${needed} Node-Port${needed === 1 ? '' : 's'}, die Quota erlaubt ${allowed}.`,
   'Every endpoint is healthy, {0} of {1} members are started, and exactly one is the leader. A missing member has lost its data or cannot reach the others on port 2380.':
-    (started, all) =>
-      `Jeder Endpunkt meldet „healthy“, ${started} von ${all} ${all === 1 ? 'Mitglied' : 'Mitgliedern'} ${started === 1 ? 'ist' : 'sind'} „started“, genau eines ist der Leader. Ein fehlendes Mitglied hat seine Daten verloren oder erreicht die anderen nicht über Port 2380.`,
-  'Other documents in the text are not used: {0} and {1} more.': (named, more) =>
-    `Andere Dokumente im Text werden nicht verwendet: ${named} und ${more} ${more === 1 ? 'weiteres' : 'weitere'}.`,
+    (started, memberCount) =>
+      `Jeder Endpunkt meldet „healthy“, ${started} von ${memberCount} ${memberCount === 1 ? 'Mitglied' : 'Mitgliedern'} ${started === 1 ? 'ist' : 'sind'} „started“, genau eines ist der Leader. Ein fehlendes Mitglied hat seine Daten verloren oder erreicht die anderen nicht über Port 2380.`,
+  'Other documents in the text are not used: {0} and {1} more.': (namedDocuments, moreCount) =>
+    `Andere Dokumente im Text werden nicht verwendet: ${namedDocuments} und ${moreCount} ${moreCount === 1 ? 'weiteres' : 'weitere'}.`,
   'The disruption budget allows evicting {0} of {1} etcd members at once; etcd tolerates the loss of {2}.': (
     evicted,
     members,

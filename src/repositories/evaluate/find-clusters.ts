@@ -9,12 +9,15 @@ import { toPlainJson, type TracedMap } from './traced.ts'
 // Decides which virtual clusters a repository really installs. It looks at one simulated run for each entry
 // point: a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo
 // CD Application.
+//
+// An "installer" is an object that installs other things, such as an Application. A run starts with its
+// `initialObjects`, and its `nestedInstallers` are the installers that it installs in turn.
 
 export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
   /**
-   * If one entry point installs the others, these are the clusters that it does not reach: commented out,
-   * excluded or applied by hand.
+   * If one entry point installs the rest of the repository, these are the clusters that it does not reach:
+   * commented out, excluded or applied by hand.
    */
   readonly unreferencedClusters: readonly TracedCluster[]
   /** The files whose releases and Applications were followed. */
@@ -23,7 +26,7 @@ export interface RepositoryClusters {
   readonly definesWhatIsInstalled: boolean
 }
 
-/** What the repository has that would be expected to install other parts of it. */
+/** Tells which kinds of objects in the repository install other parts of the same repository. */
 interface RepositoryLayout {
   /** Whether any run passes `isGitOpsRoot`. */
   readonly hasGitOpsRoot: boolean
@@ -38,7 +41,8 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
   for (const gap of runs.flatMap(({ gaps }) => gaps)) {
     repository.reportGap(gap)
   }
-  // These come from charts that have vCluster as a dependency, and that no run installs.
+  // A wrapper chart has vCluster as a dependency. Only the wrapper charts that no run installs are added
+  // here.
   const installedSourceIds = new Set(runs.flatMap((run) => [...run.installedSourceIds]))
   const wrapperChartClusters = findClustersOfAllWrapperCharts(repository, installedSourceIds)
 
@@ -95,7 +99,8 @@ function isArgoInstallFromFolder({
 
 function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): boolean {
   if (isGitOpsRoot(run)) return true
-  // An ApplicationSet is usually applied by hand, unless others are installed from the repository.
+  // An ApplicationSet is usually applied by hand, unless the repository itself installs other
+  // ApplicationSets.
   if (!layout.installsApplicationSets && run.initialObjects.some(isApplicationSet)) return true
   // Any other run only counts if the repository has nothing that should have installed it.
   if (run.initialObjects.some(isArgoObject)) return !layout.hasGitOpsRoot
@@ -135,8 +140,8 @@ function isInstalledByArgoOnly(
 }
 
 /**
- * Joins the file in which an installation starts, and its host cluster. The ID of the latter is empty or
- * begins with a space.
+ * Joins the file in which an installation starts with the ID of its host cluster. No separator is needed,
+ * because that ID is empty or begins with a space.
  */
 function formatComparisonKey(
   { rootInstaller, hostClusterId }: ClusterInstallation,

@@ -14,6 +14,9 @@ import {
 // HelmRelease. The role of the field decides: `host` selects the host cluster, `origin` leads to the files
 // and the chart, `version` is the chart version, `policy` decides about removals and rollbacks, and
 // `unchecked` is a field that we do not understand.
+//
+// An installer consists of several objects, such as a HelmRelease and its HelmRepository. The two "sides" are
+// the repository before and after the change, and an object has the same `pairingKey` on both sides.
 
 /** Returns the consequence of a changed field, or null if the change needs no mention. */
 export function judgeFieldChange(
@@ -28,7 +31,9 @@ export function judgeFieldChange(
   // If both sides have the object that the field refers to, that object is compared instead of its name.
   if (bothInstallers.every((installer) => hasReferencedObject(installer, pair.field))) return null
 
-  const isObjectOnBothSides = bothInstallers.every((installer) => hasObjectOfField(installer, pair.field))
+  const isObjectOnBothSides = bothInstallers.every((installer) =>
+    hasObjectContainingField(installer, pair.field),
+  )
   if (roles.has('host')) {
     return isObjectOnBothSides
       ? createEffectVerdict('host-changed')
@@ -56,7 +61,7 @@ function hasReferencedObject({ objects }: InstallerDefinition, field: InstallerF
 }
 
 /** Checks whether the installer has the object that contains a field. */
-function hasObjectOfField({ objects }: InstallerDefinition, field: InstallerField): boolean {
+function hasObjectContainingField({ objects }: InstallerDefinition, field: InstallerField): boolean {
   return objects.some(({ pairingKey }) => pairingKey === field.object.pairingKey)
 }
 

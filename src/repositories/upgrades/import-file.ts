@@ -9,9 +9,10 @@ import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
 import { describeUnknownManifest } from './unevaluated-installers.ts'
 
-// Imports the virtual clusters of a single file. This is the fallback for releases that we did not find by
-// following the repository's Flux objects, Applications, scripts and modules, which is called evaluating it.
-// What cannot be imported is reported as a failure, or as a gap (a part that we do not check).
+// Imports the virtual clusters of a single file. Most releases are found by "evaluating" the repository,
+// which means following its Flux objects, Argo CD Applications, scripts and modules. This file is the
+// fallback for releases that the evaluation did not reach. What cannot be imported is reported as a failure,
+// or as a gap (a part that we do not check).
 
 /** An imported virtual cluster before it gets its unique label, which depends on all the others. */
 export type ClusterWithoutLabel = Omit<ImportedCluster, 'uniqueLabel'>
@@ -27,8 +28,11 @@ interface ImportContext {
   readonly objectsFromOtherFiles: readonly JsonObject[]
 }
 
-/** The evaluation of a repository finds these kinds of release if anything installs them. */
-const evaluatedKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
+/**
+ * The evaluation finds every release of these kinds that is installed. So one that it missed is not
+ * installed.
+ */
+const fullyEvaluatedReleaseKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
 
 const yamlFilePattern = /\.ya?ml$/
 /**
@@ -106,7 +110,8 @@ async function reimportFromWholeFile(
 ): Promise<ClustersAndProblems> {
   const releaseIdInFile = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
   const result = await importReleaseById(file, releaseIdInFile, context)
-  if (result.ok && result.title === title)
+  const isSameRelease = result.ok && result.title === title
+  if (isSameRelease)
     return toClusterResult(
       createCluster({ file, importedRelease: result, releaseIdInFile }, context.repository),
     )
@@ -199,7 +204,7 @@ function guessIsInstalled(
   // A part that we could not evaluate uses this file, and may install it.
   if (repository.isFileInRelevantGap(filePath)) return null
   if (!yamlFilePattern.test(filePath)) return true
-  if (evaluatedKinds.has(kind)) return false
+  if (fullyEvaluatedReleaseKinds.has(kind)) return false
   // For example, `teams/b/values.yaml` is unused if the evaluation has only reached `teams/a/values.yaml`.
   const isUnusedValuesFile = installer === null && repository.isLocatedLikeUsedFile(filePath)
   return !isUnusedValuesFile

@@ -4,7 +4,7 @@ import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
 // object is the one that applies it, such as the Kustomization of a HelmRelease. Each `find…` function
-// returns null if nothing prevents the deletion.
+// returns the outcome that prevents or delays the deletion, or null if nothing does.
 //
 // Sources: argoproj/argo-cd applicationset/utils (utils.go, policy.go) and docs/user-guide/sync-options.md;
 // fluxcd/kustomize-controller docs/spec/v1 ("Prune", "Deletion policy"); fluxcd/helm-controller,
@@ -93,13 +93,16 @@ function findMissingFinalizer(
     .listItemReaders('metadata', 'finalizers')
     .map((item) => item.findScalarField()?.value)
     .filter((finalizer) => finalizer !== undefined)
-  if (finalizers.some((finalizer) => finalizer.startsWith('resources-finalizer.argocd.argoproj.io')))
-    return null
+  const hasResourcesFinalizer = finalizers.some((finalizer) =>
+    finalizer.startsWith('resources-finalizer.argocd.argoproj.io'),
+  )
+  if (hasResourcesFinalizer) return null
   // An ApplicationSet adds the finalizer, but only to a template without any.
   const mayGetFinalizer = owner?.kind === 'ApplicationSet' && finalizers.length === 0
   if (!mayGetFinalizer) return createKeptOutcome(application, 'no resources-finalizer')
-  const setting = 'preserveResourcesOnDeletion'
-  return readField(owner, 'spec', 'syncPolicy', setting) === 'true' ? createKeptOutcome(owner, setting) : null
+  const settingName = 'preserveResourcesOnDeletion'
+  const doesPreserveResources = readField(owner, 'spec', 'syncPolicy', settingName) === 'true'
+  return doesPreserveResources ? createKeptOutcome(owner, settingName) : null
 }
 
 /**
@@ -132,7 +135,8 @@ export function isNamespaceObjectPrunable({
   fields,
   owner,
 }: NonNullable<TracedCluster['namespaceObject']>): boolean {
-  // Only the fields of the Namespace are read. The rest is taken from the owner to fill the type.
+  // `findProtectiveMetadata` needs a whole `GitOpsOwner`, but reads only `fields`. The other properties are
+  // copied from the owner to satisfy the type.
   const namespaceObject = { ...owner, fields }
   const isProtected = findProtectiveMetadata(namespaceObject, owner, 'Prune')?.kind === 'kept'
   const isPruningOff = findReasonNotToPrune(owner)?.kind === 'kept'

@@ -8,6 +8,7 @@ import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So
 // answering A, answering B and taking back A gives the same result as B alone.
+// Giving the answer that takes A back is called the target step.
 
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
 type RebasableQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
@@ -19,16 +20,16 @@ interface AnswerStep {
 }
 
 /**
- * The questions that depend on other settings, or write settings that others depend on. A question that
- * passes its answers on to another is represented by that other question.
+ * The questions that depend on other settings, or write settings that other questions depend on. If a
+ * question delegates its answers to a second question, the list has the second one instead.
  */
 const rebasableQuestions: readonly RebasableQuestion[] = questions
   .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
   .map((question) => question.delegation?.targetQuestion ?? question)
 
 /**
- * Only this many later answers are rebased, so that a long history makes no click slower. The settings of the
- * others are treated as if the user had typed them.
+ * Only this many later answers are rebased, so that a long history makes no click slower. The settings of any
+ * further answers are treated as if the user had typed them.
  */
 const maxRebasedAnswers = 8
 

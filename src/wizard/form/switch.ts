@@ -96,12 +96,19 @@ export function defineFeatureSwitch({
   ...declaration
 }: FeatureDeclaration): SwitchEntry {
   const paths = Object.keys(valuesWhenOn)
-  const offValues = Object.fromEntries([...paths, ...pathsRemovedWhenOff].map((path) => [path, undefined]))
+  const [firstPath = ''] = paths
+  const valuesWhenOff = Object.fromEntries(
+    [...paths, ...pathsRemovedWhenOff].map((path) => [path, undefined]),
+  )
+  const buildToggleEdits = ({ config, view }: FormState, isOn: boolean): readonly Edit[] => {
+    const featureValues = isOn ? valuesWhenOn : valuesWhenOff
+    const extraValues = getExtraValues?.(isOn, config, view)
+    return buildSetOrUnsetEdits({ ...featureValues, ...extraValues })
+  }
   const entry = defineSwitch(
     { ...declaration, paths },
-    isActive ?? whenSettingIsTrue(paths[0] ?? ''),
-    ({ config, view }, isOn) =>
-      buildSetOrUnsetEdits({ ...(isOn ? valuesWhenOn : offValues), ...getExtraValues?.(isOn, config, view) }),
+    isActive ?? whenSettingIsTrue(firstPath),
+    buildToggleEdits,
   )
   const isSupportedByChart = ({ catalog }: FormState): boolean =>
     paths

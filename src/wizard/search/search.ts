@@ -24,7 +24,10 @@ const flagPattern = /^--?[a-z]/
 /** Matches a version of the chart, such as `0.36` or `vcluster v0.36.1`. */
 const chartVersionPattern = /^(?:vcluster |chart )?v?0\.\d\d(?:\.\d*)?$/
 
-/** The ID of the entry that leads to the question about the chart version. It stands in for a path. */
+/**
+ * The question about the chart version is no setting, so the index has its entry under this ID instead of a
+ * path.
+ */
 const chartVersionGuideId = 'set-up/chart'
 
 /**
@@ -68,9 +71,10 @@ function findFlagSettings(indexes: readonly SearchIndex[], query: string): reado
   const allEntries = indexes.flatMap((index) => [...index.entriesByPath.values()])
   // The entry for a single flag has it after a slash: `…extraArgs/--oidc-client-id`.
   const flagEntries = allEntries.filter(({ pathText }) => pathText.includes(`/${flagName}`))
-  const argumentListEntries = allEntries.filter(
-    ({ pathText, stepTitle }) => stepTitle !== null && pathText.endsWith('.extraArgs'),
-  )
+  const argumentListEntries = allEntries.filter(({ pathText, stepTitle }) => {
+    const isShownInForm = stepTitle !== null
+    return isShownInForm && pathText.endsWith('.extraArgs')
+  })
   return [...flagEntries, ...argumentListEntries]
 }
 
@@ -125,7 +129,7 @@ function findEntriesOfGoals(indexes: readonly SearchIndex[], query: string): Goa
 
 /**
  * Ranks the entries for goals that only a part of the query describes. Settings that have the whole query in
- * their names are better, and go before them. If there are none, the goals count as direct matches.
+ * their names go before these entries. If there are no such settings, the entries count as direct matches.
  */
 function rankPartialGoals(
   goalEntries: readonly SearchEntry[],
@@ -140,8 +144,9 @@ function rankPartialGoals(
 }
 
 /**
- * Keeps the first result for each path. Unless they are direct matches, it also drops the items of a list
- * that is itself a result, and settings that match only because they are below a better result.
+ * Keeps the first result for each path. It also drops the items of a list that is itself a result, and
+ * settings that match only because they are below a better result. A direct match is never dropped for these
+ * two reasons.
  */
 function removeRepeats(
   rankedResults: readonly FoundSetting[],
@@ -170,6 +175,7 @@ function removeRepeats(
 function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly FoundSetting[] {
   const sectionsBySwitchPath = new Map<string, FoundSetting>()
   for (const result of results) {
+    // For the section `telemetry`, the edited path is that of its switch, `telemetry.enabled`.
     const isSectionWithSwitch = result.editedPath.length > result.path.length
     if (isSectionWithSwitch) sectionsBySwitchPath.set(formatFullPath(result.editedPath), result)
   }

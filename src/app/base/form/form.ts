@@ -38,6 +38,7 @@ interface SavedInvalidInput {
   readonly content: unknown
   /** The value that the config had at the time. */
   readonly value: Json | undefined
+  /** What the page shows about this input in its list of values to correct. */
   readonly reminder: ReportedInvalidInput
 }
 
@@ -134,6 +135,7 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
   const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
   if (hasBecomeValid) return true
   if (mountedFieldNames.has(name)) return false
+  // Only a field in a dialog belongs to no step.
   const isInClosedDialog = !field.step
   if (isInClosedDialog) return true
   const isRemovedFromStep = state.areRulesLoaded && field.isShown?.(state) === false
@@ -150,7 +152,7 @@ function publishInvalidInputs(): void {
     invalidInputs.map((input) => [input.reminder.fieldName, input]),
   )
   useInvalidInputStore.setState({
-    reportedInputs: listRevealedErrors(invalidInputs),
+    reportedInputs: listRevealedInputs(invalidInputs),
     allInputsByFieldName: invalidInputs.length > 0 ? inputsByFieldName : undefined,
   })
 }
@@ -161,7 +163,8 @@ function listInvalidInputs(): readonly SavedInvalidInput[] {
   for (const [name, edit] of lastEditsByFieldName) {
     const { title, step, path } = edit.field
     const message = pageForm.getFieldState(name).error?.message
-    if (!message || !step) continue
+    const isInDialog = !step
+    if (!message || isInDialog) continue
     invalidInputs.push({
       content: pageForm.getValues(name),
       value: edit.configAfterEdit?.value,
@@ -171,12 +174,13 @@ function listInvalidInputs(): readonly SavedInvalidInput[] {
   return invalidInputs
 }
 
-function listRevealedErrors(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
-  const previousErrors = useInvalidInputStore.getState().reportedInputs
-  const errors = invalidInputs
+/** Lists the invalid inputs whose errors are shown to the user. */
+function listRevealedInputs(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
+  const previousInputs = useInvalidInputStore.getState().reportedInputs
+  const revealedInputs = invalidInputs
     .map((input) => input.reminder)
     .filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
   // An unchanged list keeps its identity, so that its components do not render again.
-  const isUnchanged = JSON.stringify(errors) === JSON.stringify(previousErrors)
-  return isUnchanged ? previousErrors : errors
+  const isUnchanged = JSON.stringify(revealedInputs) === JSON.stringify(previousInputs)
+  return isUnchanged ? previousInputs : revealedInputs
 }

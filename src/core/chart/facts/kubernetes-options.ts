@@ -31,12 +31,13 @@ export interface KubernetesOptionTable {
   readonly byName: ReadonlyMap<string, OptionAvailability>
 }
 
-const indexOptions = (rows: readonly OptionRow[]): Map<string, OptionAvailability> =>
-  new Map(
-    rows.flatMap(({ names, ...availability }) =>
-      names.split(' ').map((name) => [name, availability] as const),
-    ),
-  )
+function indexOptions(rows: readonly OptionRow[]): Map<string, OptionAvailability> {
+  const availabilityByName = new Map<string, OptionAvailability>()
+  for (const { names, ...availability } of rows) {
+    for (const name of names.split(' ')) availabilityByName.set(name, availability)
+  }
+  return availabilityByName
+}
 
 /**
  * Returns a function that unpacks a table. Most values files have no flags, so a table is unpacked on first
@@ -47,12 +48,14 @@ function createTableLoader<Table extends Omit<KubernetesOptionTable, 'byName'>>(
   selectRows: (table: Table) => readonly OptionRow[],
 ): () => KubernetesOptionTable {
   let optionTable: KubernetesOptionTable | undefined
-  return () =>
-    (optionTable ??= {
+  return () => {
+    optionTable ??= {
       oldest: generatedTable.oldest,
       latest: generatedTable.latest,
       byName: indexOptions(selectRows(generatedTable)),
-    })
+    }
+    return optionTable
+  }
 }
 
 /**
@@ -82,7 +85,8 @@ const flagsOutsideGeneratedRange: readonly OptionRow[] = [
 const hiddenCloudFlags: OptionRow = { last: 32, names: 'cloud-config cloud-provider' }
 
 /**
- * For each component, under its key in the values, a function that returns its flags, without their dashes.
+ * Maps each Kubernetes component, by its key in the values, to a function that returns its flags. The names
+ * of the flags have no leading dashes.
  */
 export const flagTableLoaders = {
   apiServer: createTableLoader(flagTable, ({ rows }) => [

@@ -34,6 +34,10 @@ type FindTraces = (manifestPath: Path) => readonly SettingTrace[]
 /** This leaves room for an image, which depends on 5 settings. A longer list would consist of guesses. */
 const maxSettingsPerField = 6
 
+/**
+ * The most relevant source comes first: settings that the user changed, then chart defaults, then chart
+ * defaults that are off or empty.
+ */
 const sourceOrder: readonly SettingTrace['source'][] = ['yours', 'default', 'unset']
 
 /**
@@ -64,7 +68,10 @@ export function attachOrigins(
   })
 }
 
-/** The other roles only say that a different value of the setting would add something to the block. */
+/**
+ * A trace with any other role only says that a different value of the setting would add something to the
+ * block.
+ */
 function producesField({ role }: SettingTrace): boolean {
   return role === 'value' || role === 'presence'
 }
@@ -106,7 +113,8 @@ function listFieldOrigins(traces: readonly SettingTrace[]): readonly FieldOrigin
   for (const manifestPath of pathsByKey.values()) {
     const fieldTraces = findTraces(manifestPath)
     const settings = fieldTraces.map(({ settingPath }) => settingPath)
-    if (isSameJson(settings, listSettingsImpliedByBlock(manifestPath, findTraces))) continue
+    const isImpliedByBlock = isSameJson(settings, listSettingsImpliedByBlock(manifestPath, findTraces))
+    if (isImpliedByBlock) continue
     const [mainTrace] = fieldTraces
     origins.push({
       path: removeManifestIndex(manifestPath),

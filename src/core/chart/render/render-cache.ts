@@ -14,7 +14,7 @@ interface CacheEntry {
 }
 
 /** This is enough for the fixes of one file, or the steps of one plan. */
-const maxResults = 64
+const maxCacheEntries = 64
 /**
  * A key contains all the values. To limit memory, an entry with a longer key than this empties the cache
  * first.
@@ -41,5 +41,5 @@ function storeAsMostRecent(key: string, entry: CacheEntry): void {
   cache.delete(key)
   cache.set(key, entry)
   const [oldestKey = ''] = cache.keys()
-  if (cache.size > maxResults) cache.delete(oldestKey)
+  if (cache.size > maxCacheEntries) cache.delete(oldestKey)
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 
-// Words the reasons for which Kubernetes rejects values, as far as many fields share them.
+// The texts that explain why Kubernetes rejects a value. This file has only the texts that many fields share.
 
 /**
  * Explains why Kubernetes rejects a value, as the last part of a sentence. A format check returns '' instead

@@ -73,9 +73,8 @@ export function validateObjects(
     if (!originalsByDecodedObject.has(result.decodedObject))
       originalsByDecodedObject.set(result.decodedObject, object)
   }
-  return rejections.length > 0
-    ? rejections
-    : listAdmissionRejections(decodedObjects, originalsByDecodedObject)
+  if (rejections.length > 0) return rejections
+  return listAdmissionRejections(decodedObjects, originalsByDecodedObject)
 }
 
 function listAdmissionRejections(
@@ -145,8 +144,8 @@ function validateKnownKind(object: JsonObject, kind: string, context: Validation
   // Stop at a wrong type or an unknown field: that is usually a typo, which explains a missing field best. Go
   // on after a duplicate list item, which only Helm 4 rejects, because the object may also have a fault that
   // stops Helm 3.
-  if (!decodingRejections.every(isListItemRejectedByApply))
-    return { rejections: decodingRejections, decodedObject: null }
+  const canValidateFields = decodingRejections.every(isListItemRejectedByApply)
+  if (!canValidateFields) return { rejections: decodingRejections, decodedObject: null }
 
   const decodedObject = prepareForValidation(struct as UntypedStruct, kind)
   const fieldRejections: ApiServerRejection[] = []
@@ -221,7 +220,7 @@ function adaptStatefulSetPod(statefulSet: UntypedStruct): UntypedStruct {
   const claimNames = new Set((spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name))
   const claimVolumes = [...claimNames].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
   // A replaced volume becomes undefined, so that messages about the others show the right index.
-  const ownVolumes = (pod.volumes ?? []).map((volume) => (claimNames.has(volume.name) ? undefined : volume))
-  const template = { ...spec.template, spec: { ...pod, volumes: [...ownVolumes, ...claimVolumes] } }
+  const podVolumes = (pod.volumes ?? []).map((volume) => (claimNames.has(volume.name) ? undefined : volume))
+  const template = { ...spec.template, spec: { ...pod, volumes: [...podVolumes, ...claimVolumes] } }
   return { ...statefulSet, spec: { ...spec, template } }
 }

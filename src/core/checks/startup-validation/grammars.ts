@@ -8,6 +8,12 @@ import { parseIpAddress } from '../../text/formats/ip.ts'
 const quantityPattern = /^[-+]?\d*(?:\.\d*)?(?:[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d{1,18})?$/
 /** Matches `Pi` or `Ei` without digits. */
 const bareHugeUnitPattern = /^[-+]?\.?[PE]i$/
+/** Matches the length of a network prefix, such as the `12` of `10.96.0.0/12`. */
+const prefixLengthPattern = /^\d{1,3}$/
+const bracketPattern = /[[\]]/
+
+const ipv4AddressBits = 32
+const ipv6AddressBits = 128
 
 export const isValidNamespaceName = (text: string): boolean => parseDnsLabel(text).ok
 
@@ -37,16 +43,15 @@ export const isQuantity = (text: string): boolean =>
  * brackets.
  */
 export function isHostPort(text: string): boolean {
-  const colonIndex = text.lastIndexOf(':')
-  if (colonIndex < 0) return false
-  if (!text.startsWith('[')) return !text.slice(0, colonIndex).includes(':') && !/[[\]]/.test(text)
-  const bracketIndex = text.indexOf(']')
-  return (
-    bracketIndex >= 0 &&
-    bracketIndex + 1 === colonIndex &&
-    !text.slice(1).includes('[') &&
-    !text.slice(colonIndex).includes(']')
-  )
+  const portColonIndex = text.lastIndexOf(':')
+  if (portColonIndex < 0) return false
+  const host = text.slice(0, portColonIndex)
+  if (!host.startsWith('[')) return !host.includes(':') && !bracketPattern.test(text)
+
+  // The brackets must enclose the whole host, as in `[::1]:443`, and there must be no other brackets.
+  const bracketedAddress = host.slice(1, -1)
+  const port = text.slice(portColonIndex + 1)
+  return host.endsWith(']') && !bracketPattern.test(bracketedAddress) && !bracketPattern.test(port)
 }
 
 /**
@@ -63,10 +68,12 @@ export function isIpAddressForGo(text: string): boolean {
  * range.
  */
 export function countHostBits(text: string): number | null {
-  const [address = '', mask = '', ...extraParts] = text.split('/')
-  const addressBits = address.includes(':') ? 128 : 32
-  const isRange = extraParts.length === 0 && /^\d{1,3}$/.test(mask) && Number(mask) <= addressBits
-  return isIpAddressForGo(address) && isRange ? addressBits - Number(mask) : null
+  const [address = '', prefixLength = '', ...extraParts] = text.split('/')
+  const hasPrefixLength = extraParts.length === 0 && prefixLengthPattern.test(prefixLength)
+  if (!hasPrefixLength || !isIpAddressForGo(address)) return null
+  const addressBits = address.includes(':') ? ipv6AddressBits : ipv4AddressBits
+  const hostBits = addressBits - Number(prefixLength)
+  return hostBits >= 0 ? hostBits : null
 }
 
 /**

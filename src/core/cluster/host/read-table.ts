@@ -30,6 +30,7 @@ interface CellGrid {
 const maxColumnCount = 60
 const emptyTable: PrintedTable = { columns: new Set(), rows: [] }
 const firstTitlePattern = /^\s*(?:KIND|NAMESPACE|NAME)(?:\s|$)/
+/** Matches what kubectl prints in a cell without a value, such as `<none>`. */
 const missingValuePattern = /^<(?:none|unset|unknown)>$/
 
 /**
@@ -39,8 +40,8 @@ const missingValuePattern = /^<(?:none|unset|unknown)>$/
 export function readTable(lines: readonly string[], cutWidth: number): PrintedTable {
   const grid = splitIntoCells(joinWrappedLines(lines), cutWidth)
   if (grid === null) return emptyTable
-  // Only the wizard's own commands print KIND first. Their wrapped lines have been joined by that column, so
-  // no broken rows are expected.
+  // Only the commands that the wizard suggests print KIND first. `joinWrappedLines` uses that column to join
+  // their lines, so no broken rows are expected.
   const isWizardTable = grid.titles[0] === 'KIND'
   if (!isWizardTable && hasBrokenRow(grid)) return emptyTable
   return { columns: new Set(grid.titles), rows: iterateRows(grid) }

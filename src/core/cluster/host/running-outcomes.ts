@@ -52,8 +52,9 @@ function predictClusterHealth(
     if (etcdProblem) return etcdProblem
   }
   if (readyReplicas >= replicas) return { state: 'works', text: t`Works` }
-  // With embedded etcd, each replica is an etcd member. A deployed etcd or a Deployment rules that out.
-  // Otherwise only the values would tell, and they are not known here.
+  // With embedded etcd, each replica is an etcd member. A cluster that has deployed etcd, or runs as a
+  // Deployment, has no embedded etcd. For any other cluster, only its values would tell, and they are not
+  // known here.
   const canHaveEmbeddedEtcd = etcd === null && kind !== 'Deployment'
   const hasQuorum = readyReplicas >= computeQuorum(replicas)
   if (canHaveEmbeddedEtcd && !hasQuorum) {

@@ -22,6 +22,10 @@ import type { PositionedNode } from './text-node.ts'
 // Finds the secrets in a document, such as a values file or a log, so that they can be redacted. The document
 // is parsed as YAML or JSON where possible, because a key such as `password` reveals that its value is a
 // secret. A scalar may contain another document, which is searched in the same way.
+//
+// In YAML, a scalar is "quoted", a "block" after `|` or `>`, or else "plain". A search "as plain text" is
+// something else: it ignores the structure of the document. `depth` counts the documents around the current
+// one.
 
 /** A scalar whose node knows its position in the document. */
 type DocumentScalar = ClassifiedScalar<PositionedNode>
@@ -54,10 +58,14 @@ const anySecretHintPattern = new RegExp(secretHintSources.join('|'), 'i')
  * `{{ .password | default "abc" }}`.
  */
 const templateLiteralPattern = /(?:\{\{-?|default|b64enc|quote) {0,9}\\?"(?<literal>[^"\\]+)/g
+/** Matches a key such as `login failed for user`, which is probably a sentence. */
 const unquotedKeyWithSpacePattern = /^[^"'].* /
+/** Matches a word that is typical of English sentences, such as `the` or `not`. */
 const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
+const onlyDigitsPattern = /^\d+$/
 /** Matches each line with its line break. The lookahead prevents an empty match at the end of the text. */
 const linePattern = /(?=[^])(?<indent> *)[^\n]*\n?/g
+/** Matches the indentation of the first line that is not blank. */
 const firstIndentPattern = /^ *(?=\S)/m
 /** Matches the line breaks that YAML turns into spaces in a `>` block. */
 const foldedLineBreakPattern = /(?<=\S)\n(?=\S)/g
@@ -147,7 +155,9 @@ function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
 function searchKey(document: string, key: OffsetRange): SecretSpan[] {
   let text = document.slice(key.start, key.end)
   // For a sentence or an HTTP header, the search must also see the rest of the line.
-  if (unquotedKeyWithSpacePattern.test(text) || text.toLowerCase() === 'authorization') {
+  const isSentence = unquotedKeyWithSpacePattern.test(text)
+  const isAuthorizationHeader = text.toLowerCase() === 'authorization'
+  if (isSentence || isAuthorizationHeader) {
     const [restOfLine = ''] = document.slice(key.end, key.end + maxValueLengthAfterKey).split('\n', 1)
     text += restOfLine
   }
@@ -162,16 +172,18 @@ function searchScalarInDocument(
 ): readonly SecretSpan[] {
   const { node, secretReason } = scalar
   if (isProse(scalar)) return []
-  if (secretReason === null) return node.isAlias ? [] : searchInsideScalar(document, scalar, depth)
+  const isMarkedAsSecret = secretReason !== null
+  if (!isMarkedAsSecret) return node.isAlias ? [] : searchInsideScalar(document, scalar, depth)
 
-  const commentSpans = findTrailingCommentSecrets(document, node.end + node.quote.length, secretReason)
+  const offsetAfterScalar = node.end + node.quote.length
+  const commentSpans = findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)
   if (!couldBeLiteralSecret(scalar.text))
     return [...searchInsideScalar(document, scalar, depth), ...commentSpans]
 
   // The whole value is a secret. In JSON, a number counts only as a password, and its replacement needs
   // quotes.
   const isUnquotedJson = node.hasDoubleQuotedKey === true && node.quote === ''
-  const isJsonNumber = isUnquotedJson && /^\d+$/.test(scalar.text)
+  const isJsonNumber = isUnquotedJson && onlyDigitsPattern.test(scalar.text)
   if (isJsonNumber && !doesNameSuggestPassword(scalar.name)) return []
   const replacement = isUnquotedJson ? `"${secretPlaceholder}"` : secretPlaceholder
   return [
@@ -182,8 +194,9 @@ function searchScalarInDocument(
 
 /** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
 function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
-  if (secretReason !== 'name says secret' || !isPlainScalar(node) || doesNameSuggestPassword(name))
-    return false
+  const hasSecretLikeKey = secretReason === 'name says secret'
+  const canBeProse = hasSecretLikeKey && isPlainScalar(node) && !doesNameSuggestPassword(name)
+  if (!canBeProse) return false
   return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
 }
 

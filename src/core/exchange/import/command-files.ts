@@ -19,12 +19,12 @@ interface FileEdit {
 export interface KnownFiles {
   /** All writes: here-documents, the text of `echo`, and the code blocks of a guide. */
   readonly files: readonly InlineFileContent[]
-  /** Those code blocks that contain values for vCluster. */
+  /** The code blocks among these writes that contain values for vCluster. */
   readonly valuesBlocks: readonly InlineFileContent[]
   readonly edits: readonly FileEdit[]
 }
 
-/** No real script has this many. */
+/** This limits the work. No real script has this many edits. */
 const maxEdits = 100
 /** Only this many characters at the end of a line are searched for the name of the edited file. */
 const maxEditLineLength = 500
@@ -95,8 +95,8 @@ function isUnrelatedTempFile(write: InlineFileContent, fileName: string): boolea
 }
 
 /**
- * Writes below the command count only if there are none above it. They may be in a shell function that runs
- * first.
+ * Returns the writes above the command. Only if there are none, it returns the writes below the command,
+ * which may be in a shell function that runs first.
  */
 function preferEarlierWrites(
   writes: readonly InlineFileContent[],

@@ -31,7 +31,8 @@ export function matchValuesWithFacts(
     const possibleFacts = releaseFacts
       .filter((facts) => canBeSameRelease(facts, printedValues.facts))
       .slice(0, maxCandidates)
-    if (printedValues.facts.name !== undefined) return { printedValues, candidateFacts: possibleFacts }
+    const hasReleaseName = printedValues.facts.name !== undefined
+    if (hasReleaseName) return { printedValues, candidateFacts: possibleFacts }
 
     // Somebody who inspected one release, as with `helm status`, probably asked for its values, too.
     const likelyFacts = selectInspectedReleases(possibleFacts, inspectedReleases)

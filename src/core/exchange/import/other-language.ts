@@ -78,7 +78,7 @@ export function explainOtherLanguage(text: string): ImportFailure | null {
     const message = t`This is ${languageName}, and it does not install vCluster in a way that can be read.`
     return createImportFailure('unrecognised', message, lineNumber)
   }
-  return isProse(text) ? createImportFailure('unrecognised', explainMissingContent(), lineNumber) : null
+  return isProse(text) ? createImportFailure('unrecognised', describeMissingValues(), lineNumber) : null
 }
 
 /** Returns the name of the text's language, such as `a script`, or null if the text can be YAML. */
@@ -108,7 +108,7 @@ function isProse(text: string): boolean {
   })
 }
 
-function explainMissingContent(): string {
+function describeMissingValues(): string {
   return t`This text contains neither values nor a command that installs vCluster.`
 }
 
@@ -130,7 +130,7 @@ export function explainUnreadableGuide(text: string, yamlFailure: ImportFailure)
   // A values file can contain a script with a here-document in one of its strings. Then a key comes first.
   const textBeforeBlock = text.split('\n').slice(0, firstBlockIndex).join('\n')
   const isValuesFile = sectionKeyPattern.test(textBeforeBlock)
-  return isValuesFile ? null : createImportFailure('unrecognised', explainMissingContent())
+  return isValuesFile ? null : createImportFailure('unrecognised', describeMissingValues())
 }
 
 /** Returns the first YAML error in a code block or here-document that looks like vCluster values. */

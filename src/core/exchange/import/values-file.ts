@@ -23,8 +23,8 @@ interface PlainDocuments {
 }
 
 /**
- * Wraps values that have no surrounding object. The third argument gives their YAML text and its position, if
- * they are known.
+ * Builds a release from plain values, which are not inside an object such as a HelmRelease. `valuesText` and
+ * `valuesOrigin` are their YAML text and its position, or null if unknown.
  */
 export const wrapValuesAsRelease = (
   document: SourceDocument,
@@ -90,7 +90,7 @@ export function mergeMapsIntoRelease(
   const [firstDocument] = selectedDocuments
   if (!firstDocument) return null
   const areAllSelected = selectedDocuments.length === plainDocuments.documents.length
-  const isTemplate = hasConvertedDocument(selectedDocuments, plainDocuments.documents)
+  const isTemplate = hasConvertedTemplate(selectedDocuments, plainDocuments.documents)
 
   const canKeepText = areAllSelected && !isTemplate
   const valuesText = canKeepText ? text : joinDocuments(selectedDocuments)
@@ -112,7 +112,7 @@ export function mergeMapsIntoRelease(
 /**
  * The text of a document differs from the original if it was a template whose placeholders had to be quoted.
  */
-function hasConvertedDocument(
+function hasConvertedTemplate(
   selectedDocuments: readonly SourceDocument[],
   originalDocuments: readonly SourceDocument[],
 ): boolean {
@@ -125,8 +125,8 @@ function joinDocuments(documents: readonly SourceDocument[]): string {
 }
 
 /**
- * Describes where values are that make up a whole YAML text, which starts after some lines of the imported
- * text.
+ * Creates the origin of values that fill a whole YAML text. That YAML text starts `linesBefore` lines below
+ * the top of the imported text.
  */
 function createTopLevelOrigin(yamlText: string, linesBefore = 0): TextOrigin {
   return { text: yamlText, valuesPath: [], lineOffset: linesBefore, columnOffset: 0 }

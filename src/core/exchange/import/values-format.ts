@@ -107,8 +107,8 @@ export function findCurrentPathForLegacyKey(
 }
 
 /**
- * Also derives the path of a map from its settings: `syncer.storage.size` became `….volumeClaim.size`, so
- * `syncer.storage` is now `….volumeClaim`.
+ * Lists the current paths for a legacy path. The new path of a map is derived from its settings:
+ * `syncer.storage.size` became `….volumeClaim.size`, so `syncer.storage` is now `….volumeClaim`.
  */
 function listRenamedPaths(legacyPath: Path): readonly Path[] {
   const dottedLegacyPath = legacyPath.join('.')

@@ -39,10 +39,10 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const { newRelease } = input
   const renderNewChart = (overrides: JsonObject): RenderedRelease =>
     renderWithOverrides(input, newRelease, overrides)
-  const versionErrorRules = findVersionErrorRules(input)
-  const hasVersionErrors = versionErrorRules.size > 0
+  const versionErrorRuleIds = findVersionErrorRuleIds(input)
+  const hasVersionErrors = versionErrorRuleIds.size > 0
   const isVersionError = ({ severity, rule }: Finding): boolean =>
-    severity === 'error' && versionErrorRules.has(rule)
+    severity === 'error' && versionErrorRuleIds.has(rule)
 
   const versionCorrections = [...findImageTagCorrections(input)]
   if (hasVersionErrors)
@@ -68,7 +68,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
  * Returns the IDs of the rules for which the new chart has errors even with the running values. These errors
  * come from the version, and not from the user's edits.
  */
-function findVersionErrorRules(input: PlanInput): ReadonlySet<string> {
+function findVersionErrorRuleIds(input: PlanInput): ReadonlySet<string> {
   const { runningRelease, newRelease } = input
   if (runningRelease.catalog.minor === newRelease.catalog.minor) return new Set()
   const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, newRelease.catalog)
@@ -107,7 +107,7 @@ function buildCorrectionStep(
 /**
  * Returns the step that lists the values that had to be migrated for the new chart; empty if there are none.
  * @param migratedFileName a file that already has the migrated values. The step then only names this file,
- *   because the step of each upgrade lists the changes
+ *   because the later upgrade steps of the plan list the changes themselves
  */
 export function buildMigrationSteps(
   { migrationMessages = [], newRelease }: PlanInput,
@@ -130,7 +130,10 @@ export function buildMigrationSteps(
  * upgrade has the effect `value-invalid`.
  */
 export function buildInvalidValuesSteps(
-  { from, to }: { readonly from: RenderedRelease; readonly to: RenderedRelease },
+  {
+    from: oldRelease,
+    to: uncorrectedRelease,
+  }: { readonly from: RenderedRelease; readonly to: RenderedRelease },
   errors: readonly Finding[],
   correctionSteps: readonly PlanStep[],
 ): readonly PlanStep[] {
@@ -139,11 +142,12 @@ export function buildInvalidValuesSteps(
     error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
   const remainingErrors = errors.filter((error) => !isCorrected(error))
   if (remainingErrors.length === 0) return []
-  // `to` does not have the corrections yet, so it is analysed with all errors. The first path of an error is
-  // its main setting.
+  // The analysed release does not have the corrections yet, so it gets all errors, not only the remaining
+  // ones. The first path of an error is its main setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
-  const { effects } = analyseUpgrade(from, to, invalidPaths)
-  if (!effects.some(({ name }) => name === 'value-invalid')) return []
+  const { effects } = analyseUpgrade(oldRelease, uncorrectedRelease, invalidPaths)
+  const hasInvalidValueEffect = effects.some(({ name }) => name === 'value-invalid')
+  if (!hasInvalidValueEffect) return []
   const blocks = runbookBlock.list(remainingErrors.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }

@@ -79,9 +79,9 @@ export function addKubeContextGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
-  const commandsNameTheirContext = target.context !== undefined
+  const hasExplicitContext = target.context !== undefined
   const firstGuardedIndex = blocks.findIndex(needsContextGuard)
-  if (commandsNameTheirContext || firstGuardedIndex < 0) return blocks
+  if (hasExplicitContext || firstGuardedIndex < 0) return blocks
 
   const guardedBlocks = blocks.map((block) =>
     needsContextGuard(block) ? addGuardToBlock(block, contextGuard) : block,

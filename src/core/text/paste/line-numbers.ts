@@ -45,22 +45,22 @@ export function removeLineNumbers(
 function removeNumberPrefixes(lines: readonly string[], isContentLine: LineTest): PasteRepairResult | null {
   let previousNumber: number | null = null
   let firstNumberedIndex: number | null = null
-  const unnumberedLines: string[] = []
+  const linesWithoutNumbers: string[] = []
   for (const [index, line] of lines.entries()) {
     const match = timeOfDayPattern.test(line) ? null : lineNumberPrefixPattern.exec(line)
     if (!match) {
       if (!isBlankLine(line) && !batFramePattern.test(line)) return null
-      unnumberedLines.push('')
+      linesWithoutNumbers.push('')
       continue
     }
     const number = Number(match.groups?.['number'])
     if (previousNumber !== null && number !== previousNumber + 1) return null
     firstNumberedIndex ??= index
     previousNumber = number
-    unnumberedLines.push(line.slice(match[0].length))
+    linesWithoutNumbers.push(line.slice(match[0].length))
   }
-  if (firstNumberedIndex === null || !unnumberedLines.some(isContentLine)) return null
-  return reportRemovedNumbers(removeCommonIndent(unnumberedLines), firstNumberedIndex)
+  if (firstNumberedIndex === null || !linesWithoutNumbers.some(isContentLine)) return null
+  return buildRepairResult(removeCommonIndent(linesWithoutNumbers), firstNumberedIndex)
 }
 
 /** Removes the white space that all lines start with, which had separated them from their numbers. */
@@ -83,17 +83,14 @@ function removeStandaloneNumbers(
   const isCountingUp = numbers.length >= 2 && numbers.every((number, index) => number === firstNumber + index)
   if (!isCountingUp || !lines.some(isContentLine)) return null
   const repairedLines = lines.map((line) => (isOnlyNumber(line) ? '' : line))
-  return reportRemovedNumbers(repairedLines, lines.findIndex(isOnlyNumber))
+  return buildRepairResult(repairedLines, lines.findIndex(isOnlyNumber))
 }
 
 function isOnlyNumber(line: string): boolean {
   return onlyNumberPattern.test(line)
 }
 
-function reportRemovedNumbers(
-  repairedLines: readonly string[],
-  firstNumberedIndex: number,
-): PasteRepairResult {
+function buildRepairResult(repairedLines: readonly string[], firstNumberedIndex: number): PasteRepairResult {
   const message = t`Line numbers were copied with the text. They are not part of the file.`
   return { lines: repairedLines, repairedProblem: { message, line: firstNumberedIndex + 1 } }
 }

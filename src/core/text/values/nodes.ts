@@ -4,10 +4,7 @@ import { memoizePerObject } from '../memoize-per-object.ts'
 // The syntax tree of a YAML text, with the offsets that we need to edit it in place, and helpers to navigate
 // it.
 
-/**
- * The syntax of a value. For a block map or list, `isFlow` is false; multi-line scalars with `|` or `>` are
- * `block-scalar`.
- */
+/** The syntax of a value. A `block-scalar` is a multi-line string that starts with `|` or `>`. */
 type NodeKind = 'empty' | 'scalar' | 'block-scalar' | 'alias' | 'map' | 'list'
 
 /** A value in a YAML text, by offsets; ends are exclusive. */
@@ -67,21 +64,21 @@ export interface YamlChild {
  * last one wins.
  */
 export function findChildrenAlongPath(root: YamlNode, path: Path): readonly YamlChild[] {
-  const entries: YamlChild[] = []
+  const children: YamlChild[] = []
   let node = root
   for (const key of path) {
     const child = node.kind === 'list' ? node.children[Number(key)] : indexEntries(node).get(key)
     if (!child) break
-    entries.push(child)
+    children.push(child)
     node = child.value
   }
-  return entries
+  return children
 }
 
 /** Returns the node at a path, or null if the text does not write a value there. */
 export function findYamlNode(root: YamlNode, path: Path): YamlNode | null {
-  const entries = findChildrenAlongPath(root, path)
-  return entries.length < path.length ? null : (entries.at(-1)?.value ?? root)
+  const children = findChildrenAlongPath(root, path)
+  return children.length < path.length ? null : (children.at(-1)?.value ?? root)
 }
 
 /**
@@ -103,33 +100,36 @@ interface RepeatedKey {
   readonly laterKeyNode: YamlNode
 }
 
-/** Keys that are repeated, in the order of their repetitions. Helm uses the last one. */
+/**
+ * Finds the keys that are repeated within a map, in the order of their repetitions. Helm uses the last
+ * occurrence.
+ */
 export function findRepeatedKeys(root: YamlNode): readonly RepeatedKey[] {
-  const repeated: RepeatedKey[] = []
+  const repeatedKeys: RepeatedKey[] = []
   const visit = ({ children }: YamlNode, parentPath: Path): void => {
-    const keyNodes = new Map<string, YamlNode>()
+    const keyNodesByKey = new Map<string, YamlNode>()
     for (const [index, { key, keyNode, isMerge, value }] of children.entries()) {
       const path = [...parentPath, keyNode ? key : String(index)]
       if (keyNode?.kind === 'scalar' && !isMerge) {
-        const earlierKey = keyNodes.get(key)
-        if (earlierKey) repeated.push({ path, earlierKeyNode: earlierKey, laterKeyNode: keyNode })
-        keyNodes.set(key, keyNode)
+        const earlierKeyNode = keyNodesByKey.get(key)
+        if (earlierKeyNode) repeatedKeys.push({ path, earlierKeyNode, laterKeyNode: keyNode })
+        keyNodesByKey.set(key, keyNode)
       }
       visit(value, path)
     }
   }
   visit(root, [])
-  return repeated
+  return repeatedKeys
 }
 
 const spaceAndCommentsPattern = /(?:[ \t\r\n]|#[^\r\n]*)*/y
 
 /**
- * Returns the offset of the next character that is neither white space nor part of a comment. `from` must be
- * outside of scalars.
+ * Returns the offset of the next character that is neither white space nor part of a comment. `startOffset`
+ * must be outside of scalars.
  */
-export function skipBlank(source: string, from: number): number {
-  spaceAndCommentsPattern.lastIndex = from
+export function skipBlank(source: string, startOffset: number): number {
+  spaceAndCommentsPattern.lastIndex = startOffset
   spaceAndCommentsPattern.test(source)
   return spaceAndCommentsPattern.lastIndex
 }
@@ -148,7 +148,8 @@ export function findSourceLine(source: string, offset: number): LineOffsets {
   let end = offset
   while (end < source.length && !isLineBreak(source, end)) end++
   if (end >= source.length) return { start, end, nextLineStart: end }
-  return { start, end, nextLineStart: end + (source.startsWith('\r\n', end) ? 2 : 1) }
+  const lineBreakLength = source.startsWith('\r\n', end) ? 2 : 1
+  return { start, end, nextLineStart: end + lineBreakLength }
 }
 
 const isLineBreak = (source: string, offset: number): boolean => {

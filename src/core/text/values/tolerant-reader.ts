@@ -29,6 +29,7 @@ interface ParserState {
    * these.
    */
   readonly openNodes: TolerantNode[]
+  /** The nodes whose value lacks its closing quote or bracket. */
   readonly unclosedNodes: TolerantNode[]
   continuingValue: ContinuingValue | null
 }
@@ -46,6 +47,7 @@ interface LineRange {
 /** Further dashes on a line are read as text. The strict YAML reader rejects such deep nesting anyway. */
 const maxDashesPerLine = 100
 const byteOrderMark = '\ufeff'
+/** Matches the start of a document marker (`---` or `...`), or of a directive such as `%YAML`. */
 const markerOrDirectivePattern = /^(?:---|\.\.\.|%)/
 const markerLength = '---'.length
 
@@ -57,7 +59,7 @@ export function parseTolerantly(source: string): TolerantTree {
     keyOrIndex: '',
     isItem: false,
     lineIndex: 0,
-    column: -1,
+    column: -1, // The root is left of every real column, so that it can be the parent of any node.
     start: 0,
     end: 0,
   })
@@ -73,12 +75,13 @@ function listLineRanges(text: string): readonly LineRange[] {
   let start = 0
   while (start <= text.length) {
     const newlineOffset = text.indexOf('\n', start)
-    const endWithReturn = newlineOffset < 0 ? text.length : newlineOffset
-    const hasCarriageReturn = endWithReturn > start && text[endWithReturn - 1] === '\r'
-    const end = hasCarriageReturn ? endWithReturn - 1 : endWithReturn
+    const endIncludingCarriageReturn = newlineOffset < 0 ? text.length : newlineOffset
+    const hasCarriageReturn =
+      endIncludingCarriageReturn > start && text[endIncludingCarriageReturn - 1] === '\r'
+    const end = hasCarriageReturn ? endIncludingCarriageReturn - 1 : endIncludingCarriageReturn
     const indentStart = start === 0 && text.startsWith(byteOrderMark) ? byteOrderMark.length : start
     ranges.push({ index: ranges.length, start, contentStart: skipSpacesAndTabs(text, indentStart, end), end })
-    start = endWithReturn + 1
+    start = endIncludingCarriageReturn + 1
   }
   return ranges
 }
@@ -154,7 +157,10 @@ function extendValue(
   }
 }
 
-/** Ends the continuing value without a closing quote or bracket. Only a block value needs none. */
+/**
+ * Ends the continuing value although no closing quote or bracket was found, and records its node as unclosed.
+ * A block value needs no closing character, so it is not recorded.
+ */
 function abandonContinuingValue(state: ParserState): void {
   const { continuingValue } = state
   if (continuingValue && continuingValue.continuation.kind !== 'block')
@@ -178,7 +184,9 @@ function readDashesAndKey(state: ParserState, range: LineRange): readonly Tolera
   const key = offset < end ? scanLineKey(text, offset, end) : null
   if (key) nodes.push(openKey(state, range, { keyOrIndex: key.text, start: offset, end: key.end }))
   const lastNode = nodes.at(-1)
-  if (lastNode) readValue(state, lastNode, key ? key.colonOffset + 1 : lastNode.end, end)
+  if (!lastNode) return nodes
+  const valueOffset = key ? key.colonOffset + 1 : lastNode.end
+  readValue(state, lastNode, valueOffset, end)
   return nodes
 }
 
@@ -193,10 +201,10 @@ function openItem(state: ParserState, range: LineRange, dashOffset: number): Tol
     state,
     (node) => node.column < column || (node.column === column && !node.isItem),
   )
-  const segment = String(parent.children.length)
+  const itemIndex = String(parent.children.length)
   const item = addNode({
     parent,
-    keyOrIndex: segment,
+    keyOrIndex: itemIndex,
     isItem: true,
     lineIndex: range.index,
     column,
@@ -260,8 +268,8 @@ function addNode({
 }
 
 /** Reads the rest of a line as the value of a node. */
-function readValue(state: ParserState, node: TolerantNode, from: number, lineEnd: number): void {
-  const { kind, start, end, continuation } = scanLineValue(state.text, from, lineEnd)
+function readValue(state: ParserState, node: TolerantNode, startOffset: number, lineEnd: number): void {
+  const { kind, start, end, continuation } = scanLineValue(state.text, startOffset, lineEnd)
   node.valueKind = kind
   node.valueStart = start
   node.valueEnd = end

@@ -17,16 +17,19 @@ import { withDetectedPreset } from './detect-preset.ts'
 import { platformHeadingSuffixes } from './write.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
-// Builds the config patches for opening another values file, and for typing or pasting in the editor. If the
-// file is a download from the wizard, its comments tell us the chart version, the platform, the name and the
-// starting point.
+// Builds the config patches for opening another values file, and for typing or pasting in the editor. A
+// "download" is a values file that the wizard wrote. Its comments tell us the chart version, the platform,
+// the name and the starting point.
 
 /**
  * A download of wizard 1.2.0 has a title such as `# Highly available on Amazon EKS, vCluster 0.36` within
  * this many lines.
  */
 const titleSearchLineCount = 5
-/** A pasted download counts as another file if one of this many first lines is new. */
+/**
+ * A pasted download counts as another file if the old text lacks one of its first lines. This many lines are
+ * compared.
+ */
 const identifyingLineCount = 4
 
 const unknownRelease = { name: '', namespace: '' }
@@ -35,7 +38,7 @@ const unknownRelease = { name: '', namespace: '' }
  * Clears what belonged to the previous file and may contain its passwords: the values saved for earlier
  * answers (`aside`), and the list of what the user has marked as not secret.
  */
-const fileStateReset = { aside: [], notSecret: [] } as const
+const forgetPreviousFilePatch = { aside: [], notSecret: [] } as const
 
 /**
  * The facts about a virtual cluster that the comments of a download record. An unknown name or namespace is
@@ -66,16 +69,15 @@ export function buildEditorChangePatch(config: Config, newText: string, shownTex
 
   const isDownload = parseDownloadComments(newText) !== null
   const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
-  if (!isAnotherFile) return { ...buildTypedTextPatch(config, newText, shownText), ...fileStateReset }
+  if (!isAnotherFile)
+    return { ...buildTypedTextPatch(config, newText, shownText), ...forgetPreviousFilePatch }
 
   // Text that replaces invalid text is normally merged with the current values. Another file must not be.
   const configWithoutInvalidText = { ...config, invalidText: null }
   const filePatch = buildTypedTextPatch(configWithoutInvalidText, newText, shownText)
   const isInstalled = Boolean(config.cluster.previous)
-  return completeOpenFilePatch(
-    config,
-    isInstalled ? filePatch : { ...filePatch, ...buildVersionAndNamePatch(newText) },
-  )
+  if (isInstalled) return completeOpenFilePatch(config, filePatch)
+  return completeOpenFilePatch(config, { ...filePatch, ...buildVersionAndNamePatch(newText) })
 }
 
 /**
@@ -86,7 +88,7 @@ export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): C
   const facts = parseDownloadComments(filePatch.text ?? '')
   const recordedCluster = facts ? { platform: facts.platform, zones: facts.zones } : {}
   const cluster = { ...filePatch.cluster, ...recordedCluster }
-  const patch = { ...filePatch, ...fileStateReset, cluster, start: emptyStartingPoint }
+  const patch = { ...filePatch, ...forgetPreviousFilePatch, cluster, start: emptyStartingPoint }
   const openedConfig = applyPatch(config, patch)
   const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
@@ -109,6 +111,7 @@ export function parseDownloadComments(text: string): DownloadFacts | null {
 function parseOldDownload(text: string): DownloadFacts | null {
   const title = text.split(/\r?\n/, titleSearchLineCount).find(isStartingPointHeading)
   if (title === undefined) return null
+  // The title ends with the version, such as `0.36`.
   const version = title.split(' ').at(-1) ?? ''
   const platform =
     platformIds.find((id) => id !== 'other' && title.includes(`${platformHeadingSuffixes[id]},`)) ?? null
@@ -123,8 +126,8 @@ function parseOldDownload(text: string): DownloadFacts | null {
 }
 
 function classifyTextChange(oldText: string, newText: string): TextChange {
-  const oldLines = collectLines(oldText)
-  const newLines = collectLines(newText)
+  const oldLines = collectNonEmptyLines(oldText)
+  const newLines = collectNonEmptyLines(newText)
   const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length
   const removedLineCount = oldLines.size - keptLineCount
   const addedLineCount = newLines.size - keptLineCount
@@ -137,7 +140,7 @@ function classifyTextChange(oldText: string, newText: string): TextChange {
   }
 }
 
-function collectLines(text: string): ReadonlySet<string> {
+function collectNonEmptyLines(text: string): ReadonlySet<string> {
   return new Set(text.split('\n').filter((line) => line.trim() !== ''))
 }
 

@@ -19,7 +19,7 @@ import { whenInValuesFile } from '../../form/switch.ts'
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.
 
-const defineHostCopiesField = (kind: string, title: string): FieldEntry => ({
+const defineSyncFromHostField = (kind: string, title: string): FieldEntry => ({
   path: `sync.fromHost.${kind}`,
   title,
   help: 'Read-only copies from the host, as NAMESPACE/NAME.',
@@ -51,8 +51,8 @@ export const workloadsStep: Step = {
           help: 'Replicated from or to the host, as NAMESPACE/NAME.',
           example: 'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
         }),
-        toRow(defineHostCopiesField('secrets', 'Secrets')),
-        toRow(defineHostCopiesField('configMaps', 'ConfigMaps')),
+        toRow(defineSyncFromHostField('secrets', 'Secrets')),
+        toRow(defineSyncFromHostField('configMaps', 'ConfigMaps')),
       ],
     },
     {

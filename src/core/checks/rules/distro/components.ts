@@ -19,8 +19,8 @@ const legacySchedulerEnabledPath = splitDottedPath('controlPlane.advanced.virtua
 const hybridSchedulingPath = splitDottedPath('sync.toHost.pods.hybridScheduling')
 const hybridEnabledPath = [...hybridSchedulingPath, 'enabled']
 const nodeSyncPath = splitDottedPath('sync.fromHost.nodes.enabled')
-const startupSource = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
-const validationSource = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
+const startupSourceCitation = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
+const validationSourceCitation = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
 
 /** Hybrid scheduling exists since chart 0.26. */
 const firstHybridChartMinor = 26
@@ -32,7 +32,7 @@ export const componentRules: readonly Rule[] = [
     severity: 'error',
     title: 'API server is disabled',
     why: 'The control plane waits for its own API server and exits after 5 minutes.',
-    docs: [startupSource],
+    docs: [startupSourceCitation],
     check(context) {
       if (!isK8sComponentDisabled(context, apiServerEnabledPath)) return []
       return [
@@ -51,7 +51,7 @@ export const componentRules: readonly Rule[] = [
     severity: 'info',
     title: 'Controller manager is disabled',
     why: 'It creates the pods of Deployments, and the default service account without which a namespace accepts no pods. It also runs garbage collection.',
-    docs: [startupSource],
+    docs: [startupSourceCitation],
     check(context) {
       if (!isK8sComponentDisabled(context, controllerManagerEnabledPath)) return []
       return [
@@ -70,7 +70,7 @@ export const componentRules: readonly Rule[] = [
     severity: 'info',
     title: 'This command replaces all generated flags',
     why: 'They include addresses, certificates and the store. To add flags, use extraArgs.',
-    docs: [startupSource],
+    docs: [startupSourceCitation],
     check: ({ values }) =>
       ['apiServer', 'controllerManager', 'scheduler'].flatMap((component) =>
         checkCustomCommand(values, component),
@@ -149,7 +149,7 @@ export const componentRules: readonly Rule[] = [
     severity: 'error',
     title: 'Virtual scheduler without synced nodes',
     why: 'The virtual scheduler must see the nodes of the host cluster. Without them, the control plane exits at startup.',
-    docs: [validationSource],
+    docs: [validationSourceCitation],
     check(context) {
       const { values } = context
       const causePath = findSettingThatNeedsNodes(context)
@@ -183,7 +183,7 @@ export const componentRules: readonly Rule[] = [
     severity: 'info',
     title: 'Scheduler flags have no effect',
     why: 'The host cluster schedules the pods, so the virtual scheduler is disabled.',
-    docs: [startupSource],
+    docs: [startupSourceCitation],
     check(context) {
       const { values } = context
       if (read.list(values, schedulerArgsPath).length === 0 || isAnySchedulerSettingOn(context)) return []

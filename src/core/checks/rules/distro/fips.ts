@@ -53,12 +53,12 @@ function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
   }
   // The image settings are for the pod of the control plane, which exists only on a host cluster.
   if (!hasHostCluster(context)) return []
-  const missingSettings = listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor)
-  if (missingSettings.length === 0) return []
-  const edits = missingSettings.map(({ path, value = '' }) => editValue.set(path, value))
+  const missingEdits = listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor)
+  if (missingEdits.length === 0) return []
+  const edits = missingEdits.map(({ path, value = '' }) => editValue.set(path, value))
   return [
     {
-      paths: [...missingSettings.map(({ path }) => path), controlPlaneImageRepositoryPath],
+      paths: [...missingEdits.map(({ path }) => path), controlPlaneImageRepositoryPath],
       message: t`The Kubernetes image is not a FIPS build.`,
       fix: fix.toConfirm(t`Use the FIPS image`, ...edits),
     },

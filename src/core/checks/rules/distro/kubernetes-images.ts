@@ -32,8 +32,8 @@ export function listKubernetesImageTags(catalog: Catalog): readonly KubernetesIm
 
 /** Returns the tag of the chart's image for a Kubernetes minor version, such as `v1.35.0` for 35. */
 export function findKubernetesImageTag(catalog: Catalog, kubeMinor: number | null): string | undefined {
-  return listKubernetesImageTags(catalog).find((image) => parseKubeMinor(image.kubeVersion) === kubeMinor)
-    ?.tag
+  const images = listKubernetesImageTags(catalog)
+  return images.find((image) => parseKubeMinor(image.kubeVersion) === kubeMinor)?.tag
 }
 
 /** Returns 35 for `1.35`. */

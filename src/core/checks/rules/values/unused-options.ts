@@ -30,7 +30,10 @@ interface UnusedSettings {
   readonly unusedPaths: readonly Path[]
 }
 
-/** This rule reports all sections that do not name a more specific one. */
+/**
+ * The rule that is responsible for a section, unless the section names a more specific rule in
+ * `reportingRuleId`.
+ */
 const generalRuleId: RuleId = 'options-without-switch'
 /** An empty list, an empty string and null configure nothing. */
 const emptyValuesAsJson = ['[]', '""', 'null']
@@ -41,7 +44,7 @@ const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
  * These settings of a distribution decide how Kubernetes behaves. Registries, resources and security contexts
  * are not among them, because they are often set for all distributions alike.
  */
-const behaviourSettings = [
+const behaviourSettingKeys = [
   'extraArgs',
   'command',
   'env',
@@ -171,7 +174,7 @@ function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   const activeDistroPath = splitDottedPath(`controlPlane.distro.${activeDistro}`)
   // Resources count only if the active distribution has none, because they were then probably meant for it.
   const hasActiveResources = getAtPath(context.overrides, [...activeDistroPath, 'resources']) !== undefined
-  const relevantKeys = hasActiveResources ? behaviourSettings : [...behaviourSettings, 'resources']
+  const relevantKeys = hasActiveResources ? behaviourSettingKeys : [...behaviourSettingKeys, 'resources']
 
   const findings: RawFinding[] = []
   for (const { section, unusedPaths } of listUnusedSettings(context, 'distro-settings-unused')) {
@@ -189,7 +192,7 @@ function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   return findings
 }
 
-/** Lists the unused settings in each section that this rule is responsible for. */
+/** Lists the unused settings in each section for which the rule `ruleId` is responsible. */
 function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly UnusedSettings[] {
   const unusedSettings: UnusedSettings[] = []
   for (const section of switchedSections) {

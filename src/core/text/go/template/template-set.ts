@@ -13,7 +13,7 @@ import type { Statement, TemplateProgram } from './syntax-tree.ts'
 /** A named template and its file. */
 interface Template {
   readonly body: readonly Statement[]
-  /** Null for a template in the values. */
+  /** This is null for a template that comes from a string in the values, not from a file. */
   readonly file: SourceFile | null
 }
 
@@ -86,7 +86,7 @@ export interface RunContext {
   readonly now?: number | undefined
   /** Functions besides those of Helm. */
   readonly functions?: GoFunctionTable
-  /** Helm uses `zero`, which applies if none is set. */
+  /** What a missing map key yields. The default is `zero`, as in Helm. */
   readonly missingKey?: MissingKeyMode
   /**
    * Creates the evaluator of a template, in place of the usual one. `file` is null for a template in the
@@ -185,7 +185,7 @@ export class TemplateRun implements EvaluatorEnvironment {
     return program
   }
 
-  /** Returns the output of a template, and keeps track of the nesting. */
+  /** Returns the output of a template. It tracks the depth of includes, and restores the caller's offset. */
   private execute(template: Template, data: GoValue): string {
     this.shared.includeDepth++
     if (this.shared.includeDepth > maxIncludeDepth)

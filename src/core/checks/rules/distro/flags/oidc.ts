@@ -31,7 +31,8 @@ export const oidcFlagsRule: Rule = {
     const flags = readComponentFlags(context, 'apiServer')
     const findLastFlag = (nameWithoutDashes: string) =>
       flags.findLast(({ name }) => name === nameWithoutDashes)
-    if (!flags.some(({ name }) => name.startsWith('oidc-'))) return []
+    const hasOidcFlags = flags.some(({ name }) => name.startsWith('oidc-'))
+    if (!hasOidcFlags) return []
     const configFileFlag = findLastFlag('authentication-config')
     if (configFileFlag) {
       return [
