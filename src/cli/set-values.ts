@@ -109,7 +109,7 @@ async function replaceValues(
     // The values no longer match the text of any file.
     valuesFileText: null,
     valuesOrigin: null,
-    // A `depth` of the whole path means that the value itself was found, and not just one of its parents.
+    // `foundKeyCount` covers the whole path: the value itself was found, and not just one of its parents.
     locateValue: (path) =>
       isFromCommandLine(path)
         ? { ...commandLineSpan, foundKeyCount: path.length }

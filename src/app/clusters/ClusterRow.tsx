@@ -37,7 +37,7 @@ interface ClusterRowProps extends ClusterProps {
 /** The table row of a virtual cluster. It expands to show the details of the next upgrade. */
 export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): React.JSX.Element {
   const { uniqueLabel, installerTool, version, blockers } = cluster
-  const nextAction = formatNextStep(cluster)
+  const nextStepTexts = formatNextStep(cluster)
   const hasUpgrade = Boolean(cluster.nextUpgrade)
   const blockerTitles = [...new Set(blockers.map(({ title }) => title))]
   const hasNoBlockers = blockerTitles.length === 0
@@ -64,7 +64,7 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
           )}
         </td>
         <td data-part="next">
-          {hasUpgrade ? <b>{nextAction.headline}</b> : nextAction.headline} {nextAction.details}
+          {hasUpgrade ? <b>{nextStepTexts.headline}</b> : nextStepTexts.headline} {nextStepTexts.details}
         </td>
       </tr>
       {isOpen && (
@@ -115,8 +115,8 @@ function VersionSupport({ cluster: { support } }: ClusterProps): React.ReactNode
 }
 
 /** The table row of a file that cannot be read, with the reason. */
-export function ImportProblemRow({ fault }: { readonly fault: ImportProblem }): React.JSX.Element {
-  const { file, message, hidesNoCluster, isPossiblyValid } = fault
+export function ImportProblemRow({ fault: problem }: { readonly fault: ImportProblem }): React.JSX.Element {
+  const { file, message, hidesNoCluster, isPossiblyValid } = problem
   // A file that we merely cannot evaluate gets a warning, and a broken one an error.
   const highlightedMessage = <StatusText tone={isPossiblyValid ? 'warning' : 'error'}>{message}</StatusText>
   return (

@@ -56,9 +56,9 @@ export function PodDiagramFooter({
 /** Returns a caption if the pods survive fewer failures than their number of replicas suggests. */
 function describePlacementRisk({ installation, verdict }: WorstPlacement): string | null {
   const isDownWithoutFailure = verdict.tone === 'error'
-  const missedSurvivalGoal = isDownWithoutFailure ? null : findMissedFailureTolerance(installation)
-  if (missedSurvivalGoal !== null)
-    return messages.missedGoalCaption(describeMissedFailureTolerance(missedSurvivalGoal))
+  const missedFailureTolerance = isDownWithoutFailure ? null : findMissedFailureTolerance(installation)
+  if (missedFailureTolerance !== null)
+    return messages.missedGoalCaption(describeMissedFailureTolerance(missedFailureTolerance))
   const doPodsShareNode = verdict.crowdedPodNames.length > 0
   return doPodsShareNode ? messages.worstPlacementCaption() : null
 }

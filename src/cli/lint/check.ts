@@ -72,6 +72,7 @@ export async function checkTarget(
 
 /** A part of the repository that was not evaluated may install a plain values file together with others. */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
+  // `isInstallerFound` is null, and not false, if the search skipped a part that may contain the installer.
   const isInstallerSearchIncomplete = target.cluster?.isInstallerFound === null
   const isPlainValuesFile = target.releaseFromFolder?.installer === null
   return isInstallerSearchIncomplete && isPlainValuesFile
@@ -86,18 +87,18 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
 
   const { cluster: hostFactFiles, file: valuesFiles, failOn } = options
   const hostFacts = await options.loadHostFacts(hostFactFiles, valuesFiles)
-  const configWithoutValues = confirmGivenName(
+  const configWithoutValues = confirmNameIfGiven(
     buildConfigWithoutValues(options, loadedRelease, hostFacts),
     loadedRelease,
   )
-  // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of
-  // a placeholder.
+  // If the user gave no namespace, we assume the default, and findings show a placeholder for it. With host
+  // facts, findings show the assumed namespace itself, because the facts are looked up there.
   const assumedNames = hostFacts ? null : getAssumedNames(loadedRelease)
   const teamAndFiles = collectTeamAndFiles(request, loadedRelease, teamFile)
   const { importResult, chart } = loadedRelease
   const verdict = checkValues(importResult, configWithoutValues, chart, { ...teamAndFiles, assumedNames })
 
-  const unfixableResult: LintedRelease = {
+  const resultWithoutFixInputs: LintedRelease = {
     loadedRelease,
     fixInputs: null,
     mainFileName: getMainFileName(loadedRelease),
@@ -108,9 +109,9 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
     locateValue: importResult.ok ? importResult.locateValue : undefined,
   }
   const { config } = verdict
-  if (!importResult.ok || !config) return unfixableResult
+  if (!importResult.ok || !config) return resultWithoutFixInputs
   return {
-    ...unfixableResult,
+    ...resultWithoutFixInputs,
     fixInputs: {
       ...teamAndFiles,
       importResult,
@@ -170,10 +171,10 @@ function dropConversionDetails(importedRelease: ImportedRelease): ImportedReleas
 }
 
 /**
- * The rules take the default release name for an example, unless it is confirmed. So confirm it if an option
- * or a file really gives that name.
+ * The rules treat the default release name as a mere example, unless it is listed in `cluster.confirmed`.
+ * This adds it to that list if an option or a file really gives that name.
  */
-function confirmGivenName(
+function confirmNameIfGiven(
   config: ConfigWithoutValues,
   { defaultedFields }: LoadedRelease,
 ): ConfigWithoutValues {

@@ -31,8 +31,8 @@ const vclusterUploadContextPattern = combineAlternatives(
  * @checked 2026-12-23
  */
 export const controlPlaneSymptoms: readonly Symptom[] = [
-  // The log names a missing file here, and the Secret itself in `certificate-secret-incomplete`.
-  // Source: pkg/certs/ensure.go@v0.31.0.
+  // The symptom `certificate-secret-incomplete` below is the same fault with another message. Source:
+  // pkg/certs/ensure.go@v0.31.0.
   {
     id: 'certs-secret-incomplete',
     precedenceGroup: 'startup',

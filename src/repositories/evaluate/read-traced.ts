@@ -35,8 +35,13 @@ export type TracedParseResult =
 export type YamlDialect = 'helm' | 'kustomize'
 
 /** Reads the YAML documents of a file, with the line of each value. Empty ones are left out. */
-export const parseTracedFile = (text: string, file: string, dialect?: YamlDialect): TracedParseResult =>
-  parseTracedYaml(text.startsWith('\ufeff') ? text.slice(1) : text, (line) => ({ file, line }), dialect)
+export function parseTracedFile(text: string, file: string, dialect?: YamlDialect): TracedParseResult {
+  return parseTracedYaml(removeByteOrderMark(text), (line) => ({ file, line }), dialect)
+}
+
+function removeByteOrderMark(text: string): string {
+  return text.startsWith('\ufeff') ? text.slice(1) : text
+}
 
 /** Reads the YAML documents in a string, such as a patch. */
 export const parseEmbeddedYaml = (
@@ -57,7 +62,7 @@ export function parseEmbeddedValues(
   scalar: TracedScalar,
 ): { readonly ok: true; readonly values: TracedMap } | TracedParseFailure {
   const { location } = scalar
-  const result = parseEmbeddedYaml({ ...scalar, value: String(scalar.value ?? '').replace(/^\ufeff/, '') })
+  const result = parseEmbeddedYaml({ ...scalar, value: removeByteOrderMark(String(scalar.value ?? '')) })
   if (!result.ok) return result
   let values = createTracedMap(location)
   for (const document of result.documents) {
@@ -69,19 +74,19 @@ export function parseEmbeddedValues(
 }
 
 /**
- * Reads the YAML documents of a text. `locate` maps each line of the text to its position in the user's
+ * Reads the YAML documents of a text. `locateLine` maps each line of the text to its location in the user's
  * files.
  */
 export function parseTracedYaml(
   text: string,
-  locate: LineLocator,
+  locateLine: LineLocator,
   dialect: YamlDialect = 'helm',
 ): TracedParseResult {
   if (text.length > inputLimits.textCharacters)
-    return { ok: false, message: limitMessages.textCharacters(text), location: locate(1) }
+    return { ok: false, message: limitMessages.textCharacters(text), location: locateLine(1) }
   const parts = splitDocuments(text, inputLimits.documents)
   if (parts.length > inputLimits.documents)
-    return { ok: false, message: limitMessages.documents(parts.length), location: locate(1) }
+    return { ok: false, message: limitMessages.documents(parts.length), location: locateLine(1) }
   const documents: TracedValue[] = []
   for (const part of parts) {
     // A part can still contain an end marker (`...`), after which nothing counts.
@@ -91,19 +96,19 @@ export function parseTracedYaml(
       return {
         ok: false,
         message: getYamlErrorReason(parsed),
-        location: locate(part.linesBefore + parsed.line),
+        location: locateLine(part.linesBefore + parsed.line),
       }
     const [root] = parseYamlRoots(source)
     if (!root) continue
-    const locateInPart: LineLocator = (line, ...columns) => locate(part.linesBefore + line, ...columns)
-    documents.push(traceDocument(parsed.value, root, { source, locate: locateInPart, dialect }))
+    const locateInPart: LineLocator = (line, ...columns) => locateLine(part.linesBefore + line, ...columns)
+    documents.push(traceDocument(parsed.value, root, { source, locateLine: locateInPart, dialect }))
   }
   return { ok: true, documents }
 }
 
 interface DocumentSource {
   readonly source: string
-  readonly locate: LineLocator
+  readonly locateLine: LineLocator
   readonly dialect: YamlDialect
 }
 
@@ -120,11 +125,11 @@ interface IndexedSource extends DocumentSource {
 function traceDocument(
   value: Json,
   root: YamlNode,
-  { source, locate, dialect }: DocumentSource,
+  { source, locateLine, dialect }: DocumentSource,
 ): TracedValue {
   const document: IndexedSource = {
     source,
-    locate,
+    locateLine,
     dialect,
     lineStarts: indexTextPositions(source).lineStarts,
     nodesByAnchor: source.includes('&') ? indexAnchors(root) : new Map(),
@@ -133,24 +138,30 @@ function traceDocument(
   return traceValue(value, root, toLineNumber(root.start, document), document)
 }
 
-/** @param keyLine the line of the key or dash, for values that have no text of their own */
+/**
+ * Adds locations to a parsed value and to everything in it. `nodeOrAlias` is its node in the syntax tree.
+ * @param keyLine the line of the key or dash, for values that have no text of their own
+ */
 function traceValue(
-  json: Json,
+  parsedValue: Json,
   nodeOrAlias: YamlNode | undefined,
   keyLine: number,
   document: IndexedSource,
 ): TracedValue {
   const node = nodeOrAlias && resolveAlias(nodeOrAlias, document)
-  if (json === null || typeof json !== 'object') return traceScalar(json, node, keyLine, document)
+  if (parsedValue === null || typeof parsedValue !== 'object')
+    return traceScalar(parsedValue, node, keyLine, document)
 
-  const location = document.locate(keyLine)
+  const location = document.locateLine(keyLine)
   const traceChild = (childJson: Json, child: YamlChild | undefined): TracedValue =>
     traceValue(childJson, child?.value, child ? toLineNumber(child.start, document) : keyLine, document)
-  if (Array.isArray(json)) {
-    const items = (json as readonly Json[]).map((item, index) => traceChild(item, node?.children[index]))
+  if (Array.isArray(parsedValue)) {
+    const items = (parsedValue as readonly Json[]).map((item, index) =>
+      traceChild(item, node?.children[index]),
+    )
     return { kind: 'list', items, location }
   }
-  const entries = Object.entries(json).map(([parsedKey, childJson]) => {
+  const entries = Object.entries(parsedValue).map(([parsedKey, childJson]) => {
     const child = node && findEntry(node, parsedKey, document)
     // For example, the key `on` was parsed as `true`.
     const needsOriginalSpelling =
@@ -161,13 +172,13 @@ function traceValue(
 }
 
 function traceScalar(
-  json: TracedScalar['value'],
+  parsedValue: TracedScalar['value'],
   node: YamlNode | undefined,
   keyLine: number,
   document: IndexedSource,
 ): TracedValue {
-  const { source, locate, lineStarts } = document
-  if (!node) return { kind: 'scalar', value: json, location: locate(keyLine) }
+  const { source, locateLine, lineStarts } = document
+  if (!node) return { kind: 'scalar', value: parsedValue, location: locateLine(keyLine) }
 
   const valueOffset = node.startAfterAnchorAndTag
   const line = node.kind === 'empty' ? keyLine : toLineNumber(valueOffset, document)
@@ -176,8 +187,8 @@ function traceScalar(
   const endColumn = node.end - lineOffset
   const scalar: TracedScalar = {
     kind: 'scalar',
-    value: document.restoresBooleanWords ? restoreBooleanWord(json, node, source) : json,
-    location: locate(line, startColumn, endColumn),
+    value: document.restoresBooleanWords ? restoreBooleanWord(parsedValue, node, source) : parsedValue,
+    location: locateLine(line, startColumn, endColumn),
     ...(node.quote && { isQuoted: true }),
   }
   const isLiteralBlock = node.kind === 'block-scalar' && source[valueOffset] === '|'
@@ -186,29 +197,33 @@ function traceScalar(
   // A literal block may contain YAML that is parsed later, so its lines get locations too.
   const indentation = node.blockScalarColumn
   const locateInBlock: LineLocator = (lineInBlock, startInBlock = 0, endInBlock = Infinity) =>
-    locate(line + lineInBlock, startInBlock + indentation, endInBlock + indentation)
+    locateLine(line + lineInBlock, startInBlock + indentation, endInBlock + indentation)
   return { ...scalar, locateLine: locateInBlock }
 }
 
 /** Returns `yes` for a boolean that is written as `yes`. Other values stay as they are. */
 function restoreBooleanWord(
-  json: TracedScalar['value'],
+  parsedValue: TracedScalar['value'],
   node: YamlNode,
   source: string,
 ): TracedScalar['value'] {
-  if (typeof json !== 'boolean') return json
+  if (typeof parsedValue !== 'boolean') return parsedValue
   const spelling = source.slice(node.unquotedStart, node.unquotedEnd)
-  return isTrueOrFalse(spelling) ? json : spelling
+  return isTrueOrFalse(spelling) ? parsedValue : spelling
 }
 
 /** Finds the entry of a key in a map, including one that a merge key (`<<`) adds. The last merge key wins. */
 function findEntry(map: YamlNode, key: string, document: IndexedSource): YamlChild | undefined {
   const [directEntry] = findChildrenAlongPath(map, [key])
   if (directEntry) return directEntry
-  for (const mergeEntry of map.children.filter(({ isMerge }) => isMerge).toReversed()) {
-    const merged = resolveAlias(mergeEntry.value, document)
+  const mergeEntriesLastFirst = map.children.filter(({ isMerge }) => isMerge).toReversed()
+  for (const mergeEntry of mergeEntriesLastFirst) {
+    // A merge key takes one map (`<<: *a`) or a list of maps (`<<: [*a, *b]`).
+    const mergeValue = resolveAlias(mergeEntry.value, document)
     const mergedMaps =
-      merged.kind === 'list' ? merged.children.map((item) => resolveAlias(item.value, document)) : [merged]
+      mergeValue.kind === 'list'
+        ? mergeValue.children.map((item) => resolveAlias(item.value, document))
+        : [mergeValue]
     for (const mergedMap of mergedMaps) {
       const entry = findEntry(mergedMap, key, document)
       if (entry) return entry

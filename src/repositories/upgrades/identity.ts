@@ -178,12 +178,12 @@ function describeDataOutcome(runningRelease: RenderedRelease, changes: readonly 
   if (store === 'external-etcd' || store === 'external-database')
     return t`The data stays in the external store. Two virtual clusters must never use it at the same time.`
   const storeWorkload = findStoreWorkload(runningRelease)
-  const dataLocation = findDataLocation(storeWorkload).kind
+  const dataLocationKind = findDataLocation(storeWorkload).kind
   const deletesClaims =
-    dataLocation === 'claims' && read.string(storeWorkload?.object, claimRetentionPath) === 'Delete'
-  if (dataLocation === 'emptyDir' || deletesClaims)
+    dataLocationKind === 'claims' && read.string(storeWorkload?.object, claimRetentionPath) === 'Delete'
+  if (dataLocationKind === 'emptyDir' || deletesClaims)
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
-  if (dataLocation !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
+  if (dataLocationKind !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
   return changes.some(({ field }) => fieldsThatLocateClaims.has(field))
     ? t`The new virtual cluster starts empty. The old data stays on its volume until the claim or the namespace is deleted.`
     : t`The volume with the data of the control plane is kept and used again. The volumes of workloads can be lost.`

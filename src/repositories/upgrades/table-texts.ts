@@ -66,9 +66,12 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
 export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fileOutcomes'>): string | null {
   if (fileOutcomes.length === 0) return null
   const counts = countFileOutcomes(fileOutcomes)
-  const withoutInstallerCount = counts.withoutInstaller
-  const checkedAloneCount = counts.alone
-  const checkedCount = counts.cluster + checkedAloneCount + withoutInstallerCount
+  const {
+    cluster: checkedInClusterCount,
+    alone: checkedAloneCount,
+    withoutInstaller: withoutInstallerCount,
+  } = counts
+  const checkedCount = checkedInClusterCount + checkedAloneCount + withoutInstallerCount
   const sentences = [t`Files about vCluster: ${checkedCount} checked, ${counts.unchecked} not checked.`]
   if (withoutInstallerCount > 0)
     sentences.push(t`We did not find what installs ${withoutInstallerCount} of them.`)
@@ -91,7 +94,8 @@ export function describeUncertainInstallation({
     const emptyLoopNote = importedRelease.notes.find(isEmptyLoopNote)
     return emptyLoopNote?.message ?? t`We did not find what installs it.`
   }
-  // The generators of an ApplicationSet are not evaluated if it is read from a single file.
+  // A cluster is "traced" if it comes from evaluating a whole repository, and not from importing a single
+  // file. The generators of an ApplicationSet are evaluated only in a repository.
   const isFromSingleFile = tracedCluster === null
   const isApplicationSet =
     importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
@@ -117,7 +121,8 @@ function describeUncertainImportedName(
 ): string | null {
   const hasName = (release.name ?? installer?.name) !== undefined
   if (hasName) return null
-  return file.name.endsWith('.tf') || computedNamePattern.test(file.text) ? describeComputedName(file) : null
+  const mayComputeName = file.name.endsWith('.tf') || computedNamePattern.test(file.text)
+  return mayComputeName ? describeComputedName(file) : null
 }
 
 const describeComputedName = (file: NamedFile): string =>

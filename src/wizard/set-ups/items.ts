@@ -13,6 +13,8 @@ import type { KeyedItem, OwnedValues } from './set-up.ts'
 // Edits settings that hold several items: lists of flags, variables or volumes, and texts with several
 // manifests. Each item has a key, such as the name of the flag, so that a set-up (a feature that takes
 // several settings) can change its own items and leave the user's alone.
+// An item consists of elements, which are entries of the list or texts of manifests. Most items have one, but
+// a flag may have two: `--v` and `4`.
 
 const isManifestsPath = (path: string): boolean => /\.manifests(?:Template)?$/.test(path)
 
@@ -41,9 +43,9 @@ export function splitSettingIntoItems(path: string, value: Json | undefined): re
 
 /** Joins items into the value of a setting again. Returns undefined if there are no items. */
 export function joinItems(path: string, items: readonly KeyedItem[]): Json | undefined {
-  const entries = items.flatMap((item) => item.elements)
-  if (entries.length === 0) return undefined
-  return isManifestsPath(path) ? (entries as readonly string[]).join('---\n') : entries
+  const elements = items.flatMap((item) => item.elements)
+  if (elements.length === 0) return undefined
+  return isManifestsPath(path) ? (elements as readonly string[]).join('---\n') : elements
 }
 
 /**
@@ -59,6 +61,7 @@ export function replaceItems(
   let insertIndex = items.findLastIndex((item) => item.key === key)
   if (insertIndex === -1) insertIndex = items.findIndex(mustFollowNewItems)
   if (insertIndex === -1) insertIndex = items.length
+  // An old item with this key is removed, unless it is itself one of the new items.
   const shouldKeep = (item: KeyedItem): boolean => item.key !== key || newItems.includes(item)
   const itemsBefore = items.slice(0, insertIndex).filter(shouldKeep)
   const itemsAfter = items.slice(insertIndex).filter(shouldKeep)
@@ -66,9 +69,9 @@ export function replaceItems(
 }
 
 /**
- * Adds or replaces an item in the list at `path`. An item without elements leaves nothing in the joined list,
- * so it removes the old item. Items whose keys are in `keyOrder` keep that order, and other keys rank before
- * them.
+ * Adds or replaces an item in the list at `path`. To remove an item, pass its key without elements.
+ * @param keyOrder keys in the order that their items must have. An item with an unlisted key is added before
+ *   all of these.
  */
 export function withKeyedItem(
   values: JsonObject,

@@ -69,6 +69,7 @@ async function traceObjects(
 ): Promise<void> {
   // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
   await waitUntilReady().catch(() => {})
+  // In a fleet of several virtual clusters, this is the state of the one that the page shows.
   const state = getShownMemberState('first-member')
   const linePathsByObject = await listLinePathsByObject(objects, signal)
   if (!linePathsByObject) return

@@ -138,19 +138,22 @@ export function getChildSchemaNode(
   const formattedPath = formatWildcardPath(wildcardPath)
   const parentDefault = parent.default
   const hasDefault = isObject(parentDefault) && isDefinedKey && Object.hasOwn(parentDefault, segment)
+  const licensedPaths = catalog.pro
   return {
     schema: resolvedSchema,
     wildcardPath,
     default: hasDefault ? parentDefault[segment] : undefined,
-    needsLicence: parent.needsLicence || catalog.pro.includes(formattedPath),
+    needsLicence: parent.needsLicence || licensedPaths.includes(formattedPath),
     isDeprecated: parent.isDeprecated || catalog.deprecated.includes(formattedPath),
     isRejectedByChart: parent.isRejectedByChart || catalog.rejected.includes(formattedPath),
     isRequired: Array.isArray(schema['required']) && schema['required'].includes(segment),
   }
 }
 
+/** Returns the schema of a list's items, or null if the segment is neither an index nor `[]`. */
 function getItemSchema(schema: JsonObject, segment: string): Json | null {
-  if (segment !== '[]' && !/^\d+$/.test(segment)) return null
+  const isItemSegment = segment === '[]' || /^\d+$/.test(segment)
+  if (!isItemSegment) return null
   // In JSON Schema, both `true` and `{}` allow any value.
   const items = schema['items'] ?? true
   return items === true ? {} : items

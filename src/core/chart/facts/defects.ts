@@ -62,6 +62,8 @@ type DefectWithWarning = Defect & { readonly warning: DefectWarning }
 const nodeApiGroupPattern = /"node\.k8s\.io"|"apiGroups":\["\*"/
 
 const maxPatchNumber = 999
+/** From Kubernetes 1.33 on, the error from which vCluster reads the Service range no longer contains it. */
+const firstKubeMinorWithoutRangeInError = 33
 
 /**
  * Source: the history of loft-sh/vcluster, compared at each tag up to 0.36.1.
@@ -98,7 +100,7 @@ export const defects = {
         readSetting('external.platform.apiKey.createRBAC') !== false,
     },
   },
-  // These versions read the range from an error of the host cluster, which omits it from Kubernetes 1.33 on.
+  // These versions read the Service range from an error message of the host cluster.
   'service-range-fallback': {
     fixedIn: ['0.24.2', '0.25.1'],
     source: 'pull request 2834',
@@ -107,7 +109,8 @@ export const defects = {
         'This version assumes the Service range 10.96.0.0/12 if it cannot detect it, as on Kubernetes 1.33 and later',
       workaround: 'Set serviceCIDR to the Service range of the host cluster.',
       isTriggered: (readSetting, { kubeVersion }) =>
-        (parseMinorNumber(kubeVersion) ?? 0) >= 33 && !readSetting('serviceCIDR'),
+        (parseMinorNumber(kubeVersion) ?? 0) >= firstKubeMinorWithoutRangeInError &&
+        !readSetting('serviceCIDR'),
     },
   },
   // vCluster detects only one IP family of the host cluster, so dual-stack Services fail.

@@ -19,6 +19,10 @@ export interface ValidationContext {
 
 export type FormatCheck<Value = string> = (value: Value, context: ValidationContext) => Reason
 
+const maxLabelLength = 63
+const maxNameLength = 253
+const maxPortNameLength = 15
+
 const dnsLabelPattern = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?'
 const dnsNamePattern = `${dnsLabelPattern}(?:\\.${dnsLabelPattern})*`
 /** Like a DNS label, but with underscores in the middle and one at the start, as in `_tcp`. */
@@ -31,6 +35,7 @@ const metadataFieldPattern = /^metadata\.(?<section>labels|annotations)\['(?<key
 const relaxedEnvNamePattern = /^[ -<>-~]+$/
 const strictEnvNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
+/** Creates a check that a whole text matches a pattern, and is not too long. */
 function createPatternCheck(
   pattern: string,
   maxLength: number,
@@ -45,57 +50,65 @@ function createPatternCheck(
 
 export const checkDnsLabel = createPatternCheck(
   dnsLabelPattern,
-  63,
+  maxLabelLength,
   () => t`use lowercase letters, digits and "-", with a letter or digit at both ends`,
 )
 const checkRfc1035Label = createPatternCheck(
   '[a-z](?:[-a-z0-9]*[a-z0-9])?',
-  63,
+  maxLabelLength,
   () => t`use lowercase letters, digits and "-", starting with a letter`,
 )
 const invalidDnsNameReason = (): Reason => t`use a DNS name of lowercase letters, digits, "-" and "."`
-export const checkDnsSubdomain = createPatternCheck(dnsNamePattern, 253, invalidDnsNameReason)
-const checkWildcardName = createPatternCheck(`\\*\\.${dnsNamePattern}`, 253, invalidDnsNameReason)
+export const checkDnsSubdomain = createPatternCheck(dnsNamePattern, maxNameLength, invalidDnsNameReason)
+const checkWildcardName = createPatternCheck(`\\*\\.${dnsNamePattern}`, maxNameLength, invalidDnsNameReason)
+/** Checks a DNS name that may start with a wildcard, such as `*.example.com`. */
 export const checkHostNameFormat = (text: string): Reason =>
   text.includes('*') ? checkWildcardName(text) : checkDnsSubdomain(text)
 const checkNameWithUnderscores = createPatternCheck(
   `${underscoreLabelPattern}(?:\\.${underscoreLabelPattern})*`,
-  253,
+  maxNameLength,
   invalidDnsNameReason,
 )
-/** A search domain of a pod. Kubernetes 1.33 allows underscores. */
+
+/**
+ * Checks a DNS search domain of a pod. From Kubernetes 1.33 on, it may have underscores, or be just a dot.
+ */
 export const checkSearchDomain: FormatCheck = (text, { kubeMinor }) => {
-  const name = text.replace(/\.$/, '')
-  if (kubeMinor < 33) return checkDnsSubdomain(name)
-  return text === '.' || checkNameWithUnderscores(name) === '' ? '' : invalidDnsNameReason()
+  const nameWithoutFinalDot = text.replace(/\.$/, '')
+  if (kubeMinor < 33) return checkDnsSubdomain(nameWithoutFinalDot)
+  const isValid = text === '.' || checkNameWithUnderscores(nameWithoutFinalDot) === ''
+  return isValid ? '' : invalidDnsNameReason()
 }
+
 /** Names of Services may start with a digit from Kubernetes 1.36 on. */
 export const checkServiceNameFormat: FormatCheck = (text, { kubeMinor }) =>
   kubeMinor >= 36 ? checkDnsLabel(text) : checkRfc1035Label(text)
 
 export const checkLabelValueFormat = createPatternCheck(
   '(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?)?',
-  63,
+  maxLabelLength,
   () => t`a label value has letters, digits, "-", "_" and ".", with a letter or digit at both ends`,
 )
 const checkUnprefixedLabelKey = createPatternCheck(
   '[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?',
-  63,
+  maxLabelLength,
   () => t`a key has letters, digits, "-", "_" and ".", with a letter or digit at both ends`,
 )
+
+/** Checks a key such as `app` or `example.com/app`. */
 export function checkLabelKeyFormat(text: string): Reason {
-  const [first = '', second, ...extraParts] = text.split('/')
-  if (second === undefined) return checkUnprefixedLabelKey(first)
+  if (!text.includes('/')) return checkUnprefixedLabelKey(text)
+  const [prefix = '', name = '', ...extraParts] = text.split('/')
   if (extraParts.length > 0) return t`a key can have at most one "/"`
-  return checkDnsSubdomain(first) === ''
-    ? checkUnprefixedLabelKey(second)
-    : t`the part of a key before "/" must be a DNS name`
+  const isPrefixValid = checkDnsSubdomain(prefix) === ''
+  return isPrefixValid ? checkUnprefixedLabelKey(name) : t`the part of a key before "/" must be a DNS name`
 }
+
 export const checkAnnotationKeyFormat = (text: string): Reason => checkLabelKeyFormat(text.toLowerCase())
 
 const checkDataKeyCharacters = createPatternCheck(
   '[-._a-zA-Z0-9]+',
-  253,
+  maxNameLength,
   () => t`a key has letters, digits, "-", "_" and "."`,
 )
 /** Keys of Secrets and ConfigMaps. */
@@ -104,8 +117,12 @@ export function checkDataKeyFormat(text: string): Reason {
   if (characterReason !== '') return characterReason
   return text === '.' || text.startsWith('..') ? t`a key must not start with ".."` : ''
 }
-export const checkPathSegmentName = (text: string): Reason =>
-  text === '.' || text === '..' || /[/%]/.test(text) ? t`a name must not contain "/" or "%"` : ''
+
+/** Checks that a name can be one segment of a URL path. */
+export function checkPathSegmentName(text: string): Reason {
+  const isInvalid = text === '.' || text === '..' || /[/%]/.test(text)
+  return isInvalid ? t`a name must not contain "/" or "%"` : ''
+}
 
 /**
  * Adapts the check of a name to the start of a generated name, which may end with a dash. Like Kubernetes, it
@@ -124,16 +141,25 @@ export const createRangeCheck =
   (min: number, max = Infinity) =>
   (value: number): Reason =>
     value >= min && value <= max ? '' : explainAllowedRange(min, max)
+
+/** Creates a check that returns the reason of the first invalid item. */
 export const createListCheck =
   <Value>(checkItem: FormatCheck<Value>): FormatCheck<readonly Value[]> =>
   (values, context) =>
     values.map((value) => checkItem(value, context)).find((reason) => reason !== '') ?? ''
 
 export const checkPortNumber = createRangeCheck(1, 65_535)
-export const checkPortName = (text: string): Reason =>
-  text.length <= 15 && /^[-a-z0-9]+$/.test(text) && /[a-z]/.test(text) && !/--|^-|-$/.test(text)
+
+export function checkPortName(text: string): Reason {
+  const hasOnlyValidCharacters = /^[-a-z0-9]+$/.test(text)
+  const hasLetter = /[a-z]/.test(text)
+  const hasMisplacedDash = /--|^-|-$/.test(text)
+  const isValid = text.length <= maxPortNameLength && hasOnlyValidCharacters && hasLetter && !hasMisplacedDash
+  return isValid
     ? ''
     : t`a port name has at most 15 lowercase letters, digits and single "-", and at least one letter`
+}
+
 export const checkPortNumberOrName = (value: number | string): Reason =>
   typeof value === 'number' ? checkPortNumber(value) : checkPortName(value)
 
@@ -175,7 +201,7 @@ export const checkEnvVariableName: FormatCheck = (text, { kubeMinor }) => {
 }
 export const checkSysctlName = createPatternCheck(
   `(?:${sysctlPartPattern}[./])*${sysctlPartPattern}`,
-  253,
+  maxNameLength,
   () => t`this is not a valid name of a sysctl`,
 )
 export const checkHeaderName = createPatternCheck(

@@ -12,7 +12,7 @@ import { labelsToRequirements, formatLabelSelector, selectorToRequirements } fro
 // The workloads of tenants run on the host cluster, so each enabled sync setting or integration needs
 // something there, such as an Ingress class or Istio. This file builds the checks for that.
 
-/** What the host cluster must have if one of some sections of the values is enabled. All paths are dotted. */
+/** What the host cluster must have if a section of the values is enabled. All paths are dotted. */
 interface SectionPrerequisite {
   readonly mainPath: string
   /** Further sections that need the same from the host cluster. */
@@ -167,8 +167,11 @@ function listTenantPodChecks(values: JsonObject): readonly HostCheck[] {
   // The node labels are enforced even if nodes are not synced.
   const nodeLabels = read.object(values, splitDottedPath(`${fromHost}.nodes.selector.labels`))
   const requirements = labelsToRequirements(nodeLabels)
-  const labelAlternatives = [requirements]
-  if (requirements.length > 0) checks.push(buildMatchingNodeCheck(labelAlternatives))
+  if (requirements.length > 0) {
+    // A check takes several sets of requirements, of which one must match. Here, there is only one set.
+    const labelAlternatives = [requirements]
+    checks.push(buildMatchingNodeCheck(labelAlternatives))
+  }
 
   const priorityClass = read.string(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
   if (priorityClass !== '') checks.push(buildClusterObjectCheck('PriorityClass', priorityClass))

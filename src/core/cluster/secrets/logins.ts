@@ -75,7 +75,10 @@ const atSignWithoutLoginPattern = /@(?=sha\d{3}:|\.[^@]*$)/
 /** Matches `app:` in `app:hunter2`. */
 const nameAndColonPattern = /^[\w.%-]*:/
 
-/** Matches a port, a stand-in for one (`%d`, `port`, `*`) or nothing, followed by a separator or the end. */
+/**
+ * Matches a port, a stand-in for one (`%d`, `port`, `*`, or a variable masked with zeros) or nothing,
+ * followed by a separator or the end.
+ */
 const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i
 
 /**
@@ -116,7 +119,8 @@ function isMailAddressOrSubject(text: string): boolean {
  * the login.
  */
 function readLogin(afterScheme: string): string | null {
-  // Another character takes the place of the irrelevant `@`, so that the offsets stay the same.
+  // The `@` of an image digest or of a name such as `app@.service` ends no login. A slash takes its place, so
+  // that the offsets stay the same.
   const withoutIrrelevantAtSign = afterScheme.replace(atSignWithoutLoginPattern, '/')
   const loginEnd = withoutIrrelevantAtSign.lastIndexOf('@')
   return loginEnd < 0 ? null : afterScheme.slice(0, loginEnd)

@@ -54,7 +54,7 @@ interface ScalarSecrets {
 /** Replacing a secret can make a broken text parseable, which can reveal further secrets. */
 const maxRedactionRounds = 4
 const minDistinctiveSecretLength = 8
-/** `cluster-1` or `db.example.com`. */
+/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
 const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
 
 /**
@@ -68,17 +68,21 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMa
   for (const secrets of findSecretsAndCopiesInTree(root, notSecretMarks)) {
     redactionsByNode.set(secrets.scalar.node, redactScalar(secrets))
   }
-  const omitted: RedactedSecret[] = []
-  const rebuild = (node: ValueNode, path: Path): Json => {
+  const redactedSecrets: RedactedSecret[] = []
+  const copyWithRedactions = (node: ValueNode, path: Path): Json => {
     const redaction = redactionsByNode.get(node)
-    if (redaction) omitted.push({ path, reason: redaction.reason })
-    if (Array.isArray(node.value))
-      return node.children.map((item, index) => rebuild(item, [...path, String(index)]))
+    if (redaction) redactedSecrets.push({ path, reason: redaction.reason })
+    if (Array.isArray(node.value)) {
+      return node.children.map((item, index) => copyWithRedactions(item, [...path, String(index)]))
+    }
     if (!isObject(node.value)) return redaction?.text ?? node.value
-    return Object.fromEntries(node.children.map((child) => [child.key, rebuild(child, [...path, child.key])]))
+    const entries = node.children.map(
+      (child) => [child.key, copyWithRedactions(child, [...path, child.key])] as const,
+    )
+    return Object.fromEntries(entries)
   }
-  const rebuiltValues = rebuild(root, [])
-  return { values: isObject(rebuiltValues) ? rebuiltValues : {}, redactedSecrets: omitted }
+  const redactedValues = copyWithRedactions(root, [])
+  return { values: isObject(redactedValues) ? redactedValues : {}, redactedSecrets }
 }
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
@@ -97,17 +101,19 @@ export function redactConfig(config: Config): RedactedConfig {
   const marks = listValidNotSecretMarks(config)
   const redaction = redact(config.overrides, marks)
   const { values, redactedSecrets } = redaction
-  const findCopies = createValuesCopySearch(redactedSecrets.length > 0 ? [config.overrides] : [], marks)
+  // A "copy" is a secret of the overrides that is repeated elsewhere, for example in a comment.
+  const valuesWithSecrets = redactedSecrets.length > 0 ? [config.overrides] : []
+  const findCopies = createValuesCopySearch(valuesWithSecrets, marks)
   return {
     config: {
       ...configWithoutMarks,
       ...(marks.length > 0 && { notSecret: redactNotSecretMarks(marks, values) }),
-      cluster: redactPreviousRelease(config.cluster, marks),
+      cluster: redactRunningRelease(config.cluster, marks),
       overrides: values,
       text: redactValuesFile(config.text, redaction, marks, findCopies),
       invalidText: config.invalidText === null ? null : redactWithCopySearch(config.invalidText, findCopies),
       mutes: redactMuteReasons(config.mutes, findCopies),
-      // The answers that the user has switched away from each keep two sets of overrides.
+      // `aside` has the answers that the user has switched away from. Each keeps two sets of overrides.
       aside: config.aside.map((savedAnswer) => ({
         ...savedAnswer,
         plain: redact(savedAnswer.plain).values,
@@ -139,7 +145,7 @@ function redactValuesFile(
   return hasMarks ? writeRedactedValues(text) : text
 }
 
-function redactPreviousRelease(
+function redactRunningRelease(
   cluster: Config['cluster'],
   marks: readonly NotSecretMark[],
 ): Config['cluster'] {
@@ -183,6 +189,7 @@ export function listSecrets(input: string | JsonObject): readonly string[] {
   return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans))
 }
 
+/** Replaces the secrets that a text reveals by itself, and those that `findCopies` knows from elsewhere. */
 function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
   const spans = [...findSecretsInAnyText(text), ...findCopies(text)]
   return redactInRounds(text, spans, findSecretsInAnyText)?.text ?? text

@@ -21,12 +21,18 @@ const blockHeaderPattern =
   /^[ \t]*(?<keyword>variable|locals|data|module|resource)\b(?<labelsText>[\w" \t-]*)\{/gm
 const labelPattern = /[\w-]+/g
 
+/**
+ * Matches `var`, `local`, `module`, `each`, a data source such as `data.http`, or a resource type such as
+ * `aws_vpc`.
+ */
+const referencePrefixPattern = /var|local|module|each|data\.\w+|[a-z\d]+_\w+/
+/**
+ * Matches the start of an index that selects one instance of a block, as in `[each.key]` or `[count.index]`.
+ */
+const instanceIndexPattern = /\[(?:each|count)\./
 /** Matches a reference such as `var.teams`, `data.http.teams` or `aws_vpc.main[each.key]`. */
 const referencePattern = new RegExp(
-  [
-    /\b(?<name>(?:var|local|module|each|data\.\w+|[a-z\d]+_\w+)\.[\w-]+)/.source, // The alternative with `_` is a resource type.
-    /(?<instanceIndex>\[(?:each|count)\.)?/.source,
-  ].join(''),
+  String.raw`\b(?<name>(?:${referencePrefixPattern.source})\.[\w-]+)(?<instanceIndex>${instanceIndexPattern.source})?`,
   'g',
 )
 
@@ -76,9 +82,11 @@ function listBlockDefinitions(text: string, header: RegExpExecArray): readonly N
 }
 
 /**
- * Returns the JSON text of each definition that the strings in a value refer to, directly or not, by its
- * name. The value itself comes first, with an empty name. For `'${local.a}'`, the names are `''`, `local.a`,
- * `loop.local.a`, and those that `local.a` refers to.
+ * Collects all definitions that a value refers to, directly or through other definitions, and maps each name
+ * to the JSON text of its definition. The first entry is the value itself, under an empty name.
+ *
+ * For `'${module.a}'`, the names are `''`, `module.a`, `loop.module.a`, and all that these two definitions
+ * refer to.
  */
 export function collectDependencyJsonByName(
   rootValue: Json,
@@ -94,6 +102,7 @@ export function collectDependencyJsonByName(
   return jsonTextsByName
 }
 
+/** Lists the names that a text refers to. A reference to a whole block also counts as one to its loop. */
 function listReferencedNames(text: string): readonly string[] {
   const names: string[] = []
   for (const reference of text.matchAll(referencePattern)) {

@@ -29,40 +29,15 @@ export {
 export { listValidNotSecretMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
 
-const omitIfEmpty = (map: JsonObject): JsonObject | undefined =>
-  Object.keys(map).length > 0 ? map : undefined
-
-function findDifferences(value: object, base: object): JsonObject | undefined {
-  const defaults = new Map<string, Json>(Object.entries(base))
-  const entries = Object.entries(value) as [string, Json][]
-  return omitIfEmpty(
-    Object.fromEntries(entries.filter(([key, item]) => !isSameJson(item, defaults.get(key)))),
-  )
+/** The result of hiding the secrets in a text that the user wrote. */
+interface RedactedUserText {
+  readonly text: string
+  readonly replacedSecrets: readonly RedactedSecret[]
 }
 
-/**
- * Returns the content of a link for a config: the differences from the base. `extras` can have the sender's
- * `note`, and the values `file` with its comments, which then replaces the values.
- */
-export function toSparseConfig(
-  config: Config,
-  base: LinkBase,
-  place: LinkPlace,
-  extras: JsonObject = {},
-): LinkContent {
-  // The user can mark parts of a value as "Not a secret". Its path is listed once for each marked part,
-  // because decoding counts them.
-  const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
-  const parts = {
-    r: findDifferences(config.release, base.release),
-    k: findDifferences(config.cluster, base.cluster),
-    v: Object.hasOwn(extras, 'file') ? undefined : omitIfEmpty(config.overrides),
-    m: omitIfEmpty(config.mutes),
-    s: notSecretPaths.length > 0 ? notSecretPaths : undefined,
-    p: findDifferences(place, {}),
-    n: omitIfEmpty(extras),
-  }
-  return { c: config.chart, ...Object.fromEntries(Object.entries(parts).filter(([, part]) => part)) }
+interface RedactedLinkConfig {
+  readonly safeConfig: Config
+  readonly replacedSecrets: readonly RedactedSecret[]
 }
 
 /** The extras that the sender adds to a link. */
@@ -87,74 +62,144 @@ export interface EncodedLink {
 }
 
 /**
+ * Returns the URL fragment that restores a config without its secrets: chart, release, host cluster, values,
+ * accepted findings, and the place in the wizard.
+ * @param base the configuration that an empty link represents
+ */
+export function encodeLink(
+  config: Config,
+  base: LinkBase,
+  place: LinkPlace = {},
+  { note: senderNote = '', withComments = false }: LinkExtras = {},
+): EncodedLink {
+  const { safeConfig, replacedSecrets } = redactConfigForLink(config)
+  const redactedNote = redactUserText(senderNote.trim(), ['note'], config)
+  const note = redactedNote.text.slice(0, senderTextLimits.note)
+  const fileText = withComments ? buildSharedFile(config, safeConfig.overrides) : null
+  const unrestoredContent = findUnrestoredContent(config)
+
+  const senderTexts: Record<string, string> = {}
+  if (note !== '') senderTexts['note'] = note
+  if (fileText !== null) senderTexts['file'] = fileText
+  const sparseConfig = toSparseConfig(safeConfig, base, place, senderTexts)
+  // The key `x` tells the receiver what the link lacks.
+  const linkContent = unrestoredContent ? { ...sparseConfig, x: { ...unrestoredContent } } : sparseConfig
+  const fragment = writeFragment(linkContent)
+  return {
+    fragment,
+    replacedSecrets: [...replacedSecrets, ...redactedNote.replacedSecrets],
+    hasComments: fileText !== null,
+    limitErrorMessage: describeExceededLimit(linkContent, fragment),
+  }
+}
+
+/**
+ * Returns the fragment for the address bar: the allow-listed settings, and a list of those left out. Returns
+ * null if it exceeds the limits of a link.
+ */
+export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
+  const { safeConfig: configWithoutFreeText, omittedContent } = omitFreeTextForUrl(config)
+  const { safeConfig } = redactConfigForLink(configWithoutFreeText)
+  const sparseConfig = toSparseConfig(safeConfig, base, {})
+  // The key `x` tells the receiver what the link lacks.
+  const linkContent = omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
+  const fragment = writeFragment(linkContent)
+  return describeExceededLimit(linkContent, fragment) === null ? fragment : null
+}
+
+/**
+ * Returns the content of a link for a config: the differences from the base, under one-letter keys.
+ * @param senderTexts may have the sender's `note`, and the values `file` with its comments, which then
+ *   replaces the overrides
+ */
+export function toSparseConfig(
+  config: Config,
+  base: LinkBase,
+  place: LinkPlace,
+  senderTexts: JsonObject = {},
+): LinkContent {
+  // The user can mark parts of a value as "Not a secret". Its path is listed once for each marked part,
+  // because decoding counts them.
+  const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
+  const hasValuesFile = Object.hasOwn(senderTexts, 'file')
+  const parts = {
+    r: pickChangedFields(config.release, base.release),
+    k: pickChangedFields(config.cluster, base.cluster),
+    v: hasValuesFile ? undefined : omitIfEmpty(config.overrides),
+    m: omitIfEmpty(config.mutes),
+    s: notSecretPaths.length > 0 ? notSecretPaths : undefined,
+    p: pickChangedFields(place, {}),
+    n: omitIfEmpty(senderTexts),
+  }
+  const nonEmptyParts = Object.entries(parts).filter(([, part]) => part !== undefined)
+  return { c: config.chart, ...Object.fromEntries(nonEmptyParts) }
+}
+
+/** Returns the fields of an object that differ from those of the base, or undefined if none does. */
+function pickChangedFields(object: object, base: object): JsonObject | undefined {
+  const baseValuesByKey = new Map<string, Json>(Object.entries(base))
+  const entries = Object.entries(object) as [string, Json][]
+  const changedEntries = entries.filter(([key, value]) => !isSameJson(value, baseValuesByKey.get(key)))
+  return omitIfEmpty(Object.fromEntries(changedEntries))
+}
+
+function omitIfEmpty(map: JsonObject): JsonObject | undefined {
+  return Object.keys(map).length > 0 ? map : undefined
+}
+
+/**
+ * Replaces the secrets by placeholders in three places: the overrides, the reasons for accepted findings
+ * (`mutes`), and the values of the running release (`cluster.previous`).
+ */
+function redactConfigForLink(config: Config): RedactedLinkConfig {
+  const notSecretMarks = listValidNotSecretMarks(config)
+  const redactedOverrides = redact(config.overrides, config.notSecret)
+  const replacedSecrets = [...redactedOverrides.redactedSecrets]
+
+  const redactedReasons = Object.entries(config.mutes).map(([ruleId, reason]) => ({
+    ruleId,
+    ...redactUserText(reason, ['mutes', ruleId], config),
+  }))
+  for (const reason of redactedReasons) replacedSecrets.push(...reason.replacedSecrets)
+
+  let runningRelease = config.cluster.previous
+  if (runningRelease) {
+    const { values, redactedSecrets } = redact(runningRelease.values, notSecretMarks)
+    runningRelease = omitFileAndLabel({ ...runningRelease, values })
+    for (const { path, ...details } of redactedSecrets) {
+      replacedSecrets.push({ ...details, path: ['cluster', 'previous', 'values', ...path] })
+    }
+  }
+
+  const safeConfig: Config = {
+    ...config,
+    overrides: redactedOverrides.values,
+    notSecret: redactNotSecretMarks(notSecretMarks, redactedOverrides.values),
+    cluster: { ...config.cluster, previous: runningRelease },
+    mutes: Object.fromEntries(redactedReasons.map(({ ruleId, text }) => [ruleId, text])),
+  }
+  return { safeConfig, replacedSecrets }
+}
+
+/**
  * Returns the running release without its label and the user's own file, which is long and may contain
  * anything.
  */
-function removeFileAndLabel(previous: RunningReleaseState): RunningReleaseState {
-  const { file: _, label: __, ...rest } = previous
-  return rest
-}
-
-/** Returns the config with its secrets replaced by placeholders, and the list of those secrets. */
-function redactLinkContent(config: Config): {
-  readonly config: Config
-  readonly omitted: readonly RedactedSecret[]
-} {
-  const { previous } = config.cluster
-  const marks = listValidNotSecretMarks(config)
-  const redactedOverrides = redact(config.overrides, config.notSecret)
-  const redactedRunningValues = previous && redact(previous.values, marks)
-  const reasons = Object.entries(config.mutes).map(([rule, reason]) => ({
-    rule,
-    ...redactProse(reason, ['mutes', rule], config),
-  }))
-  return {
-    config: {
-      ...config,
-      overrides: redactedOverrides.values,
-      notSecret: redactNotSecretMarks(marks, redactedOverrides.values),
-      cluster: {
-        ...config.cluster,
-        previous:
-          previous &&
-          redactedRunningValues &&
-          removeFileAndLabel({ ...previous, values: redactedRunningValues.values }),
-      },
-      mutes: Object.fromEntries(reasons.map(({ rule, text }) => [rule, text])),
-    },
-    omitted: [
-      ...redactedOverrides.redactedSecrets,
-      ...reasons.flatMap(({ omitted }) => omitted),
-      ...(redactedRunningValues?.redactedSecrets ?? []).map(({ path, ...rest }) => ({
-        ...rest,
-        path: ['cluster', 'previous', 'values', ...path],
-      })),
-    ],
-  }
+function omitFileAndLabel(runningRelease: RunningReleaseState): RunningReleaseState {
+  const { file: _, label: __, ...otherFields } = runningRelease
+  return otherFields
 }
 
 /**
  * Hides secrets in a text that the user wrote about the values, such as the note. This includes a bare copy
  * of a password from the new or the running values, as in "we rotate hunter2x soon".
  */
-function redactProse(
-  input: string,
-  path: Path,
-  { overrides, cluster }: Config,
-): { readonly text: string; readonly omitted: readonly RedactedSecret[] } {
-  const text = redactTextAndCopies(input, [overrides, cluster.previous?.values ?? {}])
-  // `hideSecrets` gives no reason, so the text is also redacted as if it were a value.
-  const [omission] = redact({ note: input }).redactedSecrets
-  if (text === input) return { text, omitted: [] }
-  return { text, omitted: [{ path, reason: omission?.reason ?? 'name says secret' }] }
-}
-
-function describeExceededLimit(sparse: LinkContent, fragment: string): string | null {
-  if (fragment.length > linkLimits.fragment)
-    return t`The link has ${fragment.length} characters; the limit is ${linkLimits.fragment}.`
-  return linkContentSchema.safeParse(sparse).success
-    ? null
-    : t`The configuration is too large or too deeply nested, or contains names that links do not allow.`
+function redactUserText(originalText: string, path: Path, { overrides, cluster }: Config): RedactedUserText {
+  const text = redactTextAndCopies(originalText, [overrides, cluster.previous?.values ?? {}])
+  // `redactTextAndCopies` does not say why it hid something. To get a reason, redact the text as a value too.
+  const [firstSecret] = redact({ note: originalText }).redactedSecrets
+  if (text === originalText) return { text, replacedSecrets: [] }
+  return { text, replacedSecrets: [{ path, reason: firstSecret?.reason ?? 'name says secret' }] }
 }
 
 /**
@@ -168,45 +213,10 @@ function buildSharedFile(config: Config, overrides: JsonObject): string | null {
   return parsed.ok && isSameJson(parsed.values, overrides) ? text : null
 }
 
-/**
- * Returns the URL fragment that restores a config without its secrets: chart, release, host cluster, values,
- * mutes, and the place in the wizard. `base`: the configuration that an empty link represents.
- */
-export function encodeLink(
-  config: Config,
-  base: LinkBase,
-  place: LinkPlace = {},
-  { note: senderNote = '', withComments = false }: LinkExtras = {},
-): EncodedLink {
-  const { config: safeConfig, omitted } = redactLinkContent(config)
-  const { text, omitted: omittedFromNote } = redactProse(senderNote.trim(), ['note'], config)
-  const note = text.slice(0, senderTextLimits.note)
-  const file = withComments ? buildSharedFile(config, safeConfig.overrides) : null
-  const missing = findUnrestoredContent(config)
-  const sparse = {
-    ...toSparseConfig(safeConfig, base, place, { ...(note && { note }), ...(file !== null && { file }) }),
-    // `x` lists what the link lacks.
-    ...(missing && { x: { ...missing } }),
-  }
-  const fragment = writeFragment(sparse)
-  return {
-    fragment,
-    replacedSecrets: [...omitted, ...omittedFromNote],
-    hasComments: file !== null,
-    limitErrorMessage: describeExceededLimit(sparse, fragment),
-  }
-}
-
-/**
- * Returns the fragment for the address bar: the allow-listed settings, and a list of those left out. Returns
- * null if it exceeds the limits of a link.
- */
-export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
-  const { safeConfig, omittedContent } = omitFreeTextForUrl(config)
-  const sparse = {
-    ...toSparseConfig(redactLinkContent(safeConfig).config, base, {}),
-    ...(omittedContent && { x: { ...omittedContent } }),
-  }
-  const fragment = writeFragment(sparse)
-  return describeExceededLimit(sparse, fragment) === null ? fragment : null
+function describeExceededLimit(linkContent: LinkContent, fragment: string): string | null {
+  if (fragment.length > linkLimits.fragment)
+    return t`The link has ${fragment.length} characters; the limit is ${linkLimits.fragment}.`
+  return linkContentSchema.safeParse(linkContent).success
+    ? null
+    : t`The configuration is too large or too deeply nested, or contains names that links do not allow.`
 }

@@ -16,8 +16,8 @@ export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): Pl
 })
 
 /**
- * Returns the step for damage that comes from another change in the user's files than the chart or its
- * values, such as a namespace that would be pruned.
+ * Returns the step for damage that is caused by a change in the user's other files, and not by the chart or
+ * its values. An example is a namespace that would be pruned.
  */
 export const buildHarmfulFilesStep = ({ name }: ChangeEffect): PlanStep => ({
   id: name,
@@ -46,7 +46,7 @@ export function buildImpossibleUpgradeSteps(
   unavoidableEffects: readonly ChangeEffect[],
   errors: readonly Finding[],
 ): readonly PlanStep[] {
-  // It is not final that the chart refuses the values: the user can change them, as the step below says.
+  // If the chart merely refuses the values, the user can still change them, as the step `fix-running` says.
   const fatalEffects = unavoidableEffects.filter(({ name }) => name !== 'chart-refuses')
   if (fatalEffects.length > 0) return fatalEffects.map(buildImpossibleChangeStep)
   const problems = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errors

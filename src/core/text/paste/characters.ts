@@ -119,11 +119,16 @@ export function replaceCurlyQuotesAndDashes(lines: readonly string[]): PasteRepa
 /** Returns the indices of the lines that are the content of a `|` or `>` block. */
 function findBlockScalarLines(lines: readonly string[]): ReadonlySet<number> {
   const indices = new Set<number>()
+  // This is the indentation of the line that starts the current block, or null outside of a block.
   let headerIndent: number | null = null
   for (const [index, line] of lines.entries()) {
     const indent = line.search(/\S/)
-    if (headerIndent !== null && (isBlankLine(line) || indent > headerIndent)) indices.add(index)
-    else headerIndent = blockScalarHeaderPattern.test(line) ? indent : null
+    const isInBlock: boolean = headerIndent !== null && (isBlankLine(line) || indent > headerIndent)
+    if (isInBlock) {
+      indices.add(index)
+    } else {
+      headerIndent = blockScalarHeaderPattern.test(line) ? indent : null
+    }
   }
   return indices
 }

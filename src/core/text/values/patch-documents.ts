@@ -36,16 +36,14 @@ export function patchDocuments(
     newValues,
   )
   // Edit from the end, so that the offsets of earlier documents stay valid.
-  const newText = documents.reduceRight((editedText, document, index) => {
-    const documentValues = newValuesByDocument[index] ?? {}
-    if (isSameJson(documentValues, document.values)) return editedText
-    const end = document.start + document.text.length
-    return (
-      editedText.slice(0, document.start) +
-      patchOneDocument(document.text, documentValues) +
-      editedText.slice(end)
-    )
-  }, text)
+  let newText = text
+  for (const [index, document] of [...documents.entries()].toReversed()) {
+    const newDocumentValues = newValuesByDocument[index] ?? {}
+    if (isSameJson(newDocumentValues, document.values)) continue
+    const textBefore = newText.slice(0, document.start)
+    const textAfter = newText.slice(document.start + document.text.length)
+    newText = textBefore + patchOneDocument(document.text, newDocumentValues) + textAfter
+  }
   const parsed = readValues(newText)
   return parsed.ok && isSameJson(parsed.values, newValues) ? newText : null
 }
@@ -84,14 +82,20 @@ function chooseDocumentIndex(valuesByDocument: readonly JsonObject[], path: Path
   return ranks.lastIndexOf(Math.max(...ranks))
 }
 
-/** Returns how many keys of a path a document has, or `lowestRank` if a scalar or a list is in the way. */
+/**
+ * Counts how many leading keys of a path a document has: for the path `a.b.c`, the document `a: {b: {}}` has
+ * 2. Returns `lowestRank` if the path runs into a scalar or a list.
+ */
 function rankDocument(values: JsonObject, path: Path): number {
-  const firstMissingIndex = path.findIndex(
-    (_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined,
-  )
-  if (firstMissingIndex < 0) return path.length
-  const existingPath = path.slice(0, firstMissingIndex)
-  return isObject(getAtPath(values, existingPath)) ? existingPath.length : lowestRank
+  let existingPath: Path = []
+  for (const key of path) {
+    const longerPath = [...existingPath, key]
+    if (getAtPath(values, longerPath) === undefined) {
+      return isObject(getAtPath(values, existingPath)) ? existingPath.length : lowestRank
+    }
+    existingPath = longerPath
+  }
+  return path.length
 }
 
 /** Reads each document and finds its offset. Returns null if one cannot be read or found. */

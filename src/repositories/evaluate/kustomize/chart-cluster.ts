@@ -22,8 +22,9 @@ import {
 import { helmChartPlaceholderKind } from './resource.ts'
 
 // Works out what an entry of `helmCharts` in a kustomization.yaml installs. During the build,
-// `helm-charts.ts` represents each entry as a placeholder object, which has the entry in `spec` and its
-// merged values in `values`.
+// `helm-charts.ts` represents each entry as a placeholder object. It has the entry in `spec`, the merged
+// values in `values`, the paths of the values files in `files`, and the folder in which the chart may be
+// stored in `folder`.
 
 export const isChartPlaceholder = (object: TracedMap): boolean =>
   getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind

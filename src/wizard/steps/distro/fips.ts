@@ -53,7 +53,7 @@ export const fipsSetUp: SetUp = {
   updateAfterChange: (before, after) => {
     const isFipsStillOn = usesFips(before.config.overrides) && usesFips(after.config.overrides)
     if (!isFipsStillOn) return after.config.overrides
-    return updateDns(updateImages(before, after), before.config, after.config)
+    return updateDnsEmbedding(replaceOutdatedFipsImages(before, after), before.config, after.config)
   },
 }
 
@@ -62,7 +62,8 @@ export const needsFipsTag = (config: Config): boolean =>
   usesFips(config.overrides) && areImagesSetInValues(config) && doesChartUseFipsTags(config)
 
 /**
- * FIPS is offered for k8s, except in Docker. Without shared nodes, it also takes a chart with `-fips` tags.
+ * FIPS is offered for the k8s distribution, except with the Docker driver. Private nodes and Standalone also
+ * need a chart that is new enough to have `-fips` tags.
  */
 function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
   if (readDistroId(effectiveValues) !== 'k8s' || resolveHostlessMode(config) === 'docker') return false
@@ -107,7 +108,7 @@ function buildFipsSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] 
  * Each chart has its own version of Kubernetes, and older ones name its FIPS image differently. So the images
  * of the old chart are replaced with those of the new one.
  */
-function updateImages(before: FormState, after: FormState): JsonObject {
+function replaceOutdatedFipsImages(before: FormState, after: FormState): JsonObject {
   const isSameChart = before.config.chart === after.config.chart
   const isSameImageSource = areImagesSetInValues(before.config) === areImagesSetInValues(after.config)
   if (isSameChart && isSameImageSource) return after.config.overrides
@@ -115,9 +116,10 @@ function updateImages(before: FormState, after: FormState): JsonObject {
   return withFipsImages(valuesWithoutOldImages, after)
 }
 
-function updateDns(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+function updateDnsEmbedding(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
   const shouldEmbed = shouldEmbedDns(newConfig)
-  if (shouldEmbed === shouldEmbedDns(oldConfig)) return undoPresetDnsDeployment(values, oldConfig, newConfig)
+  if (shouldEmbed === shouldEmbedDns(oldConfig))
+    return undoGeneratedDnsPodSettings(values, oldConfig, newConfig)
   return shouldEmbed ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
 }
 
@@ -126,7 +128,7 @@ function updateDns(values: JsonObject, oldConfig: Config, newConfig: Config): Js
  * no pods, so this restores what was there before. Settings that the user types, or that come from a file,
  * stay.
  */
-function undoPresetDnsDeployment(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+function undoGeneratedDnsPodSettings(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
   // Configs are immutable, so a changed starting point is another object.
   const hasNewStartingPoint = newConfig.start !== oldConfig.start
   const isGenerated = newConfig.start.presetId !== null

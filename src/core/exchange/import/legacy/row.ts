@@ -56,15 +56,15 @@ export interface LegacyRow {
 function splitImage(image: string): JsonObject {
   const [firstPart = '', ...laterParts] = image.split('/')
   const hasRegistry = laterParts.length > 0 && (/[.:]/.test(firstPart) || firstPart === 'localhost')
-  const rest = hasRegistry ? laterParts.join('/') : image
-  const colon = rest.indexOf(':')
-  const tag = colon < 0 ? '' : rest.slice(colon + 1)
-  return {
+  const nameAndTag = hasRegistry ? laterParts.join('/') : image
+  const [name = '', ...tagParts] = nameAndTag.split(':')
+  const tag = tagParts.join(':')
+  const imageFields = {
     registry: hasRegistry ? firstPart : '',
     // `library/` is the implied folder of Docker Hub's official images.
-    repository: (colon < 0 ? rest : rest.slice(0, colon)).replace(/^library\//, ''),
-    ...(tag && { tag }),
+    repository: name.replace(/^library\//, ''),
   }
+  return tag === '' ? imageFields : { ...imageFields, tag }
 }
 
 /** Parses `a=b,c=d` into a map; null if a part is not a pair. */
@@ -79,35 +79,42 @@ function parseLabels(pairs: string): JsonObject | null {
 }
 
 /** Creates a conversion that turns `true` or "true" into `result`. A false value has no effect. */
-const whenTrue =
+const createTrueConversion =
   (result: Json): Conversion =>
   (value) => {
     if (value === true || value === 'true') return result
     return value === false || value === 'false' ? undefined : null
   }
 
-const whenText =
+/** Creates a conversion that applies `convert` to a string, and cannot convert any other value. */
+const createTextConversion =
   (convert: (value: string) => Json | undefined): Conversion =>
   (value) =>
     typeof value === 'string' ? convert(value) : null
 
-/** Conversions used by the tables. */
+/**
+ * The conversions that rows can use. As for every `Conversion`, undefined means "no effect", and null "cannot
+ * be converted".
+ */
 export const legacyConversions = {
-  splitImage: whenText(splitImage),
-  parseLabels: whenText((value) => parseLabels(value)),
-  /** `v1.29.0-eks-1` -> `v1.29.0`: the Kubernetes version in an image tag. */
-  extractKubernetesVersion: whenText((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
-  keepIfTrue: whenTrue(true),
-  falseIfTrue: whenTrue(false),
-  deletePolicyIfTrue: whenTrue('Delete'),
-  baselineIfTrue: whenTrue('baseline'),
+  splitImage: createTextConversion(splitImage),
+  parseLabels: createTextConversion(parseLabels),
+  /**
+   * Takes the Kubernetes version from the tag of an image: `kube-apiserver:v1.29.0-eks-1` gives `v1.29.0`.
+   */
+  extractKubernetesVersion: createTextConversion((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
+  keepIfTrue: createTrueConversion(true),
+  falseIfTrue: createTrueConversion(false),
+  deletePolicyIfTrue: createTrueConversion('Delete'),
+  baselineIfTrue: createTrueConversion('baseline'),
   keepIfPositive: (value) => {
-    if (typeof value === 'object' || !/^-?\d+$/.test(String(value))) return null
+    const isInteger = typeof value !== 'object' && /^-?\d+$/.test(String(value))
+    if (!isInteger) return null
     return Number(value) > 0 ? Number(value) : undefined
   },
-  removeTrailingSlash: whenText((value) => value.replace(/\/$/, '')),
+  removeTrailingSlash: createTextConversion((value) => value.replace(/\/$/, '')),
   /** A map that is written as a string. */
-  parseYamlMap: whenText((value) => {
+  parseYamlMap: createTextConversion((value) => {
     const result = parseYaml(value.replace(/^---\s*$/m, ''))
     return result.ok && isObject(result.value) ? result.value : null
   }),
@@ -119,7 +126,12 @@ export const legacyConversions = {
     )
     return mounts.length > 0 ? mounts : undefined
   },
-  extractSecretName: whenText((value) => value.split('/').at(-1)),
-  extractSecretNamespace: whenText((value) => (value.includes('/') ? value.split('/')[0] : undefined)),
-  openShiftRule: whenTrue([{ apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }]),
+  // These two take apart a reference to a Secret, which is written as `namespace/name` or `name`.
+  extractSecretName: createTextConversion((value) => value.split('/').at(-1)),
+  extractSecretNamespace: createTextConversion((value) =>
+    value.includes('/') ? value.split('/')[0] : undefined,
+  ),
+  openShiftRule: createTrueConversion([
+    { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] },
+  ]),
 } satisfies Record<string, Conversion>

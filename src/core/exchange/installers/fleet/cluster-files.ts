@@ -49,7 +49,8 @@ export function getFleetValuesFilesField({
   kind,
   secrets,
 }: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
-  // The other kind of fleet has a virtual cluster for each pull request, and no files with their names.
+  // A fleet either lists its virtual clusters by name, or has one for each pull request. Only the first kind
+  // has a file for each name.
   const isNamedFleet = kind === 'several'
   const valuesFiles = [`${fleetFolder}/values.yaml`]
   if (secrets) {

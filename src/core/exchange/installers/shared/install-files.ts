@@ -13,8 +13,9 @@ import {
 } from './first-member.ts'
 import { secretObjectsFile } from './private-files.ts'
 
-// Builds the commands that install the downloaded files of a virtual cluster. Each tool provides its
-// `InstallCommands`, and this file arranges them in one or two stages.
+// Builds the commands that install the downloaded files of a virtual cluster. Each tool, such as Helm or
+// Flux, provides its `InstallCommands`. This file arranges them in one stage, or in two for embedded etcd
+// with several members, whose first member must start alone.
 
 /** The release to install, and the files that describe it. */
 export interface InstallContext {
@@ -117,13 +118,13 @@ export function buildInstallStages(
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
   if (!etcdMembers)
     return [{ commands: installer.install(context).join('\n'), note: installer.describeExpectedResult() }]
-  const { statefulSetRef: statefulSet, count: memberCount } = etcdMembers
+  const { statefulSetRef, count: memberCount } = etcdMembers
 
   const firstStage = {
-    commands: listFirstMemberCommands(installer, context, statefulSet).join('\n'),
+    commands: listFirstMemberCommands(installer, context, statefulSetRef).join('\n'),
     note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
   }
-  const joinCommands = listJoinCommands(installer, context, statefulSet, memberCount)
+  const joinCommands = listJoinCommands(installer, context, statefulSetRef, memberCount)
   const joinNotes = [t`The other members join: ${memberCount} pods are ready.`]
   if (followsGit) joinNotes.push(t`If you commit the file, do so only after this step.`)
   return [firstStage, { commands: joinCommands.join('\n'), note: joinNotes.join(' ') }]
@@ -133,7 +134,7 @@ export function buildInstallStages(
 function listFirstMemberCommands(
   installer: InstallCommands,
   context: InstallContext,
-  statefulSet: string,
+  statefulSetRef: string,
 ): readonly string[] {
   const { namespace } = context.config.release
   const commands = [...installer.installFirstEtcdMember(context)]
@@ -141,7 +142,7 @@ function listFirstMemberCommands(
     commands.push(
       formatCommandText(
         'kubectl wait',
-        statefulSet,
+        statefulSetRef,
         ['--for', 'create'],
         ['--timeout', '5m'],
         ['--namespace', namespace],
@@ -149,7 +150,7 @@ function listFirstMemberCommands(
     )
   }
   // A tool that connects has already waited for the pods.
-  if (!installer.connectsAfterInstall) commands.push(formatWaitForReadyReplicas(statefulSet, 1, namespace))
+  if (!installer.connectsAfterInstall) commands.push(formatWaitForReadyReplicas(statefulSetRef, 1, namespace))
   return commands
 }
 
@@ -157,7 +158,7 @@ function listFirstMemberCommands(
 function listJoinCommands(
   installer: InstallCommands,
   context: InstallContext,
-  statefulSet: string,
+  statefulSetRef: string,
   memberCount: number,
 ): readonly string[] {
   const { config } = context
@@ -169,7 +170,7 @@ function listJoinCommands(
     installer.installAllEtcdMembers?.(context, memberCount) ?? installer.install(upgradeContext)
   // The first stage has pointed kubectl to the virtual cluster, but these commands are for the host cluster.
   if (installer.connectsAfterInstall) return [formatCommandText('vcluster disconnect'), ...scaleCommands]
-  return [...scaleCommands, formatWaitForReadyReplicas(statefulSet, memberCount, config.release.namespace)]
+  return [...scaleCommands, formatWaitForReadyReplicas(statefulSetRef, memberCount, config.release.namespace)]
 }
 
 /** Joins the commands of all stages. */

@@ -31,7 +31,9 @@ interface TlsFiles<Item> {
   readonly privateKey: Item
 }
 
-/** An etcd, and how commands reach it. */
+/**
+ * An etcd, and how commands reach it. From `CommandTarget`, it has the `config` and the kubectl `context`.
+ */
 export interface EtcdAccess extends CommandTarget {
   /** `statefulset/NAME`; null for an external etcd. */
   readonly statefulSetRef: string | null
@@ -52,6 +54,8 @@ export interface EtcdAccess extends CommandTarget {
 }
 
 type EtcdctlArgs = readonly (ShellWord | ShellOption)[]
+
+const defaultClientPort = '2379'
 
 /** The names of the TLS files on the user's machine. */
 const localFileNames: TlsFiles<string> = {
@@ -108,7 +112,7 @@ export function getDefaultEtcdAccess(target: CommandTarget, isEmbedded: boolean)
     config: target.config,
     context: target.context,
     statefulSetRef: `statefulset/${name}-etcd`,
-    endpoint: formatLoopbackUrl('2379'),
+    endpoint: formatLoopbackUrl(defaultClientPort),
     tlsSecrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
     deployedContainer: {
       name: 'etcd',
@@ -128,7 +132,7 @@ function getEmbeddedEtcdAccess(target: CommandTarget): EtcdAccess {
     config: target.config,
     context: target.context,
     statefulSetRef: `statefulset/${name}`,
-    endpoint: formatLoopbackUrl('2379'),
+    endpoint: formatLoopbackUrl(defaultClientPort),
     tlsSecrets: mapTlsFiles(fileNames, (fileName) => ({ secret: `${name}-certs`, key: fileName })),
   }
 }
@@ -159,19 +163,19 @@ function getExternalEtcdAccess({
  * Builds a complete etcdctl command. It runs in a pod of deployed etcd if the image has etcdctl, and
  * otherwise on the user's machine.
  */
-export function etcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs): PrintedCommand {
+export function etcdctl(access: EtcdAccess, verb: string, ...etcdctlArgs: EtcdctlArgs): PrintedCommand {
   const { deployedContainer } = access
   const canRunInPod = deployedContainer !== undefined && !access.mayLackEtcdctl
   if (!canRunInPod || access.statefulSetRef === null)
-    return wrapWithEtcdConnection(access, buildLocalEtcdctlCommand(access, verb, ...args))
+    return wrapWithEtcdConnection(access, buildLocalEtcdctlCommand(access, verb, ...etcdctlArgs))
 
   const image = 'etcd'
-  const connectionOptions = buildConnectionOptions(access, args, deployedContainer.files)
+  const connectionOptions = buildConnectionOptions(access, etcdctlArgs, deployedContainer.files)
   const commandInPod = buildExecCommandForImage(
     image,
     'etcdctl',
     ...verb.split(' '),
-    ...args,
+    ...etcdctlArgs,
     ...connectionOptions,
   )
   return kubectl(
@@ -187,11 +191,15 @@ export function etcdctl(access: EtcdAccess, verb: string, ...args: EtcdctlArgs):
 export function buildLocalEtcdctlCommand(
   access: EtcdAccess,
   verb: string,
-  ...args: EtcdctlArgs
+  ...etcdctlArgs: EtcdctlArgs
 ): PrintedCommand {
   // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
   const filePaths = mapTlsFiles(localFileNames, access.tlsSecrets ? getWorkFilePath : markAsReadFile)
-  return buildShellCommand(`etcdctl ${verb}`, ...args, ...buildConnectionOptions(access, args, filePaths))
+  return buildShellCommand(
+    `etcdctl ${verb}`,
+    ...etcdctlArgs,
+    ...buildConnectionOptions(access, etcdctlArgs, filePaths),
+  )
 }
 
 /**
@@ -248,10 +256,13 @@ function buildTlsDownloadCommands(access: EtcdAccess): readonly PrintedCommand[]
   ]
 }
 
-/** Returns the endpoint and TLS options of etcdctl. The endpoint is left out if `args` already names one. */
+/**
+ * Returns the endpoint and TLS options of etcdctl. The endpoint is left out if the arguments already name
+ * one.
+ */
 function buildConnectionOptions(
   access: EtcdAccess,
-  args: EtcdctlArgs,
+  etcdctlArgs: EtcdctlArgs,
   filePaths: TlsFiles<ShellWord>,
 ): readonly ShellOption[] {
   const tlsOptions: readonly ShellOption[] = [
@@ -259,7 +270,7 @@ function buildConnectionOptions(
     ['--cert', filePaths.certificate],
     ['--key', filePaths.privateKey],
   ]
-  const hasEndpointsOption = args.some((arg) => Array.isArray(arg) && arg[0] === '--endpoints')
+  const hasEndpointsOption = etcdctlArgs.some((arg) => Array.isArray(arg) && arg[0] === '--endpoints')
   return hasEndpointsOption ? tlsOptions : [['--endpoints', access.endpoint], ...tlsOptions]
 }
 
