@@ -20,7 +20,9 @@ const versionPrefixPattern = /^(?:vcluster-)?v?(?=\d+\.\d)/
 /** A cache, because most lines of a batch name the same few versions. */
 const chartsByMinor = new Map<string, LoadedChart>()
 
-/** The chart versions about which each run has already warned. */
+/**
+ * The chart versions about which each run of a command has already warned. A run is identified by its `io`.
+ */
 const warnedVersionsByRun = new WeakMap<ReadingIo, Set<string>>()
 
 /**
@@ -37,8 +39,8 @@ export async function loadBuiltInChart(versionText: string): Promise<LoadedChart
 }
 
 /**
- * Like `loadBuiltInChart`, for a version that the user typed as an option. @throws UsageError if there is no
- * such chart
+ * Like `loadBuiltInChart`, for a version that the user typed as an option.
+ * @throws UsageError if there is no such chart
  */
 export async function loadBuiltInChartOrThrow(versionText: string): Promise<LoadedChart> {
   const chart = await loadBuiltInChart(versionText)

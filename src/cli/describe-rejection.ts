@@ -1,13 +1,13 @@
 import type { Path, RejectedValues, TextSpan } from '../core/index.ts'
 
-// Formats the reasons why values are rejected in the way of a compiler, as `file:line:column: reason`.
+// Formats the reasons why values are rejected as a compiler would: `file:line:column: reason`.
 
-/** A place in one of several files. */
+/** A range of text. `file` is set if it may lie in one of several files. */
 type FileSpan = TextSpan & { readonly file?: string }
 
 /**
- * Returns one line for each reason, in the order of the file. Reasons without a position come last.
- * `fileName` is printed if a position names no other file.
+ * Returns one line for each reason, in the order of the file. Reasons without a span come last. `fileName` is
+ * printed if a span names no other file.
  */
 export function describeRejection(
   fileName: string,
@@ -19,14 +19,15 @@ export function describeRejection(
     return [`${fileName}:${line}:${column}: ${stripLineAndColumnPrefix(rejection.message)}`]
   }
   const furtherReasons = rejection.more ?? []
-  return [rejection, ...furtherReasons]
-    .map(({ message, path }) => ({ message, span: path ? findSpan(path) : null }))
-    .toSorted((a, b) => getSortLine(a.span) - getSortLine(b.span))
-    .map(({ message, span }) =>
-      span
-        ? `${span.file ?? fileName}:${span.startLine}:${span.startColumn}: ${message}`
-        : `${fileName}: ${message}`,
-    )
+  const reasons = [rejection, ...furtherReasons].map(({ message, path }) => ({
+    message,
+    span: path ? findSpan(path) : null,
+  }))
+  const sortedReasons = reasons.toSorted((a, b) => getSortLine(a.span) - getSortLine(b.span))
+  return sortedReasons.map(({ message, span }) => {
+    if (!span) return `${fileName}: ${message}`
+    return `${span.file ?? fileName}:${span.startLine}:${span.startColumn}: ${message}`
+  })
 }
 
 /**

@@ -27,14 +27,17 @@ const placeholderNames = [
   'STS',
   // The volume claim of `$MEMBER`.
   'PVC',
+  // The node with the fault, or the node of the pod with the fault.
   'NODE',
   // A DNS name that could not be resolved.
   'HOST',
   // An object such as `Service/web`.
   'OBJECT',
+  // The size that the setting behind the fault has, such as `5Gi`.
   'SIZE',
   // The chart version.
   'VERSION',
+  // The setting that the error message names.
   'SETTING',
 ] as const
 type PlaceholderName = (typeof placeholderNames)[number]
@@ -94,8 +97,8 @@ const endpointHealthPattern =
   /\/\/(?<statefulSet>[\w-]+)-(?<ordinal>\d{1,2})\.\S+ is (?<health>healthy|unhealthy)\b/
 
 /**
- * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals. No object
- * can have such a name, so the command changes nothing.
+ * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals, such as
+ * `NAMESPACE`. No object can have such a name, so a command that is run unedited changes nothing.
  */
 export function resolvePlaceholderValues(sources: PlaceholderSources): PlaceholderValues {
   const { subject, cluster } = sources
@@ -212,8 +215,8 @@ function findReplicaCount(
 }
 
 /**
- * Finds a broken and a healthy pod of etcd. The broken one is the pod that the error is about, unless etcdctl
- * calls it healthy; otherwise, it is the only one that etcdctl calls unhealthy.
+ * Finds a broken and a healthy pod of etcd. The pod that the error is about counts as broken, unless etcdctl
+ * calls it healthy. Otherwise, a pod counts as broken if it is the only one that etcdctl calls unhealthy.
  */
 function findEtcdPodsByHealth(
   etcdStatefulSet: string,

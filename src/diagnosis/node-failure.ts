@@ -15,8 +15,8 @@ import type { PrintedRepairStep } from './steps.ts'
 export interface FailedNode {
   readonly name: string
   /**
-   * The name of the node that stands for it in the failure simulation. Those nodes are numbered from 1, so
-   * pod `-1` runs on node "2".
+   * The name of this node in the failure simulation. Simulated nodes are numbered from 1, so the pod
+   * `team-a-1` runs on node "2".
    */
   readonly simulated: string
 }

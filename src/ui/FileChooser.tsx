@@ -1,14 +1,14 @@
 import { useRef } from 'react'
 import { Button } from './Button.tsx'
 
-interface ChooserProps {
+interface FileChooserProps {
   readonly label: string
   readonly onChoose: (files: readonly File[]) => Promise<void>
   readonly shouldChooseFolder?: true
 }
 
 /** A button that opens the browser's dialog for choosing files, or a folder. */
-export function FileChooser({ label, onChoose, shouldChooseFolder }: ChooserProps): React.JSX.Element {
+export function FileChooser({ label, onChoose, shouldChooseFolder }: FileChooserProps): React.JSX.Element {
   const inputRef = useRef<HTMLInputElement>(null)
   const handleChange = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
     const files = [...(target.files ?? [])]
@@ -16,7 +16,7 @@ export function FileChooser({ label, onChoose, shouldChooseFolder }: ChooserProp
     // Allows the same file to be selected again after it was edited.
     target.value = ''
   }
-  const folderProps = shouldChooseFolder && { webkitdirectory: '' }
+  const folderProps = shouldChooseFolder ? { webkitdirectory: '' } : {}
   return (
     <>
       <input

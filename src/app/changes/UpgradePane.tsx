@@ -42,7 +42,7 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   // The analysis compares the running values with the new ones.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
-  // This is the resulting edit of the user's own files: undefined while it is computed, null if none are
+  // The planned edit of the user's own files is undefined while it is computed, and null if no files are
   // open.
   const fileChange = useUserFileChangePlan()
   const installerReport = useInstallerReport()
@@ -59,6 +59,7 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   }
   if (analysis.hasMissingValues) return <MissingValuesPanel />
 
+  // The first plan is that of the selected virtual cluster. The edit may affect other virtual clusters too.
   const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
   const areFilesEditedAutomatically = fileChange?.manualInstructions.length === 0
   const panelWithoutUserFiles = doCommandsUseGeneratedValues(config) ? (
@@ -117,13 +118,14 @@ function planUpgradeIfPossible(
 }
 
 /**
- * Whether no command can make the change. It takes a new virtual cluster, so the plan either has no upgrade,
- * or gets to one only by reverting settings.
+ * Checks whether the change needs a new virtual cluster, so that no command can make it. The plan then either
+ * has no upgrade, or gets to one only by reverting settings.
  */
 function isUpgradeImpossible({ effects }: ChangeAnalysis, plan: Plan): boolean {
   const needsNewCluster = effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster')
   if (!needsNewCluster) return false
-  return plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits !== undefined)
+  const revertsSettings = plan.steps.some(({ edits }) => edits !== undefined)
+  return plan.upgrades.length === 0 || revertsSettings
 }
 
 interface PlanBodyProps {

@@ -19,7 +19,8 @@ const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
 export const preloadDiagram = Diagram.preload
 
 /**
- * The values of the attribute `data-first-verdict`, by which other code finds the slots for the static HTML.
+ * A slot is an element that holds the static HTML. The page has two, which other code finds by these values
+ * of the attribute `data-first-verdict`.
  */
 const slotMarkers = {
   /** During the build, `prerender.tsx` inserts the HTML into this slot. */
@@ -29,6 +30,7 @@ const slotMarkers = {
 }
 
 interface LazyDiagramProps {
+  /** True for the second diagram on the page, which the first step shows only on narrow screens. */
   readonly isOnlyForNarrowScreens?: boolean
 }
 
@@ -38,7 +40,8 @@ export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps
   const [hasSlot] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })
-  // The results of the build stop applying when the page has computed its own, or has other values.
+  // The static HTML shows results that the build has computed. They are valid until the page has computed its
+  // own results, or has other values.
   const areBuildResultsValid = usePrecomputedResults() !== undefined
 
   if (areBuildResultsValid && hasSlot) {

@@ -39,7 +39,7 @@ export function SearchResultOption({
   const value = useWizard((state) => findAnswerTitle(result, state) ?? readCurrentValue(result, state))
   const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
   const title = result.title || formatPath(path.slice(-1))
-  // A result for a part of a setting has a slash before that part, as in `extraArgs/--v`.
+  // The path of a part of a setting has a slash, as in `extraArgs/--v`, which is shown as a space.
   const subtitle = guide?.help ?? result.pathText.replace('/', ' ')
   return (
     // The search field keeps the focus and handles the keyboard.
@@ -116,7 +116,8 @@ function findAnswerTitle(result: SearchEntry, state: WizardState): string | unde
 }
 
 /**
- * A field with a lens edits a part of a setting, such as one flag. For such a result, only that part is read.
+ * Reads the effective value of a result. If its form field has a lens, which edits one part of a setting such
+ * as a flag, only that part is read.
  */
 function readCurrentValue(result: SearchEntry, { view }: WizardState): Json | undefined {
   const field = findLensField(result)

@@ -94,8 +94,8 @@ export function PhoneBar({ viewId, lastStepId }: FooterProps): React.JSX.Element
 }
 
 /**
- * Returns the steps to which the footer links. The optional steps are listed after Install, so the last of
- * them leads back to Install. So does a view that is not a step.
+ * Returns the steps to which the footer links. The optional steps are listed after Install, so Next on the
+ * last optional step leads back to Install. On a view that is not a step, Next leads to Install too.
  */
 function useLinkedSteps({ viewId, lastStepId }: FooterProps): LinkedSteps {
   const steps = useTitledSteps(viewId)
@@ -126,7 +126,10 @@ function ReadinessLink(): React.JSX.Element {
   )
 }
 
-/** Until the rules have loaded, the page shows a readiness from build time. An attribute flags it as such. */
+/**
+ * Returns whether the configuration is ready to install. Until the rules have loaded, that is a result from
+ * build time, and `precomputedAttributes` mark the element that shows it.
+ */
 function useShownReadiness() {
   const precomputedResults = usePrecomputedResults()
   const liveReadiness = useReadiness()
@@ -141,8 +144,8 @@ interface PrimaryActionProps {
 }
 
 /**
- * Leads to the next step. Install has actions of its own, as does a shared link to a cluster of which the
- * user has a draft.
+ * Shows the button for the next step. Two views have their own buttons instead: Install, and a shared link to
+ * a virtual cluster of which the user has a draft.
  */
 function PrimaryAction({ viewId, nextStep }: PrimaryActionProps): React.JSX.Element {
   const userDraft = useReceivedLink()?.userDraftOfSameRelease

@@ -15,7 +15,7 @@ export interface DocumentFinding extends LocatedFinding {
 /** What completion and hover need to know about a document. */
 export interface DocumentValuesInfo {
   readonly chartMinor: string
-  /** It is false if the values are inside something else, such as a HelmRelease. */
+  /** False if the values are inside something else, such as a HelmRelease. */
   readonly isPlainValuesFile: boolean
 }
 

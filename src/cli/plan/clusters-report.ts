@@ -32,7 +32,7 @@ interface ReportContent {
   readonly title: string
   readonly headerRow: readonly string[]
   readonly rows: readonly (readonly string[])[]
-  /** Each starts with the virtual clusters that it is about. */
+  /** Each sentence starts with the names of the virtual clusters that it is about. */
   readonly clusterSentences: readonly string[]
   readonly unreadableFileMessages: readonly string[]
   readonly generalSentences: readonly string[]
@@ -122,8 +122,7 @@ function keepIsoDate(date: string): string {
 }
 
 function formatInstallerCell({ installerTool, importedRelease }: AssessedCluster): string {
-  // A chart that Kustomize renders counts as installed by the default tool, Helm, although Helm has no
-  // release.
+  // If Kustomize renders the chart, `installerTool` is the default, Helm, although no Helm release exists.
   const isRenderedByKustomize = installerTool === defaultInstallerId && importedRelease.installer?.isRendered
   if (isRenderedByKustomize) return 'Kustomize'
   return installerTool ? installerTraitsById[installerTool].title : emptyCell
@@ -158,7 +157,7 @@ function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[]
 
 /**
  * Virtual clusters may take their chart version from the same line of a file, so upgrading one upgrades all.
- * Gives the first upgradable one of each such group a sentence that lists the others.
+ * For the first upgradable cluster of each such group, returns a sentence that lists the rest of the group.
  */
 function describeSharedVersions(clusters: readonly AssessedCluster[]): ReadonlyMap<AssessedCluster, string> {
   const sentencesByCluster = new Map<AssessedCluster, string>()

@@ -3,8 +3,8 @@ import { applyValuesCommandMarker, restartControlPlaneCommand, buildSyncerLogCom
 import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
 import type { RepairStep, SettingCondition, Symptom } from './symptom.ts'
 
-// The known messages that appear when etcd fails or others cannot use it, each with its possible causes and
-// their repair.
+// The known messages that appear when etcd fails or its clients cannot use it, each with its possible causes
+// and their repair. If several symptoms match, `precedenceGroup` ranks them.
 //
 // These placeholders are replaced: `$VC` and `$NS` by the name and namespace of the virtual cluster, `$ETCD`
 // by the StatefulSet that runs etcd, `$MEMBERS` by the URLs of its members, and `$POD`, `$PVC` and `$NODE` by
@@ -25,8 +25,9 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Patterns for the output of check commands. A cause shows its destructive commands only after the user has
- * pasted such output. They are strings, because placeholders in them are replaced.
+ * Patterns for the output of check commands. A cause with `patternRequiredForChanges` shows its destructive
+ * commands only after the user has pasted matching output. The patterns are strings, because placeholders in
+ * them are replaced.
  */
 const checkOutputPatterns = {
   /** `etcdctl endpoint health` reports a healthy member. */

@@ -5,7 +5,8 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // The known messages that appear when a volume claim gets no volume, each with its possible causes and their
 // repair. `$NS` is replaced by the namespace of the virtual cluster, `$MEMBER` by a pod of the control plane
 // or of etcd, and `$STS` and `$PVC` by the StatefulSet and volume claim of that pod. The user fills in
-// VOLUME. Among equally likely causes, the earlier one is shown first.
+// VOLUME. Among equally likely causes, the earlier one is shown first. If several symptoms match,
+// `precedenceGroup` ranks them.
 
 /** Matches a row of `kubectl get pvc`: `data-dev-0  Terminating`. */
 const terminatingClaimRowPattern = /^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m
@@ -40,7 +41,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, storage object in use protection.
   {
     id: 'claim-terminating',
-    // The first group ranks this before other faults, because data is at risk.
+    // `input` is the group that ranks first. It is used here because data is at risk.
     precedenceGroup: 'input',
     occursInAnyCluster: true,
     patterns: [terminatingClaimRowPattern],
@@ -184,8 +185,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioner-silent',
-    // Kubernetes says this about every new claim, so this later group ranks it after other faults of the
-    // volume.
+    // Kubernetes says this about every new claim, so the late group `container` ranks the symptom after other
+    // faults of the volume.
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
@@ -368,7 +369,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-unbound',
-    // The message does not say why the volume is missing, so this later group ranks it after those that do.
+    // The message does not say why the volume is missing, so the late group `container` ranks the symptom
+    // after messages that give a reason.
     precedenceGroup: 'container',
     occursInAnyCluster: true,
     patterns: [
@@ -396,8 +398,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Amazon EKS user guide, storage/ebs-csi.adoc.
   {
     id: 'fargate-no-volume',
-    // This early group ranks it before the faults of the volume claim, because repairing those would not help
-    // on Fargate.
+    // The early group `object-name` ranks the symptom before the faults of the volume claim, whose repair
+    // would not help on Fargate.
     precedenceGroup: 'object-name',
     occursInAnyCluster: true,
     patterns: [/not supported on Fargate: volumes not supported/],

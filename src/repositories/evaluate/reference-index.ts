@@ -3,7 +3,9 @@ import { memoize } from './memoize.ts'
 import { findReachablePaths, isFolderPath, listReferencedPaths } from './referenced-paths.ts'
 import type { Repository } from './repository.ts'
 
-// Indexes which files of a repository refer to each other, and which of them lead to vCluster. It only searches the texts, so it also covers files that cannot be evaluated. A path that ends with a slash is a folder.
+// Indexes which files of a repository refer to each other, and which of them lead to vCluster. It only
+// searches the texts, so it also covers files that cannot be evaluated. A path that ends with a slash is a
+// folder.
 
 interface ReferenceGraph {
   /** Lists the paths to which a file or folder refers. */
@@ -16,15 +18,21 @@ export interface RepositoryReferenceIndex extends ReferenceGraph {
   readonly repository: Repository
   /** The files from which the evaluated virtual clusters take their name, version or values. */
   readonly contributingFiles: ReadonlySet<string>
-  /** The files whose text installs the vCluster chart or has its values, whether or not they were evaluated. */
+  /**
+   * The files whose text installs the vCluster chart or has its values, whether or not they were evaluated.
+   */
   readonly vclusterFiles: ReadonlySet<string>
   /** The `contributingFiles`, and everything that refers to them in any number of steps. */
   readonly pathsLeadingToEvaluatedCluster: ReadonlySet<string>
-  /** The same for both `contributingFiles` and `vclusterFiles`. */
+  /**
+   * The `contributingFiles` and `vclusterFiles`, and everything that refers to them in any number of steps.
+   */
   readonly pathsLeadingToAnyVcluster: ReadonlySet<string>
   /** Checks whether a field such as `repoURL: https://…` names this repository. */
   readonly isOwnRepoUrlField: (field: string) => boolean
-  /** Finds the YAML document around a line. A file can have objects that have nothing to do with each other. */
+  /**
+   * Finds the YAML document around a line. A file can have objects that have nothing to do with each other.
+   */
   readonly findDocument: (file: string, line: number) => DocumentLine
 }
 
@@ -95,7 +103,10 @@ function buildReferenceGraph(repository: Repository): ReferenceGraph {
   }
 }
 
-/** If a file installs a folder of this repository and has only one `repoURL`, that must be the URL of this repository. */
+/**
+ * If a file installs a folder of this repository and has only one `repoURL`, that must be the URL of this
+ * repository.
+ */
 function inferOwnRepoUrlFields(
   { files }: Repository,
   { listReferences }: ReferenceGraph,
@@ -116,10 +127,14 @@ function normalizeRepoUrlField(field: string): string {
 
 function createDocumentFinder({ files }: Repository): RepositoryReferenceIndex['findDocument'] {
   const listLines = memoize((file): readonly DocumentLine[] => {
+    // Each line of the file gets one entry, in order, with the text of its whole document.
     const documentTexts = stripYamlComments(files.get(file) ?? '').split(documentBreakPattern)
     return documentTexts.flatMap((documentText) =>
       documentText.split('\n').map((lineText) => ({ documentText, lineText })),
     )
   })
-  return (file, line) => listLines(file)[line - 1] ?? { documentText: files.get(file) ?? '', lineText: '' }
+  return (file, lineNumber) => {
+    const documentLine = listLines(file)[lineNumber - 1]
+    return documentLine ?? { documentText: files.get(file) ?? '', lineText: '' }
+  }
 }

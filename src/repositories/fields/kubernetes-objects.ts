@@ -17,12 +17,12 @@ import { argoFieldRoles } from './tables/argo-cd.ts'
 import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 
 // Converts the Flux and Argo CD objects that install a release to `InstallerObject`s, so that they can be
-// compared field by field before and after a change. The `pairingKey` of an object finds its counterpart
-// after the change, and its `fieldRoles` say what a change of each field means.
+// compared field by field before and after a change. The `fieldRoles` of an object say what a change of each
+// field means. Its `pairingKey` finds its counterpart after the change:
 //
-// The release's own object is its HelmRelease or Application. Its pairing key is just its kind. An owner is
-// an object that applies or generates it, and has a key such as `Kustomization flux-system/apps`. A source
-// adds a word to the key of the object that it belongs to, as in `HelmRelease chart`.
+// - The release's own object, a HelmRelease or Application, has its kind as key: `HelmRelease`.
+// - An owner, which applies or generates that object, adds its name: `Kustomization flux-system/apps`.
+// - A source adds a word to the key of the object that uses it: `HelmRelease chart`.
 
 /** An object without a namespace is assumed to be in the usual namespace of its tool. */
 const defaultArgoNamespace = 'argocd'
@@ -31,7 +31,7 @@ const defaultFluxNamespace = 'flux-system'
 const applicationTemplatePath = ['spec', 'template']
 
 /** An Argo CD Application, or the template for one in an ApplicationSet. */
-interface Application {
+interface ApplicationOrTemplate {
   /** The fields that the Application and its sources have in common. */
   readonly identity: Pick<InstallerObject, 'kind' | 'name' | 'pairingKey' | 'directOwnerKeys'>
   readonly content: TracedMap
@@ -81,8 +81,8 @@ export function convertObjectInDocument(
 }
 
 /**
- * The template stands for the Application that it generates, so it gets that pairing key. The ApplicationSet
- * is its owner.
+ * Returns the template, its sources and the ApplicationSet. The template gets the pairing key of the
+ * Application that it generates, and the ApplicationSet is its owner.
  */
 function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): readonly InstallerObject[] {
   const templateObjects = convertApplication({
@@ -107,7 +107,7 @@ function convertWithSources(
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
-  const identity: Application['identity'] = {
+  const identity: ApplicationOrTemplate['identity'] = {
     kind,
     name: getName(object),
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
@@ -161,7 +161,7 @@ function convertApplication({
   content,
   contentPath,
   isOwner,
-}: Application): readonly InstallerObject[] {
+}: ApplicationOrTemplate): readonly InstallerObject[] {
   const objects: InstallerObject[] = [
     { ...identity, fieldRoles: argoFieldRoles.Application, content, contentPath, isOwner },
   ]

@@ -84,7 +84,10 @@ export async function compareRepositories(
   }
 }
 
-/** Compares each old cluster with its successor, and then adds the clusters that are new. */
+/**
+ * Compares each old cluster with its successor, the same cluster in the new snapshot. Then adds the clusters
+ * that are new.
+ */
 function compareAllClusters(snapshots: SnapshotPair): {
   readonly changes: readonly ClusterChange[]
   readonly unchangedClusters: readonly ClusterSnapshot[]
@@ -101,7 +104,7 @@ function compareAllClusters(snapshots: SnapshotPair): {
   const successors = new Set(successorByCluster.values())
   for (const cluster of newSnapshot.clusters) {
     if (!successors.has(cluster))
-      changes.push(reportOnlyNewCluster(cluster, findUncertainty(cluster, snapshots)))
+      changes.push(reportOnlyNewCluster(cluster, findGapUncertainty(cluster, snapshots)))
   }
   return { changes: changes.filter((change) => !addsOrRemovesEmptyLoop(change)), unchangedClusters }
 }
@@ -117,12 +120,13 @@ function compareWithSuccessor(
   return compareClusterSnapshots(
     cluster,
     correctedSuccessor,
-    findUncertainty(cluster, snapshots),
+    findGapUncertainty(cluster, snapshots),
     predictOwnerLoss,
   )
 }
 
-function findUncertainty(
+/** Works out whether a cluster that seems to be added or removed may only be hidden in a gap or a loop. */
+function findGapUncertainty(
   cluster: ClusterSnapshot,
   { oldSnapshot, newSnapshot, changedGaps }: SnapshotPair,
 ): GapUncertainty {

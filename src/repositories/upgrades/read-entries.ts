@@ -49,14 +49,25 @@ export function isRelevantFileName(filePath: string): boolean {
   )
 }
 
-/** Source code is only read in projects of Pulumi and the CDKs, or if it is named after vCluster. */
-const programPattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
+/**
+ * Matches source code other than tests, such as `index.ts`. It is only read in projects of Pulumi and the
+ * CDKs, or if it is named after vCluster.
+ */
+const sourceCodePattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
+/** Matches the file that marks the folder of a Pulumi or CDK project, such as `cdk.json`. */
 const projectFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
 
+/** Matches a file name without an extension, such as `install-vcluster`. */
+const extensionlessNamePattern = /^[\w-]+$/
+/** Matches a path through a folder that usually holds scripts, such as `hack/deploy`. */
+const scriptFolderPattern = /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/
+
 /** A script without an extension is recognised by its name or folder. */
-const mayBeScript = (path: string): boolean =>
-  /^[\w-]+$/.test(getBaseName(path)) &&
-  (hasVclusterInName(getBaseName(path)) || /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/.test(path))
+function mayBeScript(filePath: string): boolean {
+  const baseName = getBaseName(filePath)
+  if (!extensionlessNamePattern.test(baseName)) return false
+  return hasVclusterInName(baseName) || scriptFolderPattern.test(filePath)
+}
 
 const maxImportBytes = inputLimits.textCharacters
 
@@ -66,9 +77,12 @@ const maxImportBytes = inputLimits.textCharacters
  */
 const maxManifestBytes = 16 * maxImportBytes
 
-const getMaxBytes = (name: string): number =>
-  /\.(?:ya?ml|tf)$/i.test(name) ? maxManifestBytes : maxImportBytes
+const yamlOrTerraformPattern = /\.(?:ya?ml|tf)$/i
 
+const getMaxBytes = (name: string): number =>
+  yamlOrTerraformPattern.test(name) ? maxManifestBytes : maxImportBytes
+
+/** Reads and decodes one entry. The text is empty if the entry is binary or cannot be read. */
 export async function readEntry({
   name,
   readerOrUnreadReason,
@@ -90,10 +104,16 @@ function createUnreadFile(name: string, reason: UnreadReason): NamedFile {
   return { name, text: '', encoding: null, unreadReason: reason }
 }
 
+const kustomizationNamePattern = /^kustomization(?:\.ya?ml)?$/i
+/** Matches words with which Flux and Argo CD refer to files, such as `valueFiles`. */
+const fileReferenceKeywordPattern = /values?Files|fileParameters|ApplicationSet/
+
 /** Kustomize, Flux and Argo CD read the files that they are given, whatever their extension is. */
 const canReferToAnyFile = ({ name, text }: NamedFile): boolean =>
-  /^kustomization(?:\.ya?ml)?$/i.test(getBaseName(name)) ||
-  /values?Files|fileParameters|ApplicationSet/.test(text)
+  kustomizationNamePattern.test(getBaseName(name)) || fileReferenceKeywordPattern.test(text)
+
+/** Matches `report.json`, but not `values.schema.json`. */
+const nonSchemaJsonPattern = /(?<!\.schema)\.json$/
 
 const maxParameterFileLength = 65_536
 
@@ -102,7 +122,7 @@ const maxParameterFileLength = 65_536
  * can be most of a repository. Small ones are kept, because they may hold parameters without naming vCluster.
  */
 const isLargeDataFile = ({ name, text }: NamedFile): boolean =>
-  /(?<!\.schema)\.json$/.test(name) &&
+  nonSchemaJsonPattern.test(name) &&
   text.length > maxParameterFileLength &&
   !text.includes('"apiVersion"') &&
   !mayConcernVcluster(text)
@@ -129,7 +149,7 @@ export async function readRelevantEntries(
     onProgress?.(index + 1)
   }
 
-  // Then read the other files that those refer to.
+  // Then read the remaining files whose names appear in the files read so far.
   const referencedNames = collectReferencedNames([...fileByEntry.values()], entries)
   // The pattern `*.json` refers to all JSON files.
   const isReferenced = ({ name }: FolderEntry): boolean =>
@@ -150,34 +170,38 @@ function shouldReadFirst(
 ): boolean {
   const hasUnreadReason = typeof readerOrUnreadReason === 'string'
   if (hasUnreadReason || isRelevantFileName(name) || mayBeScript(name)) return true
-  if (!programPattern.test(name)) return false
+  if (!sourceCodePattern.test(name)) return false
+  if (hasVclusterInName(getBaseName(name))) return true
   const folder = getFolderPath(name)
-  return (
-    hasVclusterInName(getBaseName(name)) ||
-    projectFolders.has(folder) ||
-    projectFolders.has(getFolderPath(folder))
-  )
+  const parentFolder = getFolderPath(folder)
+  return projectFolders.has(folder) || projectFolders.has(parentFolder)
 }
 
 /** Matches the name of a file that holds a list, such as `teams.txt`. */
 const listFilePattern = /\.(?:txt|[ct]sv|list)$/
+/** Matches what surrounds a file name in YAML or a path: spaces, quotes, slashes and punctuation. */
+const fileNameDelimiterPattern = /[\s"'/=,[\]{}]+/
+const nonFileNameCharactersPattern = /[^\w.-]+/
 
 /** Collects the words in `files` that may be the name of another file. */
 function collectReferencedNames(
   files: readonly NamedFile[],
   entries: readonly FolderEntry[],
 ): ReadonlySet<string> {
-  const names = new Set(files.filter(canReferToAnyFile).flatMap(({ text }) => text.split(/[\s"'/=,[\]{}]+/)))
+  const names = new Set(
+    files.filter(canReferToAnyFile).flatMap(({ text }) => text.split(fileNameDelimiterPattern)),
+  )
   // A script or Terraform module may install one virtual cluster for each line of a list file.
   for (const { name, text } of files) {
     const mayInstallClusters = name.endsWith('.tf') || (!name.endsWith('.md') && mayConcernVcluster(text))
     if (!mayInstallClusters) continue
-    for (const word of text.split(/[^\w.-]+/)) {
+    for (const word of text.split(nonFileNameCharactersPattern)) {
       if (listFilePattern.test(word)) names.add(word)
     }
   }
-  // If a symbolic link is named, its target is needed too.
-  for (const { name, symlinkTarget } of entries)
+  // If the name of a symbolic link appears, its target is needed too.
+  for (const { name, symlinkTarget } of entries) {
     if (symlinkTarget && names.has(getBaseName(name))) names.add(getBaseName(symlinkTarget))
+  }
   return names
 }

@@ -40,6 +40,8 @@ const hasProxy = (state: WizardState): boolean =>
   proxyUrlInput.read(state) !== '' || proxyLoginInput.read(state) !== ''
 const shouldShowProxyDetails = (state: WizardState): boolean => isNewReleaseOnHost(state) && hasProxy(state)
 
+type TextFieldDefinition = Omit<FormField<string, string>, 'name'>
+
 interface SetUpFieldOptions {
   readonly step: string
   readonly title: () => string
@@ -80,12 +82,10 @@ const describeInvalidName = ({ input }: { readonly input: unknown }): string =>
 const describeInvalidRepository = () =>
   t`Enter a URL such as https://github.com/acme/platform.git, without a login.`
 
-type TextFieldDefinition = Omit<FormField<string, string>, 'name'>
-
 /**
- * Add a field here, and show it with `<ConfigBoundTextRow name="…" help="…" />`. Its `write` returns an
- * action of the type `field` to change Helm values, `name` to rename the release, or `edit` for any other
- * part of the config.
+ * The text fields by name. A field is shown with `<ConfigBoundTextRow name="…" help="…" />`. Its `write`
+ * returns an action, whose type is `field` to change Helm values, `name` to rename the release, or `edit` to
+ * change any other part of the config.
  */
 export const textFields = {
   'release-name': {

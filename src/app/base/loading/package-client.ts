@@ -112,10 +112,10 @@ export async function openPackageInWorker(
 function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
   const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(connectWorker, { onReply })
   const now = Date.now()
-  let requestAfterOpening: RenderRequest | null = null
+  let requestToSendAfterOpening: RenderRequest | null = null
 
   function startWorkerAndOpenChart(nextRequest: RenderRequest | null): void {
-    requestAfterOpening = nextRequest
+    requestToSendAfterOpening = nextRequest
     worker.start()
     worker.post({ kind: 'open', source, now, language: getLanguageId() })
   }
@@ -127,7 +127,7 @@ function createChartClient(connectWorker: PackageWorkerConnector, source: Packag
     // The time limit for opening the chart begins when the worker has loaded its script.
     if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
     worker.stopFailureTimer()
-    if (reply.kind === 'opened' && requestAfterOpening) postWithTimeLimit(requestAfterOpening)
+    if (reply.kind === 'opened' && requestToSendAfterOpening) postWithTimeLimit(requestToSendAfterOpening)
     else worker.resolvePendingRequests(reply)
   }
 

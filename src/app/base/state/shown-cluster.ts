@@ -19,15 +19,15 @@ const useSelectedName = create<string>()(() => '')
 /** The member state that was built last, and the config that it was built from. */
 let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
 
-export const showFleetMember = (name: string): void => useSelectedName.setState(name, true)
+export const showFleetMember = (memberName: string): void => useSelectedName.setState(memberName, true)
 
 /** Like `useWizard`, but selects from the state of the member that is shown. */
 export function useShownMemberState<Selected>(
   defaultView: DefaultFleetView,
   select: (state: WizardState) => Selected,
 ): Selected {
-  const name = useShownMemberName(defaultView)
-  return useWizard((state) => select(buildMemberState(state, name)))
+  const memberName = useShownMemberName(defaultView)
+  return useWizard((state) => select(buildMemberState(state, memberName)))
 }
 
 /** The name of the member that is shown; empty if the page shows the config itself. */
@@ -38,8 +38,8 @@ export function useShownMemberName(defaultView: DefaultFleetView): string {
 
 export function getShownMemberState(defaultView: DefaultFleetView): WizardState {
   const state = getWizardState()
-  const name = resolveShownName(state, useSelectedName.getState(), defaultView)
-  return buildMemberState(state, name)
+  const memberName = resolveShownName(state, useSelectedName.getState(), defaultView)
+  return buildMemberState(state, memberName)
 }
 
 /**
@@ -53,17 +53,18 @@ export function listFleetNames(config: Config): readonly string[] {
 }
 
 /**
- * The state of the member `name`, with the values that the generated files give it. An empty name returns
- * `state` itself.
+ * Builds the state of one member, with the values that the generated files give it. An empty name means no
+ * member, and returns `state` itself.
  */
-export function buildMemberState(state: WizardState, name: string): WizardState {
-  if (name === '') return state
-  const cachedState = cache?.memberState.config.release.name === name ? cache.memberState : null
-  if (cachedState && cache?.fleetConfig === state.config) return cachedState
+export function buildMemberState(state: WizardState, memberName: string): WizardState {
+  if (memberName === '') return state
+  const cachedState = cache?.memberState.config.release.name === memberName ? cache.memberState : null
+  const isFleetConfigUnchanged = cache?.fleetConfig === state.config
+  if (cachedState && isFleetConfigUnchanged) return cachedState
 
   // The config keeps its `fleet`, because commands need the object names that the fleet's files use. The view
   // is derived without it, because rules check a single virtual cluster.
-  const config = buildMemberConfig(state.config, name)
+  const config = buildMemberConfig(state.config, memberName)
   const view = deriveConfigView(removeFleet(config))
   // Changed lines are marked against the previous view of the same member.
   const viewBeforeEdit = cachedState?.view ?? null
@@ -72,7 +73,7 @@ export function buildMemberState(state: WizardState, name: string): WizardState 
   return memberState
 }
 
-function buildMemberConfig(fleetConfig: Config, name: string): Config {
+function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
   // The release first gets a placeholder name. The values that then contain it are rewritten for the member.
   const placeholderConfig = computeConfigAfterAction(
     { type: 'edit', patch: { release: placeholderRelease } },
@@ -81,9 +82,9 @@ function buildMemberConfig(fleetConfig: Config, name: string): Config {
   return {
     ...fleetConfig,
     cluster: placeholderConfig.cluster,
-    release: { ...placeholderConfig.release, name, namespace: addVclusterPrefix(name) },
+    release: { ...placeholderConfig.release, name: memberName, namespace: addVclusterPrefix(memberName) },
     invalidText: null,
-    overrides: buildFleetMemberValues(placeholderConfig.overrides, name),
+    overrides: buildFleetMemberValues(placeholderConfig.overrides, memberName),
   }
 }
 

@@ -8,7 +8,7 @@ import type { DisplayedManifest } from './manifest-objects.ts'
 
 interface EditorRowsInput {
   readonly objects: readonly DisplayedManifest[]
-  /** Just after an edit, this still explains the objects before that edit. */
+  /** Says where each line comes from. Just after an edit, it still describes the objects before that edit. */
   readonly lastExplanation: ManifestExplanation | null
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
@@ -31,8 +31,8 @@ interface UnfoldedLines {
 }
 
 /**
- * Folding needs an explanation. After an edit, the folded rows therefore show the old text until the new one
- * is explained.
+ * Returns the rows of the editor, and a function that unfolds lines. Folding needs to know where each line
+ * comes from, so after an edit, folded rows show the old text until `lastExplanation` is updated.
  */
 export function useEditorRows({
   objects,

@@ -79,7 +79,7 @@ export async function openChartPackage(
   const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
   const catalog: Catalog = {
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
-    defaults: readSection(defaultValues, sectionPath),
+    defaults: readValuesSection(defaultValues, sectionPath),
     userChart,
   }
   const withWrapperValues = (wrapperValues: JsonObject): OpenedChartPackage => ({
@@ -103,8 +103,9 @@ function findVcluster(chart: ParsedChart): VclusterLocation | null {
 }
 
 /**
- * Guesses the facts that a package does not contain, from the nearest built-in version. If the package's
- * version does not look like one of vCluster, its label appends it to the newest built-in one: `0.38+1.2.3`.
+ * Returns a label for the package's version, and the Kubernetes images of the nearest built-in version, which
+ * a package does not list. The label is the version itself, such as `0.36.1`. A version that does not look
+ * like one of vCluster is appended to the newest built-in minor instead: `0.38+1.2.3`.
  */
 async function guessVersionFacts(packageVersion: string) {
   const [newestMinor = ''] = chartMinorsNewestStableFirst
@@ -128,14 +129,20 @@ function hashFiles(files: readonly ChartPackageFile[]): string {
   return bytesToHex(hash.digest()).slice(0, digestLength)
 }
 
-const readSection = (values: JsonObject, path: Path): JsonObject =>
-  path.reduce((node, key) => {
-    const child = node[key]
-    return isObject(child) ? child : {}
-  }, values)
+/** Returns the map at a path, or an empty map if there is none. */
+function readValuesSection(values: JsonObject, path: Path): JsonObject {
+  let section = values
+  for (const key of path) {
+    const child = section[key]
+    section = isObject(child) ? child : {}
+  }
+  return section
+}
 
-const nestValues = (path: Path, values: JsonObject): JsonObject =>
-  path.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), values)
+/** Turns the path `a.b` and `{ c: 1 }` into `{ a: { b: { c: 1 } } }`. */
+function nestValuesAtPath(path: Path, values: JsonObject): JsonObject {
+  return path.reduceRight<JsonObject>((innerValues, key) => ({ [key]: innerValues }), values)
+}
 
 /**
  * Creates the functions that merge, validate and render. They take the values of the vCluster section, and
@@ -150,15 +157,16 @@ function createPackageChart(
   /** Maps the effective values of the section to the resolved values of the whole chart. */
   const resolvedChartsByValues = new WeakMap<JsonObject, ResolvedChart>()
   const resolveOverrides = (overrides: JsonObject): ResolvedChart =>
-    resolveChartValues(rootChart, mergeValues(wrapperValues, nestValues(sectionPath, overrides)))
+    resolveChartValues(rootChart, mergeValues(wrapperValues, nestValuesAtPath(sectionPath, overrides)))
   const getResolvedChart = (values: JsonObject): ResolvedChart =>
     resolvedChartsByValues.get(values) ?? resolveOverrides(values)
+  // The folder of the vCluster chart in the package, such as `wrapper/charts/vcluster/`.
   const vclusterFolder = `${[rootChart.name, ...sectionPath].join('/charts/')}/`
   return {
     mergeWithDefaults(overrides) {
       try {
         const resolvedChart = resolveOverrides(overrides)
-        const values = readSection(resolvedChart.values, sectionPath)
+        const values = readValuesSection(resolvedChart.values, sectionPath)
         resolvedChartsByValues.set(values, resolvedChart)
         return values
       } catch (error) {
@@ -209,8 +217,8 @@ function rethrowIfUnexpected(error: unknown): void {
  * form has no field for it.
  */
 function makePathRelative({ path = [], ...rejection }: HelmRejection, sectionPath: Path): HelmRejection {
-  const isWithin = sectionPath.every((key, i) => path[i] === key)
-  return isWithin ? { ...rejection, path: path.slice(sectionPath.length) } : rejection
+  const isWithinSection = sectionPath.every((key, i) => path[i] === key)
+  return isWithinSection ? { ...rejection, path: path.slice(sectionPath.length) } : rejection
 }
 
 /**

@@ -17,12 +17,11 @@ import {
 } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
-// Predicts which pods restart when a running release (`from`) is replaced by a new one (`to`), and whether
-// the API stays available. In the names of effects, `away` is a short interruption, and `down` an outage that
-// lasts.
+// Predicts which pods restart when a running release is replaced by a new one, and whether the API stays
+// available. In the IDs of effects, `away` is a short interruption, and `down` an outage that lasts.
 
 /** Effects that keep the new pods from starting. */
-const fatalEffectNames: readonly EffectId[] = [
+const fatalEffectIds: readonly EffectId[] = [
   'store-refused',
   'distro-refused',
   'replicas-refused',
@@ -31,34 +30,42 @@ const fatalEffectNames: readonly EffectId[] = [
 ]
 
 /** The fatal effects that stop the old pods as well. */
-const effectsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
+const effectIdsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
 
 const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
 const securitySection = 'controlPlane.statefulSet.security'
 const rootUserId = 0
 
-/** @param otherEffects the effects of the same change that are already known */
+/**
+ * Lists the effects of a change on the pods of the control plane and of etcd. `otherEffects` are the effects
+ * of the same change that are already known.
+ */
 export function listRestartEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   otherEffects: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
-  const oldControlPlane = findReleaseObjects(from).controlPlane
-  const newControlPlane = findReleaseObjects(to).controlPlane
-  const fatalEffects = otherEffects.filter(({ name }) => fatalEffectNames.includes(name))
+  const oldControlPlane = findReleaseObjects(oldRelease).controlPlane
+  const newControlPlane = findReleaseObjects(newRelease).controlPlane
+  const fatalEffects = otherEffects.filter(({ name }) => fatalEffectIds.includes(name))
   const effects = [
-    ...listControlPlaneRestartEffects(oldControlPlane, newControlPlane, getReleaseStore(to), fatalEffects),
+    ...listControlPlaneRestartEffects(
+      oldControlPlane,
+      newControlPlane,
+      getReleaseStore(newRelease),
+      fatalEffects,
+    ),
     ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
-    ...listRolloutQuotaEffects(oldControlPlane, to),
-    ...listEtcdRestartEffects(from, to),
+    ...listRolloutQuotaEffects(oldControlPlane, newRelease),
+    ...listEtcdRestartEffects(oldRelease, newRelease),
   ]
   // A hash of the configuration in the pod template normally restarts the control plane. A chart with this
   // defect hashes only a part of it.
-  const hasIncompleteHash = hasDefect(to.catalog.chartVersion, 'hash-of-private-nodes-only')
+  const hasIncompleteHash = hasDefect(newRelease.catalog.chartVersion, 'hash-of-private-nodes-only')
   const needsManualRestart =
     hasIncompleteHash &&
     !hasPodTemplateChanged(oldControlPlane, newControlPlane) &&
-    !isSameJson(from.overrides, to.overrides)
+    !isSameJson(oldRelease.overrides, newRelease.overrides)
   if (needsManualRestart) effects.push(createEffect('restart-needed'))
   return effects
 }
@@ -74,7 +81,7 @@ function listControlPlaneRestartEffects(
   const hasKindChanged = oldWorkload?.kind !== newWorkload.kind
   const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
   if (fatalEffects.length > 0) {
-    const stopsOldPods = fatalEffects.some(({ name }) => effectsThatStopOldPods.includes(name))
+    const stopsOldPods = fatalEffects.some(({ name }) => effectIdsThatStopOldPods.includes(name))
     const isApiDown = hasKindChanged || isApiInterrupted || stopsOldPods
     return [createEffect(isApiDown ? 'api-down' : 'rollout-stuck')]
   }
@@ -103,14 +110,17 @@ function mayRunTwoSyncers(oldWorkload: Workload | null, newWorkload: Workload): 
  * Deployed etcd restarts if its pods change. If we have no data about one of the charts, we cannot rule that
  * out.
  */
-function listEtcdRestartEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldEtcd = findReleaseObjects(from).etcd
-  const newEtcd = findReleaseObjects(to).etcd
-  if (getReleaseStore(to) !== 'deployed-etcd' || !oldEtcd) return []
+function listEtcdRestartEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldEtcd = findReleaseObjects(oldRelease).etcd
+  const newEtcd = findReleaseObjects(newRelease).etcd
+  if (getReleaseStore(newRelease) !== 'deployed-etcd' || !oldEtcd) return []
   const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
   if (hasPodTemplateChanged(oldEtcd, newEtcd))
     return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
-  const areChartsKnown = listApproximatedChartVersions(from, to).length === 0
+  const areChartsKnown = listApproximatedChartVersions(oldRelease, newRelease).length === 0
   if (areChartsKnown) return []
   return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
 }

@@ -15,8 +15,8 @@ import {
 } from './rendered-release.ts'
 
 // Lists what a change does to the data of a running virtual cluster, if it selects another backing store
-// (SQLite, etcd or an external database), another address of the store, or another volume. `from` is the
-// running release, and `to` the new one.
+// (SQLite, etcd or an external database), another address of the store, or another volume. The control plane
+// may have a record of the kind of store that it uses, and then refuses some changes of it.
 
 const storeSection = 'controlPlane.backingStore'
 
@@ -47,18 +47,23 @@ const firstMinorAllowingMoveToDatabase = 24
 const minorsRestoringHostObjects = { first: 21, last: 23 }
 
 /** Lists what the change does to the stored data. */
-export function listStoreChangeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldStore = getReleaseStore(from)
-  const newStore = getReleaseStore(to)
-  if (oldStore === newStore) return [...listAddressEffects(from, to), ...listDataVolumeEffects(from, to)]
+export function listStoreChangeEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldStore = getReleaseStore(oldRelease)
+  const newStore = getReleaseStore(newRelease)
+  if (oldStore === newStore)
+    return [...listAddressEffects(oldRelease, newRelease), ...listDataVolumeEffects(oldRelease, newRelease)]
 
   const oldStoreSectionPath = storeEnabledPaths[oldStore].slice(0, -1)
   const paths = [storeEnabledPaths[newStore], oldStoreSectionPath, splitDottedPath(etcdMigrationDottedPath)]
-  if (!isStoreChangeAllowed(from, to)) return listForbiddenStoreChangeEffects(from, to, paths)
-  if (isDeployedEtcdDataCopied(from, to)) return [createEffect('store-copied', paths)]
+  if (!isStoreChangeAllowed(oldRelease, newRelease))
+    return listForbiddenStoreChangeEffects(oldRelease, newRelease, paths)
+  if (isDeployedEtcdDataCopied(oldRelease, newRelease)) return [createEffect('store-copied', paths)]
   const isUnsupportedMigration = oldStore === 'sqlite' && newStore === 'embedded-etcd'
   if (isUnsupportedMigration) return [createEffect('store-copy-unsupported', paths)]
-  return [createEmptyStoreEffect(to, paths)]
+  return [createEmptyStoreEffect(newRelease, paths)]
 }
 
 export function getReleaseStore({ topology }: RenderedRelease): Store {
@@ -69,18 +74,18 @@ export function getReleaseStore({ topology }: RenderedRelease): Store {
  * Checks whether embedded etcd copies the data of deployed etcd, which keeps running until the copy is
  * complete. Source: vcluster-docs migrate-etcd-backing-store.mdx.
  */
-export function isDeployedEtcdDataCopied(from: RenderedRelease, to: RenderedRelease): boolean {
+export function isDeployedEtcdDataCopied(oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
   return (
-    getReleaseStore(from) === 'deployed-etcd' &&
-    getReleaseStore(to) === 'embedded-etcd' &&
-    readReleaseValue(to, etcdMigrationDottedPath) === true
+    getReleaseStore(oldRelease) === 'deployed-etcd' &&
+    getReleaseStore(newRelease) === 'embedded-etcd' &&
+    readReleaseValue(newRelease, etcdMigrationDottedPath) === true
   )
 }
 
 /**
  * Returns the chart minor with which the virtual cluster was first installed, or null if it is unknown. If
- * that minor is not stated and a chart before 0.33 is running, the running minor is the estimate: what
- * matters is that the first installation was before 0.33, too.
+ * the user has not stated it and a chart before 0.33 is running, the running minor is returned. That is close
+ * enough, because it only matters whether the first installation was before 0.33.
  */
 export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): string | null {
   const isOldChartRunning = getChartMinorNumber(runningRelease) < firstMinorWithoutStoreRecord
@@ -93,12 +98,12 @@ export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): st
  * `ValidateStoreChanges` and, up to 0.23, `ValidateStoreAndDistroChanges` in config/config.go of
  * loft-sh/vcluster.
  */
-function isStoreChangeAllowed(from: RenderedRelease, to: RenderedRelease): boolean {
-  const oldStore = getRecordedStore(from)
-  const newStore = getRecordedStore(to)
+function isStoreChangeAllowed(oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const oldStore = getRecordedStore(oldRelease)
+  const newStore = getRecordedStore(newRelease)
   if (oldStore === newStore) return true
 
-  const newMinor = getChartMinorNumber(to)
+  const newMinor = getChartMinorNumber(newRelease)
   const canMoveToEtcd = oldStore === 'sqlite' || oldStore === 'deployed-etcd' || oldStore === 'external-etcd'
   if (newStore === 'embedded-etcd') return canMoveToEtcd
   if (newStore === 'deployed-etcd') return canMoveToEtcd && newMinor >= firstMinorAllowingMoveToDeployedEtcd
@@ -120,17 +125,17 @@ function getRecordedStore(release: RenderedRelease): Store {
  * since 0.33 updates the record but never creates it.
  */
 function listForbiddenStoreChangeEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   paths: readonly Path[],
 ): readonly ChangeEffect[] {
-  const firstInstalledMinor = estimateFirstInstalledMinor(from)
+  const firstInstalledMinor = estimateFirstInstalledMinor(oldRelease)
   const isRecordUncertain = firstInstalledMinor === null
   if (isRecordUncertain)
-    return [createEffect('store-perhaps-unchecked', paths), createEmptyStoreEffect(to, paths)]
+    return [createEffect('store-perhaps-unchecked', paths), createEmptyStoreEffect(newRelease, paths)]
   const hasStoreRecord = !isMinorAtLeast(firstInstalledMinor, `0.${firstMinorWithoutStoreRecord}`)
   if (hasStoreRecord) return [createEffect('store-refused', paths)]
-  return [createEffect('store-unchecked', paths), createEmptyStoreEffect(to, paths)]
+  return [createEffect('store-unchecked', paths), createEmptyStoreEffect(newRelease, paths)]
 }
 
 /**
@@ -138,11 +143,11 @@ function listForbiddenStoreChangeEffects(
  * cluster; all other charts delete the tenants' workloads (pkg/syncer of loft-sh/vcluster).
  */
 function createEmptyStoreEffect(
-  to: RenderedRelease,
+  newRelease: RenderedRelease,
   paths: readonly Path[],
   details: Pick<ChangeEffect, 'fallbackSectionPath'> = {},
 ): ChangeEffect {
-  const newMinor = getChartMinorNumber(to)
+  const newMinor = getChartMinorNumber(newRelease)
   const doOldObjectsComeBack =
     newMinor >= minorsRestoringHostObjects.first && newMinor <= minorsRestoringHostObjects.last
   return createEffect(doOldObjectsComeBack ? 'tenant-scrambled' : 'tenant-emptied', paths, details)
@@ -152,11 +157,14 @@ function createEmptyStoreEffect(
  * Reports a new address of the same kind of store. vCluster does not notice such a change, so if the store at
  * the new address is empty, all workloads are deleted.
  */
-function listAddressEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const addressSettings = addressSettingsByStore[getReleaseStore(to)] ?? []
+function listAddressEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const addressSettings = addressSettingsByStore[getReleaseStore(newRelease)] ?? []
   const changedPaths = addressSettings
     .map((setting) => splitDottedPath(`${storeSection}.${setting}`))
-    .filter((path) => readNormalisedAddress(from, path) !== readNormalisedAddress(to, path))
+    .filter((path) => readNormalisedAddress(oldRelease, path) !== readNormalisedAddress(newRelease, path))
   if (changedPaths.length === 0) return []
   const addressChangedEffect = createEffect('other-place', changedPaths)
   return [addressChangedEffect]
@@ -174,22 +182,26 @@ function readNormalisedAddress(release: RenderedRelease, path: Path): string {
  * Reports that the data is lost because its volume is added, removed or replaced, or because the pod with the
  * data is recreated.
  */
-function listDataVolumeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldWorkload = findStoreWorkload(from)
-  const newWorkload = findStoreWorkload(to)
+function listDataVolumeEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldWorkload = findStoreWorkload(oldRelease)
+  const newWorkload = findStoreWorkload(newRelease)
   if (!oldWorkload || !newWorkload) return []
 
   const oldLocation = findDataLocation(oldWorkload)
   const newLocation = findDataLocation(newWorkload)
   if (isSameVolume(oldLocation, newLocation)) {
     const isPodRecreated = hasPodTemplateChanged(oldWorkload, newWorkload)
-    return isPodRecreated ? listRecreatedPodEffects(oldLocation, newLocation, to) : []
+    return isPodRecreated ? listRecreatedPodEffects(oldLocation, newLocation, newRelease) : []
   }
   // etcd remains a StatefulSet, whose claim templates are immutable. Kubernetes rejects such a change, so no
   // data is lost. The check of immutable fields reports the rejection.
   const isRejectedByKubernetes =
-    getReleaseStore(to) !== 'sqlite' && !isSameJson(oldWorkload.claimTemplates, newWorkload.claimTemplates)
-  return isRejectedByKubernetes ? [] : [createReplacedVolumeEffect(to)]
+    getReleaseStore(newRelease) !== 'sqlite' &&
+    !isSameJson(oldWorkload.claimTemplates, newWorkload.claimTemplates)
+  return isRejectedByKubernetes ? [] : [createReplacedVolumeEffect(newRelease)]
 }
 
 /** Two hostPath volumes count as the same if they name the same directory, even on different nodes. */
@@ -206,24 +218,24 @@ function isSameVolume(oldLocation: DataLocation, newLocation: DataLocation): boo
 function listRecreatedPodEffects(
   oldLocation: DataLocation,
   newLocation: DataLocation,
-  to: RenderedRelease,
+  newRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
   if (oldLocation.kind === 'hostPath' && newLocation.kind === 'hostPath') {
     const isPinnedToSameNode =
       newLocation.pinnedNodeName !== null && newLocation.pinnedNodeName === oldLocation.pinnedNodeName
     return isPinnedToSameNode ? [] : [createEffect('data-left-on-node')]
   }
-  return newLocation.kind === 'emptyDir' ? [createEmptyStoreEffect(to, [])] : []
+  return newLocation.kind === 'emptyDir' ? [createEmptyStoreEffect(newRelease, [])] : []
 }
 
 /** Creates the effect of an empty store, with the paths of the settings that select the data volume. */
-function createReplacedVolumeEffect(to: RenderedRelease): ChangeEffect {
-  if (getReleaseStore(to) === 'deployed-etcd') {
+function createReplacedVolumeEffect(newRelease: RenderedRelease): ChangeEffect {
+  if (getReleaseStore(newRelease) === 'deployed-etcd') {
     const etcdVolumePaths = ['extraArgs', 'persistence'].map((key) =>
       splitDottedPath(`${storeSection}.etcd.deploy.statefulSet.${key}`),
     )
-    return createEmptyStoreEffect(to, etcdVolumePaths)
+    return createEmptyStoreEffect(newRelease, etcdVolumePaths)
   }
   const claimEnabledPath = [...persistencePath, 'volumeClaim', 'enabled']
-  return createEmptyStoreEffect(to, [claimEnabledPath], { fallbackSectionPath: persistencePath })
+  return createEmptyStoreEffect(newRelease, [claimEnabledPath], { fallbackSectionPath: persistencePath })
 }

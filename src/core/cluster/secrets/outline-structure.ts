@@ -9,7 +9,7 @@ import { copyNodeAsAlias, createCollectionNode, createScalarNode, type Positione
 interface Outline {
   readonly source: string
   readonly roots: PositionedNode[]
-  /** The keys include the `&`. */
+  /** The values that have an anchor, by the anchor with its `&`, such as `&db`. */
   readonly scalarsByAnchor: Map<string, PositionedNode>
   /** The maps and lists that can still get children, from the outermost to the innermost. */
   openCollections: OpenCollection[]
@@ -29,7 +29,7 @@ interface Line {
   readonly key: string
   /** The column after the indentation and the dashes. */
   readonly keyColumn: number
-  /** The column that the list item counts as having, or null if the line has no dash. */
+  /** The column of the first dash plus `listItemIndent`, or null if the line is not a list item. */
   readonly itemColumn: number | null
   readonly valueStart: number
   /** The trimmed rest of the line. */
@@ -46,6 +46,7 @@ const listItemIndent = 0.5
 /** Longer values are not followed through aliases, because each alias repeats the work for its anchor. */
 const maxAnchoredLength = 500
 
+/** Matches everything before the value of a line, such as `  - name: &db `. It starts at `lastIndex`. */
 const linePrefixPattern = new RegExp(
   [
     String.raw`(?<indent>[ \t]*)`,
@@ -101,16 +102,19 @@ function parseLine(source: string, lineStart: number): Line {
 /** Adds a line to the outline, and returns its scalar if it has one. */
 function addLine(outline: Outline, line: Line): PositionedNode | null {
   const { key, keyColumn, itemColumn, valueText } = line
-  if (key === '') {
+  const hasKey = key !== ''
+  if (!hasKey) {
     if (documentBoundaryPattern.test(valueText)) {
       outline.openCollections = []
       return null
     }
-    return noValuePattern.test(valueText) ? null : addScalar(outline, line, itemColumn ?? keyColumn)
+    if (noValuePattern.test(valueText)) return null
+    return addScalar(outline, line, itemColumn ?? keyColumn)
   }
 
   // In `- name: db`, the list item is a map, and the key is its first child.
-  if (itemColumn !== null) openCollection(outline, '', itemColumn)
+  const isListItem = itemColumn !== null
+  if (isListItem) openCollection(outline, '', itemColumn)
   if (collectionStartPattern.test(valueText)) {
     openCollection(outline, key, keyColumn)
     return null
@@ -157,8 +161,8 @@ function addNode({ roots, openCollections }: Outline, node: PositionedNode, colu
 }
 
 /**
- * Reads the value of a line. If it has a key, it includes the following lines that are indented more than the
- * key.
+ * Reads the value of a line as a block scalar, a quoted text or plain text. If the line has a key, the value
+ * includes the following lines that are indented more than the key.
  */
 function readScalar(source: string, { key, keyColumn, valueStart: start }: Line): PositionedNode {
   const lineEnd = findLineEnd(source, start)
@@ -176,8 +180,8 @@ function readScalar(source: string, { key, keyColumn, valueStart: start }: Line)
   const [firstCharacter] = firstLine
   if (firstCharacter === '"' || firstCharacter === "'") {
     const afterClosingQuote = findClosingQuote(source, start + 1, blockEnd, firstCharacter)
-    const isProperlyClosed =
-      afterClosingQuote > 0 && !wordCharacterPattern.test(source[afterClosingQuote] ?? '')
+    const hasClosingQuote = afterClosingQuote > 0
+    const isProperlyClosed = hasClosingQuote && !wordCharacterPattern.test(source[afterClosingQuote] ?? '')
     const betweenQuotes = { start: start + 1, end: afterClosingQuote - 1 }
     if (isProperlyClosed) return createScalarNode(source, key, betweenQuotes, firstCharacter)
   }

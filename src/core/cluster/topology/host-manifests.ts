@@ -20,8 +20,10 @@ import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/mani
 import { matchesLabelSelector } from './selector.ts'
 
 // "Host manifests" are the YAML texts in `experimental.deploy.host`, which the chart creates in the host
-// cluster. The wizard puts disruption budgets there. This file reads such objects back from the values.
+// cluster. The wizard puts disruption budgets there, and a CronJob that backs up deployed etcd. This file
+// reads such objects back from the values.
 
+/** Matches an action of a Go template, such as `{{ .Release.Name }}`. */
 const templateActionPattern = /\{\{[^{}]*\}\}/g
 /** Captures `-etcd` in `{{ printf "%s-etcd" .Release.Name }}`, or in `{{ print .Release.Name "-etcd" }}`. */
 const quotedSuffixPattern = /"(?:%s)?(?<suffix>-[-\w]+)"/
@@ -83,7 +85,7 @@ function doesSelectApp(selector: JsonObject, appLabel: string): boolean {
   return matchesLabelSelector({ matchExpressions: appExpressions }, { app: appLabel })
 }
 
-// The wizard also puts a CronJob into the host manifests, which backs up deployed etcd.
+// The rest of this file is about the backup job.
 
 const defaultEtcdVolumeBytes = 5 * bytesPerGibibyte
 const fileSystemOverheadFactor = 1.05
@@ -146,7 +148,7 @@ export function listBackupVolumeClaims(values: JsonObject, releaseName: string):
   return [claim]
 }
 
-/** Lists the path of the bucket if the job backs up to S3 and has no bucket yet. */
+/** Lists the path at which to report a missing bucket, if the job backs up to S3 and has none yet. */
 export function listMissingBackupBucketPaths(values: JsonObject): readonly Path[] {
   if (readBackupJobSettings(values)?.storage !== 's3') return []
   if (readLiteralBackupSetting(values, 'bucket') !== '') return []

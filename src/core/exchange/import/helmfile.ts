@@ -29,6 +29,7 @@ export function applyHelmfileInheritance(release: JsonObject, helmfile: Json): J
 }
 
 /**
+ * Merges the fields of templates into a release or another template.
  * @param inheritEntries each is the name of a template, or a map such as
  *   `{ template: base, except: [labels] }`
  */

@@ -24,7 +24,6 @@ export interface ObjectInDocument {
   readonly omittedOuterLevels?: number
 }
 
-/** A parsed document. */
 export interface ParsedDocument {
   readonly value: Json
   readonly document: SourceDocument
@@ -49,27 +48,34 @@ const metadataNamePattern = /^metadata:[^\S\n]*\n(?:[ \t].*\n)*?[ \t]+name:[ \t]
 
 /** Parses each document, and sorts what it finds into Kubernetes objects and other maps. */
 export function readDocuments(documents: readonly SourceDocument[]): DocumentContents {
-  const objects: ObjectInDocument[] = []
-  const maps: ObjectInDocument[] = []
-  const parsed: ParsedDocument[] = []
-  let failure: ImportFailure | null = null
+  const kubernetesObjects: ObjectInDocument[] = []
+  const plainMaps: ObjectInDocument[] = []
+  const parsedDocuments: ParsedDocument[] = []
+  let firstFailure: ImportFailure | null = null
   for (const originalDocument of documents) {
     const { text, result } = parseWithTemplatesQuoted(originalDocument.text)
     if (!result.ok) {
       const linesBeforeDocument = originalDocument.linesBefore
       const lineInFile = linesBeforeDocument + result.line
-      failure ??= createImportFailure('unreadable', getYamlErrorReason(result), lineInFile, result.column)
+      firstFailure ??= createImportFailure(
+        'unreadable',
+        getYamlErrorReason(result),
+        lineInFile,
+        result.column,
+      )
       continue
     }
     const document = { ...originalDocument, text }
     const root = result.value
-    parsed.push({ value: root, document })
+    parsedDocuments.push({ value: root, document })
     if (!isObject(root)) continue
-    if (hasKindAndApiVersion(root))
-      objects.push(...findNestedObjects(root, [], { document, documentValue: root }))
-    else maps.push({ object: root, path: [], document, documentValue: root })
+    if (hasKindAndApiVersion(root)) {
+      kubernetesObjects.push(...findNestedObjects(root, [], { document, documentValue: root }))
+    } else {
+      plainMaps.push({ object: root, path: [], document, documentValue: root })
+    }
   }
-  return { kubernetesObjects: objects, plainMaps: maps, parsedDocuments: parsed, firstFailure: failure }
+  return { kubernetesObjects, plainMaps, parsedDocuments, firstFailure }
 }
 
 /** Returns the Kubernetes objects in a text; those that cannot be read are left out. */

@@ -7,8 +7,9 @@
  */
 export interface IndentedBlock {
   readonly indent: number
+  /** The index of the line just above the block. */
   readonly lineBefore: number
-  /** Infinity until the scan has reached the end of the block. */
+  /** The index of the line just below the block; Infinity until the scan has reached that line. */
   lineAfter: number
 }
 
@@ -27,6 +28,7 @@ export interface ScriptLine {
   readonly isVariableMapEntry: boolean
 }
 
+/** A YAML map of variables, such as `env:` with its entries, through which the scan is passing. */
 interface VariableMap {
   readonly keyBlock: IndentedBlock
   readonly keyIndent: number
@@ -56,8 +58,11 @@ export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
     const indent = line.search(/\S/)
     updateOpenBlocks(openBlocks, index, indent)
     const block = openBlocks.at(-1) ?? rootBlock
-    if (variableMap && indent <= variableMap.keyIndent) variableMap = null
-    if (variableMap) variableMap.entryIndent ??= indent
+    if (variableMap) {
+      const hasMapEnded = indent <= variableMap.keyIndent
+      if (hasMapEnded) variableMap = null
+      else variableMap.entryIndent ??= indent
+    }
     yield {
       index,
       content,

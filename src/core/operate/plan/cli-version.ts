@@ -20,9 +20,9 @@ export function dependsOnCliVersion(blocks: readonly RunbookBlock[]): boolean {
 }
 
 /**
- * Returns the command that installs the vCluster CLI in the version of a chart; empty for Standalone. The CLI
- * finds a version only by its exact tag. Source: loft-sh/vcluster pkg/upgrade/upgrade.go at v0.20.0 and
- * v0.36.0.
+ * Returns the runbook block that installs the vCluster CLI in the version of a chart, or no block for
+ * Standalone. The CLI finds a version only by its exact tag. Source: loft-sh/vcluster pkg/upgrade/upgrade.go
+ * at v0.20.0 and v0.36.0.
  */
 export function buildCliSwitchBlocks(
   { catalog, deploymentMode }: RenderedRelease,

@@ -25,8 +25,8 @@ export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } fro
 // sections together.
 
 /**
- * Builds the sections of a virtual cluster on a host cluster, in order. Each function returns one section, or
- * null if it does not apply. Only the alerts have several sections.
+ * The functions that build the sections for a virtual cluster on a host cluster, in order. Each returns one
+ * section, or null if it does not apply. Only the alerts have several sections.
  */
 const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = [
   buildPrerequisitesSection,
@@ -52,7 +52,7 @@ const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = 
 /**
  * Creates the runbook of a configuration, from checks before the installation to its removal. Names in
  * commands come from the rendered manifests or follow the control plane's own rules. Passwords and addresses
- * that only the user knows are capitals or shell variables.
+ * that only the user knows are written as placeholders in capitals or as shell variables.
  */
 export function buildRunbook(input: RunbookInput): Runbook {
   const { name, namespace } = input.config.release

@@ -84,8 +84,8 @@ const messageExplanations: readonly MessageExplanation[] = [
 ]
 
 /**
- * The parser reports all of these as bad indentation, because it expects the next key there. Each has an
- * example above it.
+ * The parser reports all of these mistakes as bad indentation, because it expects the next key there. The
+ * comment above each entry is an example of the mistake.
  */
 const inlineMistakes: readonly InlineMistake[] = [
   // a: 'it's'

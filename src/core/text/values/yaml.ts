@@ -36,8 +36,8 @@ type YamlResult = { readonly ok: true; readonly value: Json } | YamlReadError
 type ValuesResult = { readonly ok: true; readonly values: JsonObject } | YamlReadError
 
 /**
- * When js-yaml adds a value to a map or list, our callback returns an error message, or this if the value is
- * valid.
+ * When js-yaml adds a value to a map or list, it calls us and expects an error message. The empty text tells
+ * it that the value is valid.
  */
 const noErrorMessage = ''
 /** Matches a `---` below the first line. Without one, a text has a single document. */
@@ -56,7 +56,7 @@ const jsonListTag = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:s
     return explainNonJsonValue(item)
   },
   finalize: (list) => list,
-  // This is only needed to write YAML.
+  // js-yaml needs `identify` only to write YAML.
   identify: () => false,
 })
 const jsonSchema = (helmYamlOptions.schema ?? FAILSAFE_SCHEMA).withTags([jsonMapTag, jsonListTag])

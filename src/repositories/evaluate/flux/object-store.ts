@@ -95,7 +95,7 @@ function getFileDepth({ location }: TracedMap): number {
   return location.file.split('/').length
 }
 
-/** Lists `apps/shop.yaml`, `apps` and the root, which is an empty path, for `apps/shop.yaml`. */
+/** For `apps/shop.yaml`, returns that path, `apps`, and the empty path of the root. */
 function listPathAndParents(filePath: string): readonly string[] {
   return filePath === '' ? [''] : [filePath, ...listPathAndParents(getFolderPath(filePath))]
 }

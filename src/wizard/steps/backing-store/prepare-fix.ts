@@ -13,9 +13,9 @@ import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
 
-// A fix for a finding sets only a few values. If it switches the backing store or adds replicas, it has in
-// effect answered a question of the wizard. Answering that question properly first also adapts related
-// settings, such as volumes and replicas.
+// Prepares the config before the fix for a finding is applied. A fix sets only a few values, but one that
+// switches the backing store or adds replicas in effect answers a question of the wizard. This file gives
+// that answer first, so that related settings, such as volumes and replicas, are adapted too.
 
 /** The stores and replica counts that a config results in. */
 type Topology = ReturnType<typeof deriveTopology>
@@ -81,16 +81,16 @@ function replaceSqlite(config: Config, newStore: Store, charts: LoadedCharts): C
   // replica.
   const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
   let newConfig = applyEditsToConfig(buildFormState(config, charts), [unsetReplicas])
-  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. Leaving that to it lets the
-  // user get SQLite back by taking the answer back.
+  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. The store question is left
+  // alone in that case, so that undoing the answer brings SQLite back.
   if (newStore !== 'deployed-etcd')
     newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, charts)
   return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, charts)
 }
 
 /**
- * Selects the store that the fix results in. A fix sizes etcd for one node failure, so its edit of the etcd
- * replicas is dropped if the answer gives more members.
+ * Answers "Backing store" with the store that the fix results in. The fix sets enough etcd replicas for one
+ * node failure. If the answer results in more replicas than that, the fix's edit of the replicas is dropped.
  */
 function answerStoreQuestion(
   config: Config,
@@ -101,9 +101,9 @@ function answerStoreQuestion(
   const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, charts)
   // `changeAnswer` returns the same object if the question already has that answer.
   const hasStoreChanged = answeredConfig !== config
-  const hasMoreMembers =
+  const hasMoreEtcdReplicas =
     hasStoreChanged && readTopology(answeredConfig, charts).etcdReplicas > newTopology.etcdReplicas
-  if (!hasMoreMembers) return { answeredConfig, remainingPatch: patch }
+  if (!hasMoreEtcdReplicas) return { answeredConfig, remainingPatch: patch }
   const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== getReplicasPath('etcd'))
   return { answeredConfig, remainingPatch: { ...patch, edits } }
 }

@@ -27,7 +27,10 @@ const questionId = 'zone-failure'
  */
 const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
 
-/** The switch uses these questions to build its edits. They are never shown, so they have no help text. */
+/**
+ * The switch builds its edits by answering these questions, one for each component. They are never shown, so
+ * they have no help text.
+ */
 const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineZoneSpread('vcluster', `${podComponentPaths.controlPlane}.scheduling`),
   etcd: defineZoneSpread('vcluster-etcd', `${podComponentPaths.etcd}.scheduling`),
@@ -47,7 +50,7 @@ const isZoneSwitchOn: ConfigCondition = (config, view) => {
 export const zoneSwitch = defineSwitch(
   {
     questionId,
-    // Findings about these paths would be shown at the switch. It shows none.
+    // The switch would show the findings about any paths listed here, and it should show none.
     paths: [],
     dependsOnPaths: ['controlPlane.backingStore'],
     title: 'Also survive the failure of a zone',

@@ -51,7 +51,9 @@ export function withSpotNodesExcluded(
 ): Json | undefined {
   // Each tool that creates nodes, such as Karpenter, has its own labels for spot nodes.
   const nodeProvisioners = listPossibleNodeProvisioners(platform, { isAutoMode })
-  const spotValueByKey = new Map(nodeProvisioners.flatMap(({ spotLabels: spot }) => Object.entries(spot)))
+  const spotValueByKey = new Map(
+    nodeProvisioners.flatMap((provisioner) => Object.entries(provisioner.spotLabels)),
+  )
   return updateExpressionsOfAllTerms(affinity, (expressions) => {
     const spotExclusions = [...spotValueByKey].map(([key, value]) => buildNotInExpression(key, value))
     const otherExpressions = expressions.filter((expression) => !excludesKnownSpotLabel(expression))

@@ -30,7 +30,8 @@ const proxyUrlPattern =
 const envPath = controlPlaneEnvPath.join('.')
 
 /**
- * If the login comes from a Secret, the stored URL refers to it, and this input hides that part of the URL.
+ * The input for the proxy's URL. If the login comes from a Secret, the stored URL has variable references in
+ * place of user and password, which the input hides.
  */
 export const proxyUrlInput: MultiSettingTextInput = {
   path: () => envPath,
@@ -52,7 +53,9 @@ export const proxyUrlInput: MultiSettingTextInput = {
   },
 }
 
-/** The name of the Secret with the login. The input stays visible while the URL is emptied and retyped. */
+/**
+ * The input for the name of the Secret with the login. It stays visible while the URL is emptied and retyped.
+ */
 export const proxyLoginInput: MultiSettingTextInput = {
   path: () => envPath,
   example: 'proxy-login',
@@ -69,7 +72,7 @@ export const proxyLoginInput: MultiSettingTextInput = {
     diffOverridesToEdits(state, withLoginSecret(state.config, secretName).overrides),
 }
 
-/** Shows only the user's exemptions, without the required ones. */
+/** The input for the user's exemptions. It does not show the exemptions that the config requires. */
 export const proxyExemptionsInput: MultiSettingTextInput = {
   path: () => envPath,
   example: '.corp.example',

@@ -45,10 +45,9 @@ export const whenAll =
 export const whenKubeOvnFeatureEnabled =
   (...keys: readonly string[]): TemplateCondition =>
   (context) => {
-    const manager = context.getValue('controlPlane.advanced.cloudControllerManager')
-    return isTruthyInGo(
-      digWithFallback(isTruthyInGo(manager) ? manager : {}, ['kubeOvn', ...keys, 'enabled'], false),
-    )
+    const controllerManager = context.getValue('controlPlane.advanced.cloudControllerManager')
+    const managerSettings = isTruthyInGo(controllerManager) ? controllerManager : {}
+    return isTruthyInGo(digWithFallback(managerSettings, ['kubeOvn', ...keys, 'enabled'], false))
   }
 
 /** Whether a scheduler runs in the virtual cluster, which then needs to know the host's storage. */
@@ -65,7 +64,7 @@ export const hasSeveralReplicas: TemplateCondition = (context) =>
 /**
  * Ports sprig's `dig`: walks down maps and returns the fallback if a key is missing. An existing null is
  * returned.
- * @throws TemplateError if a parent of the last key is not a map
+ * @throws HelmError if a parent of the last key is not a map
  */
 export function digWithFallback(node: Json | undefined, keys: readonly string[], fallback: Json): Json {
   for (const key of keys) {

@@ -26,8 +26,8 @@ const ingressHostPath = splitDottedPath('controlPlane.ingress.host')
 const serviceSpecPath = splitDottedPath('controlPlane.service.spec')
 const kubeConfigPath = splitDottedPath('exportKubeConfig')
 const additionalSecretsPath = [...kubeConfigPath, 'additionalSecrets']
-const certificateSource = 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'
-const accessGuide = 'loft-sh/vcluster-docs manage/accessing-vcluster.mdx'
+const certificateCodeLink = 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'
+const accessGuideLink = 'loft-sh/vcluster-docs manage/accessing-vcluster.mdx'
 
 /**
  * Matches the name of a Service, such as `team-a` or `team-a.vcluster-team-a`. The namespace must contain a
@@ -39,6 +39,7 @@ const ipRangeSuffixPattern = /\/\d+$/
 /** Matches the `a` of `a.example.com`. */
 const firstLabelPattern = /^[^.]*(?=\.)/
 
+// Data for the examples of the rules.
 const loadBalancerSettings = { service: { spec: { type: 'LoadBalancer' } } }
 const sampleServer = 'https://team-a.example.com'
 
@@ -48,7 +49,7 @@ export const certificateRules: readonly Rule[] = [
     severity: 'warning',
     title: 'Certificate is not valid for the kubeconfig server',
     why: 'kubectl rejects the connection. The certificate includes the host of the Ingress, the addresses of the Service and extraSANs, but not the server of the exported kubeconfig.',
-    docs: [certificateSource, accessGuide],
+    docs: [certificateCodeLink, accessGuideLink],
     check: checkKubeconfigServers,
     examples: {
       bad: [
@@ -79,7 +80,7 @@ export const certificateRules: readonly Rule[] = [
     severity: 'warning',
     title: 'Invalid name for the certificate',
     why: 'extraSANs takes host names and IP addresses. A URL or port is written to the certificate as it is, and then matches no connection.',
-    docs: [certificateSource],
+    docs: [certificateCodeLink],
     check: checkExtraSans,
     examples: {
       bad: [
@@ -173,8 +174,8 @@ function createCertificateHostTest(context: RuleContext): (host: string) => bool
   const certificateNames = listKnownCertificateNames(context)
   const serviceType = read.string(values, [...serviceSpecPath, 'type'])
   const isStandalone = read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
-  // In these cases, the running control plane adds the addresses of the Service and of nodes, which we do not
-  // know.
+  // With these Service types, or with Standalone, the running control plane adds the addresses of the Service
+  // and of nodes, which we do not know.
   const mayIncludeAnyIp = serviceType === 'NodePort' || serviceType === 'LoadBalancer' || isStandalone
   const isReleaseNameUnknown = assumedInputs?.includes('name') === true
   return (host) => {

@@ -15,6 +15,7 @@ import { appendVersionsWithFix } from '../../engine/wording.ts'
 
 type TriggeredDefect = ReturnType<typeof findTriggeredDefects>[number]
 
+// Values for the examples of the rule.
 const runtimeClassSync = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
 const buildApiKeyOverrides = (namespace: string) => ({ external: { platform: { apiKey: { namespace } } } })
 
@@ -25,7 +26,8 @@ export const versionDefectRule: Rule = {
   severity: 'warning',
   title: 'Known defect of this version',
   why: 'This release of vCluster has a bug that affects these settings or this host cluster. A later release fixes it.',
-  // A defect has no `warning` if the values do not reveal it, or if it has a rule of its own.
+  // The links cover only the defects that this rule reports, which are those with a `warning`. A defect has
+  // none if the values do not reveal it, or if it has a rule of its own.
   docs: Object.values(defects).flatMap((defect) =>
     'warning' in defect ? [`loft-sh/vcluster ${defect.source}`] : [],
   ),

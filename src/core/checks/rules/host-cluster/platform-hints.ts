@@ -94,18 +94,19 @@ function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly R
   const needsNginx = read.isTrue(values, ingressEnabledPath) && nginxClassPattern.test(className)
   if (!needsNginx) return []
 
-  const hostClasses = host?.ingressClasses
-  if (!hostClasses) {
-    // The real classes were not read, so we judge by the platform that the user has stated.
+  const hostIngressClasses = host?.ingressClasses
+  if (!hostIngressClasses) {
+    // The Ingress classes of the host cluster are unknown, so we judge by the platform that the user has
+    // stated.
     const message = describeMissingNginx(cluster)
     return message === null ? [] : [{ paths: [ingressEnabledPath], message }]
   }
 
   // Other rules report a named class that is missing, and a host cluster without any class.
-  if (className !== '' || hostClasses.length === 0) return []
-  if (hostClasses.some((name) => nginxClassPattern.test(name))) return []
+  if (className !== '' || hostIngressClasses.length === 0) return []
+  if (hostIngressClasses.some((name) => nginxClassPattern.test(name))) return []
   const missingText = t`The host cluster has no ${'IngressClass'} ${'nginx'}.`
-  const existingText = t`It has ${hostClasses.slice(0, maxListedClasses).join(', ')}.`
+  const existingText = t`It has ${hostIngressClasses.slice(0, maxListedClasses).join(', ')}.`
   const message = `${missingText} ${existingText}`
   return [{ paths: [ingressEnabledPath], title: t`No Ingress class for nginx`, message }]
 }

@@ -75,7 +75,7 @@ function findIdentityAgent({ values, cluster }: RuleContext): IdentityAgent | nu
   return cluster.platform === 'eks' ? eksPodIdentityAgent : null
 }
 
-/** Checks whether the values bind the service account of workloads to one of Google Cloud. */
+/** Checks whether the values bind the service account of workloads to a Google Cloud service account. */
 function areWorkloadsBoundToGke(values: JsonObject): boolean {
   return doesAccountHaveGkeIdentity(values, 'workloadServiceAccount')
 }

@@ -6,7 +6,8 @@ import type { RuleExample, Rule, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // `privateNodes.autoNodes` describes pools of worker machines that a provider creates for a virtual cluster.
-// This rule reports providers and pools that the control plane rejects at startup.
+// It lists groups, each with one provider and its static and dynamic pools. This rule reports providers and
+// pools that the control plane rejects at startup.
 
 interface Pool {
   readonly path: Path

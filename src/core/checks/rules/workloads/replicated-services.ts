@@ -27,7 +27,7 @@ interface Replication {
   readonly namespacedSource: string
 }
 
-/** Which ways of writing a Service the control plane accepts in a field. */
+/** Which forms of reference to a Service the control plane accepts in the field `from` or `to`. */
 interface ReferenceForms {
   /** `NAME` */
   readonly allowsBareName: boolean
@@ -46,7 +46,7 @@ const referenceFormsByDirection: Record<Direction, { source: ReferenceForms; tar
   },
 }
 
-const registerSource = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
+const serviceSyncDocsLink = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
 const suggestedNameSuffix = '-replicated'
 const maxServiceNameLength = 63
 const firstKubeMinorWithLeadingDigits = 36
@@ -83,7 +83,7 @@ const rules: readonly Rule[] = [
     severity: 'warning',
     title: 'A Service is replicated only once',
     why: 'The control plane keeps one target for each source. For a second name, create a Service of type ExternalName that points to the first.',
-    docs: [registerSource],
+    docs: [serviceSyncDocsLink],
     check: (context) => directions.flatMap((direction) => checkRepeatedSources(context, direction)),
     examples: {
       bad: [
@@ -98,7 +98,7 @@ const rules: readonly Rule[] = [
     severity: 'warning',
     title: 'Two Services have the same target',
     why: 'The control plane does not merge the sources. The target has the ports and endpoints of only one of them.',
-    docs: [registerSource],
+    docs: [serviceSyncDocsLink],
     check: (context) => directions.flatMap((direction) => checkRepeatedTargets(context, direction)),
     examples: {
       bad: [replicationExample('fromHost', ['a/redis', 'default/cache'], ['b/memcached', 'default/cache'])],
@@ -110,7 +110,7 @@ const rules: readonly Rule[] = [
     severity: 'error',
     title: 'Invalid Service name',
     why: 'The control plane looks for exactly this namespace and name. It does not understand DNS names, ports or wildcards, and starts all the same.',
-    docs: [registerSource],
+    docs: [serviceSyncDocsLink],
     check: (context) =>
       directions.flatMap((direction) => [
         ...checkReferences(context, direction),
@@ -142,13 +142,13 @@ export function listServiceReplications(
 ): readonly Replication[] {
   const listPath = ['networking', 'replicateServices', direction]
   return read.list(values, listPath).map((item, index) => {
-    const from = read.scalarAsString(item, ['from'])
-    const source = from.includes('/') ? from : `${release.namespace}/${from}`
+    const writtenSource = read.scalarAsString(item, ['from'])
+    const hasNamespace = writtenSource.includes('/')
     return {
       path: [...listPath, String(index)],
-      writtenSource: from,
+      writtenSource,
       target: read.scalarAsString(item, ['to']),
-      namespacedSource: source,
+      namespacedSource: hasNamespace ? writtenSource : `${release.namespace}/${writtenSource}`,
     }
   })
 }
@@ -260,7 +260,8 @@ function checkReferences(context: RuleContext, direction: Direction): readonly R
 }
 
 /**
- * Reports a source or target that the control plane starts with, but that cannot be the name of a Service.
+ * Reports a source or target that cannot be the name of a Service, although the control plane accepts it at
+ * startup.
  */
 function checkReference(path: Path, reference: string, forms: ReferenceForms): readonly RawFinding[] {
   // The control plane exits on other forms, which the rule `start-refused` reports.
@@ -269,8 +270,8 @@ function checkReference(path: Path, reference: string, forms: ReferenceForms): r
 
   const fieldName = path.at(-1) ?? ''
   if (reference === '' && fieldName === 'to') {
-    // Seen with vCluster 0.36.1 on Kubernetes 1.34.3. For a Service without a name, its API server tries
-    // every address of the Service range, which blocks the creation of others.
+    // The API server tries every address of the Service range for a Service without a name, which blocks the
+    // creation of other Services. Seen with vCluster 0.36.1 on Kubernetes 1.34.3.
     const message = t`Without "to", vCluster sends a Service without a name. That can block the creation of Services in the whole host cluster, so set a name.`
     return [{ paths: [path], message }]
   }

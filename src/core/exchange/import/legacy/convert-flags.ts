@@ -32,7 +32,8 @@ export function convertSyncerFlags(legacyValues: JsonObject, draft: ConversionDr
   const args = asList(getAtPath(legacyValues, flagsPath)).slice(0, maxArguments)
   const flags = parseFlags(args, draft)
   for (const flag of flags) {
-    // This also matches `secretNamespaceFlag`. The two flags become one setting, after the loop.
+    // The name of `secretNamespaceFlag` starts with `secretNameFlag`, so this matches both. They become one
+    // setting after the loop.
     const isKubeconfigSecretFlag = flag.name.startsWith(secretNameFlag)
     if (!isKubeconfigSecretFlag) convertFlag(flag, draft)
   }

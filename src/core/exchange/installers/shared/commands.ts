@@ -14,8 +14,8 @@ import { installerTraitsById } from '../../../tool-names.ts'
 // Builds the commands of Helm and the vCluster CLI that several installers share.
 
 /**
- * Without a driver, the CLI uses the one that was chosen last: after "vcluster use driver docker", it would
- * ignore the namespace and act on a Docker cluster (loft-sh/vcluster cmd/vclusterctl/cmd/create.go).
+ * Without `--driver`, the CLI uses the driver that was chosen last: after "vcluster use driver docker", it
+ * would ignore the namespace and act on a Docker cluster (loft-sh/vcluster cmd/vclusterctl/cmd/create.go).
  */
 export const helmDriverOption: ShellOption = ['--driver', 'helm']
 
@@ -112,7 +112,8 @@ function buildUpgradeArguments(
 }
 
 /**
- * Changes a release that must exist: with `--install`, a wrong name would create an empty virtual cluster.
+ * Builds the command that upgrades an existing release. It omits `--install`, with which a wrong name would
+ * create an empty virtual cluster.
  */
 export const buildHelmUpgradeCommand = (
   release: Release,
@@ -157,9 +158,9 @@ export function buildVclusterCreateCommand(
 }
 
 /**
- * An option that installers can pass to `buildVclusterCreateCommand`. Without it, `vcluster create` does not
- * reject a name that is in use: it connects to that virtual cluster as if it had created it. After an
- * upgrade, it would switch the kubectl context, and may never exit (loft-sh/vcluster
+ * An option that installers can pass to `buildVclusterCreateCommand`. Without this option, `vcluster create`
+ * does not reject a name that is in use, but connects to the existing virtual cluster as if it were new.
+ * After an upgrade, the command would also switch the kubectl context, and may never exit (loft-sh/vcluster
  * pkg/cli/create_helm.go@v0.20.0,v0.36.1).
  */
 export const noConnectOption: ShellOption = ['--connect', 'false']

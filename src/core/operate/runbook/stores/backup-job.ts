@@ -121,7 +121,8 @@ function buildVolumeReaderCommands(): BackupReaderCommands {
 }
 
 /**
- * Builds the block that downloads a backup into a temporary file, and gives it its name if it is not empty.
+ * Builds the block that downloads a backup into a temporary file. Unless that file is empty, it is then moved
+ * to the current directory, under the name of the backup.
  */
 function buildDownloadBlock(
   context: RunbookContext,

@@ -59,8 +59,9 @@ const podNameVariable = wordWithShellVariables('$member')
 const etcdVersionPattern = /:v?3\.(?<minor>\d+)\.(?<patch>\d+)/
 
 /**
- * Runs with the data folder as `$0`. etcd keeps its data in a subfolder called `member`: the script renames
- * the old one, which a new volume lacks, and moves the restored one into its place.
+ * A shell script that runs with the data folder as `$0`. etcd keeps its data in a subfolder that is literally
+ * called `member`. The script renames that subfolder if it exists, and moves the folder `restored` into its
+ * place.
  */
 const swapDataScript =
   'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
@@ -128,7 +129,7 @@ function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBl
   const etcdWorkload = context.deployedEtcd
   if (!etcdWorkload) return []
   const storage = findMemberStorage(etcdWorkload)
-  // The runbook context lists at most 20 pods of a workload.
+  // The runbook context lists at most 20 pods of a workload, and the script must restore every pod.
   const { pods, replicas } = etcdWorkload
   const areAllPodsListed = pods.length > 0 && pods.length >= replicas
   if (!storage || !areAllPodsListed) return []
@@ -198,9 +199,9 @@ function buildRevisionBumpOptions(etcdWorkload: NamedWorkload): readonly ShellOp
   const image = read.scalarAsString(etcdWorkload.container, ['image'])
   const version = etcdVersionPattern.exec(image)?.groups
   if (!version) return []
-  const minor = Number(version['minor'])
-  const patch = Number(version['patch'])
-  const canBumpRevision = minor > 5 || (minor === 5 && patch >= 10)
+  const etcdMinor = Number(version['minor'])
+  const etcdPatch = Number(version['patch'])
+  const canBumpRevision = etcdMinor > 5 || (etcdMinor === 5 && etcdPatch >= 10)
   return canBumpRevision ? [['--bump-revision', '1000000000'], ['--mark-compacted']] : []
 }
 
