@@ -9,6 +9,8 @@ import { loadTeamFile } from './team-file.ts'
 import { UsageError } from './usage-error.ts'
 import { printEffectiveTeamSettings } from './team-options.ts'
 
+// The command `vcluster-wizard diagnose`: its help texts, its output and its exit code.
+
 const usage = `Finds the cause of an error, and shows how to repair it without losing data.
 
 Usage: vcluster-wizard diagnose [FILE] [options]

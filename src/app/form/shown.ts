@@ -6,8 +6,8 @@ import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
 // Decides which parts of a form step are shown, and which fields differ from the chart defaults. A step has
-// groups. The rows, collapsible folds and table cells of a group are all field sets, which have entries:
-// fields and questions. Each of these may have a condition, `when`.
+// groups. The rows, collapsible sections and table cells of a group are all field sets, which have entries:
+// fields and questions. Groups, field sets and entries may each have a condition, `when`.
 
 export { isEntryShown, isFormLocationShown } from '../base/state/visible-entries.ts'
 
@@ -34,7 +34,7 @@ export const isFieldSetShown = (fieldSet: ConditionalEntries, state: WizardState
 export const isCellShown = (cell: FormTableCell | undefined, state: WizardState): boolean =>
   cell !== undefined && isFieldSetShown(cell, state)
 
-/** Whether any row or fold of a group is shown. */
+/** Checks whether any row or collapsible section of a group is shown. */
 export const hasShownRows = (
   { rows = [], collapsibleSections = [] }: FieldGroup,
   state: WizardState,
@@ -44,7 +44,6 @@ export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (failsCondition(group, state)) return false
   const isSyncedKindsTable = group.customComponent === 'synced'
   if (isSyncedKindsTable) return syncsWorkloadsToHost(state.config, state.view) || hasShownRows(group, state)
-  // A `block` is a custom component.
   const hasOtherContent = (group.customComponent ?? group.table ?? group.tabs) !== undefined
   return hasOtherContent || hasShownRows(group, state)
 }

@@ -62,7 +62,8 @@ export async function assessClusterDifference(
   const { before, after, identityChanges } = difference
   // Another name or namespace makes it another release.
   if (identityChanges.length > 0) return assessReplacement(difference, fallbackChartVersion)
-  if (!before || !after) return assessAdditionOrRemoval(difference)
+  const existsInBothStates = before && after
+  if (!existsInBothStates) return assessAdditionOrRemoval(difference)
 
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
   const values = mergeValuesThatFluxPreserves(
@@ -191,15 +192,17 @@ function listUnknownTitles(difference: ClusterDifference): readonly string[] {
 }
 
 /**
- * Renders a single release, as a change that changes nothing. Returns null if its chart is not available or
- * rejects it.
+ * Renders a single release, by using it as both sides of a change. Returns null if its chart is not available
+ * or rejects its values.
  */
 async function renderRunningRelease(
   release: ImportedRelease,
   fallbackChartVersion: string | undefined,
 ): Promise<RenderedRelease | null> {
   const renderedChange = await renderChange(release, release, fallbackChartVersion)
-  return renderedChange?.before.helmRejections.length === 0 ? renderedChange.before : null
+  if (!renderedChange) return null
+  const isAcceptedByChart = renderedChange.before.helmRejections.length === 0
+  return isAcceptedByChart ? renderedChange.before : null
 }
 
 /**

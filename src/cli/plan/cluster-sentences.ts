@@ -1,5 +1,7 @@
 import { groupItems } from '../../core/index.ts'
 
+// Shortens a report about several virtual clusters by merging the sentences that they have in common.
+
 /** Sentences about one virtual cluster. */
 interface ClusterSentences {
   readonly label: string

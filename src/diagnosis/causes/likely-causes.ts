@@ -26,21 +26,21 @@ export interface LikelyCause {
 interface ScoredCause {
   readonly likelyCause: LikelyCause
   readonly score: number
-  /** The cause has the clue `signsMissingInText`. */
-  readonly isMissingItsSigns: boolean
+  /** The cause has the clue `patternsMissingInText`. */
+  readonly lacksItsPatterns: boolean
 }
 
-/** How much each clue counts for or against a cause. The "signs" of a cause are its `supportingPatterns`. */
+/** How much each clue counts for or against a cause. The patterns of a cause are its `supportingPatterns`. */
 const scoresByClue = {
   settingOnlyInSomeVersions: 6,
-  signsFoundInText: 4,
+  patternsFoundInText: 4,
   valuesMeetConditions: 3,
   expectedLogSource: 2,
   chartVersionHasDefect: 2,
   causeFitsAnyCluster: 2,
   objectHasExpectedRole: 1,
   permissionAsExpected: 1,
-  signsMissingInText: -1,
+  patternsMissingInText: -1,
   permissionUnknown: -1,
   valuesMissConditions: -3,
   unexpectedLogSource: -6,
@@ -51,8 +51,8 @@ type Clue = keyof typeof scoresByClue
 
 /**
  * Lists the possible causes of a problem, the most likely first. Among equals, the most frequent one is
- * first. The result is null if the values file rules out a cause, and the text lacks the signs of every
- * remaining one.
+ * first. The result is null if the values file rules out a cause, and the text lacks the supporting patterns
+ * of every remaining cause.
  */
 export function rankPossibleCauses(
   details: ProblemDetails,
@@ -69,7 +69,7 @@ export function rankPossibleCauses(
       remainingCauses.push(scoreCause(cause, indexInTable, details, fileFacts))
     }
   }
-  if (isAnyCauseRefuted && remainingCauses.every(({ isMissingItsSigns }) => isMissingItsSigns)) return null
+  if (isAnyCauseRefuted && remainingCauses.every(({ lacksItsPatterns }) => lacksItsPatterns)) return null
   return remainingCauses.toSorted((a, b) => b.score - a.score).map(({ likelyCause }) => likelyCause)
 }
 
@@ -91,8 +91,8 @@ function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
   const { problem, nearbyText, settingPath, settingVersionRemark } = details
   if (!fitsFailedDnsLookup(cause, details)) return false
   if (matchesAny(cause.excludingPatterns ?? [], nearbyText)) return false
-  // Missing signs only lower the score of most causes, but they rule out a known defect of the chart.
-  if (cause.requiredChartDefect && areSignsMissing(cause, details)) return false
+  // Missing patterns only lower the score of most causes, but they rule out a known defect of the chart.
+  if (cause.requiredChartDefect && arePatternsMissing(cause, details)) return false
   const isSettingSameInAllVersions = settingPath !== null && settingVersionRemark === null
   if (cause.isVersionMismatch && isSettingSameInAllVersions) return false
   const { role } = problem.subject
@@ -116,24 +116,24 @@ function scoreCause(
   fileFacts: ValuesFileFacts,
 ): ScoredCause {
   const textClues = listCluesInText(cause, details)
-  const isMissingItsSigns = textClues.includes('signsMissingInText')
-  // Values that make a cause possible do not show that it has occurred. So without its signs in the text, the
-  // values file can only count against it.
+  const lacksItsPatterns = textClues.includes('patternsMissingInText')
+  // Values that make a cause possible do not show that it has occurred. So if the text lacks the patterns of
+  // the cause, the values file can only count against it.
   const fileClues = listCluesInFile(cause, fileFacts).filter(
-    (clue) => !isMissingItsSigns || scoresByClue[clue] < 0,
+    (clue) => !lacksItsPatterns || scoresByClue[clue] < 0,
   )
   const clues = [...textClues, ...fileClues]
-  const extraScore = clues.includes('signsFoundInText') ? (cause.extraScoreIfSupported ?? 0) : 0
+  const extraScore = clues.includes('patternsFoundInText') ? (cause.extraScoreIfSupported ?? 0) : 0
   const score = clues.reduce((sum, clue) => sum + scoresByClue[clue], extraScore)
   const isSupported = isSupportedByClues(cause, clues, fileFacts)
-  const needsEvidence = isMissingItsSigns || details.problem.symptom.needsEvidenceToPickCause === true
+  const needsEvidence = lacksItsPatterns || details.problem.symptom.needsEvidenceToPickCause === true
   const likelyCause: LikelyCause = {
     cause,
     indexInTable,
     hasSupportingEvidence: isSupported,
     isGuess: needsEvidence && !isSupported,
   }
-  return { likelyCause, score, isMissingItsSigns }
+  return { likelyCause, score, lacksItsPatterns }
 }
 
 function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: ValuesFileFacts): boolean {
@@ -149,7 +149,7 @@ function listCluesInText(cause: Cause, details: ProblemDetails): readonly Clue[]
   const isSettingOnlyInSomeVersions = cause.isVersionMismatch && details.settingVersionRemark !== null
   const clues: readonly (Clue | null)[] = [
     findLogSourceClue(cause, details),
-    findSignsClue(cause, details),
+    findPatternsClue(cause, details),
     isSettingOnlyInSomeVersions ? 'settingOnlyInSomeVersions' : null,
     findRoleClue(cause, details),
   ]
@@ -162,14 +162,14 @@ function findLogSourceClue({ likelyFromSources }: Cause, { problem }: ProblemDet
   return isExpected ? 'expectedLogSource' : 'unexpectedLogSource'
 }
 
-function findSignsClue(cause: Cause, details: ProblemDetails): Clue | null {
+function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!cause.supportingPatterns) return null
-  if (!areSignsMissing(cause, details)) return 'signsFoundInText'
-  // If the message alone cannot decide, the most frequent cause should stay first even without its signs. The
-  // output of its check command then tells the causes apart.
+  if (!arePatternsMissing(cause, details)) return 'patternsFoundInText'
+  // If the message alone cannot decide, the most frequent cause should stay first even without its patterns.
+  // The output of its check command then tells the causes apart.
   const { needsEvidenceToPickCause, causes } = details.problem.symptom
   const isMostFrequentCause = causes?.[0] === cause
-  return needsEvidenceToPickCause && isMostFrequentCause ? null : 'signsMissingInText'
+  return needsEvidenceToPickCause && isMostFrequentCause ? null : 'patternsMissingInText'
 }
 
 function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
@@ -182,15 +182,17 @@ function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!isAlsoForObjectsOutsideVcluster) return null
   const couldBeAnyCluster = symptom.occursInAnyCluster && !details.involvesVirtualCluster
   if (couldBeAnyCluster) {
-    const fitsAnyCluster = !areSignsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
+    const fitsAnyCluster = !arePatternsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
     return fitsAnyCluster ? 'causeFitsAnyCluster' : null
   }
-  return appliesToRoles.length === 1 ? 'causeOnlyOutsideVcluster' : null
+  const isOnlyForObjectsOutsideVcluster = appliesToRoles.length === 1
+  return isOnlyForObjectsOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
 }
 
 /**
- * Lists the clues for a cause that the values file does not refute. So a known chart version has the defect,
- * and a known permission is as expected.
+ * Lists the clues that the values file gives. The caller has already dropped the causes that the file
+ * refutes. So if the chart version is known, it has the defect, and if the permission is known, it is as
+ * expected.
  */
 function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clue[] {
   const clues: Clue[] = []
@@ -212,7 +214,7 @@ function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   return supportingValues.length > 0 ? 'valuesMissConditions' : null
 }
 
-function areSignsMissing({ supportingPatterns }: Cause, { nearbyText }: ProblemDetails): boolean {
+function arePatternsMissing({ supportingPatterns }: Cause, { nearbyText }: ProblemDetails): boolean {
   return supportingPatterns !== undefined && !matchesAny(supportingPatterns, nearbyText)
 }
 

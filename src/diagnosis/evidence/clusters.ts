@@ -49,13 +49,46 @@ const controlPlaneLinePatterns: readonly RegExp[] = [
 const maxShortTextLines = 20_000
 
 /**
+ * Matches the lines of a long log that may name a cluster: by a ServiceAccount, a synced name or a Helm
+ * release.
+ */
+const promisingLogLinePattern = /serviceaccount:|-x-|with chart/
+
+/** Words that can stand in the place of a cluster's name, but are not taken for one. */
+const ignoredNames = ['', 'vcluster', 'pod', 'NAME']
+
+/** Matches the label `vcluster.loft.sh/managed-by=dev` of a synced object. */
+const managedByLabelPattern = /vcluster\.loft\.sh\/managed-by=(?<cluster>[a-z0-9-]+)/
+
+/** Matches the labels `app=vcluster` and `app=vcluster-etcd`. */
+const chartLabelPattern = /\bapp=vcluster(?:-etcd)?(?![\w-])/
+
+/** Matches `vcluster-0.30.0` in the CHART column of `helm list`. */
+const chartCellPattern = /^vcluster-v?\d/
+
+/** Matches the chart in a Helm command, such as `loft/vcluster` or `vcluster-0.30.0.tgz`. */
+const chartArgumentPattern = /(?:^|\/)vcluster(?:$|-\d|:)/
+
+/**
+ * Matches `443/TCP,10250/TCP`. A control plane's Service has port 443 for the API, and 10250, where it stands
+ * in for the kubelets.
+ */
+const controlPlanePortsPattern = /^443(?::\d+)?\/TCP,10250\b/
+
+/**
+ * Matches the suffix of a Deployment's pod (`-7d9f8b6c5d-x2k4p`), a ReplicaSet (`-7d9f8b6c5d`) or a
+ * StatefulSet's pod (`-0`).
+ */
+const podSuffixPattern = /-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/
+
+/**
  * Returns the virtual clusters that the pasted output proves to exist. A name such as `web-0` is no proof:
  * any StatefulSet has such a pod.
  */
 export function findClustersInOutput(output: ParsedOutput): VirtualClusters {
   const clusters = new Map<string, VirtualCluster>()
   const addCluster: AddCluster = (name, namespace) => {
-    if (name === undefined || ['', 'vcluster', 'pod', 'NAME'].includes(name)) return
+    if (name === undefined || ignoredNames.includes(name)) return
     const knownCluster = clusters.get(name)
     if (knownCluster) knownCluster.namespace ??= namespace
     else clusters.set(name, { name, namespace })
@@ -70,7 +103,7 @@ export function findClustersInOutput(output: ParsedOutput): VirtualClusters {
 
   const lines = output.allLines
   if (lines.length > maxShortTextLines) {
-    const promisingLines = lines.filter((line) => /serviceaccount:|-x-|with chart/.test(line))
+    const promisingLines = lines.filter((line) => promisingLogLinePattern.test(line))
     addFromMessages(promisingLines, addCluster)
     return clusters
   }
@@ -85,22 +118,26 @@ function findClusterOfObject(object: PastedObject): string | undefined {
   const { name, labelsText, images, kind, cellsByColumn } = object
   const syncingCluster = findClusterOfSyncedName(name)
   if (syncingCluster !== undefined) return syncingCluster
-  if (isShortenedSyncedName(name)) return /vcluster\.loft\.sh\/managed-by=([a-z0-9-]+)/.exec(labelsText)?.[1]
+  if (isShortenedSyncedName(name)) return managedByLabelPattern.exec(labelsText)?.groups?.['cluster']
 
-  const hasChartLabel = /\bapp=vcluster(?:-etcd)?(?![\w-])/.test(labelsText)
+  const hasChartLabel = chartLabelPattern.test(labelsText)
   if (hasChartLabel) return readReleaseLabel(labelsText) ?? podNameToClusterName(name)
 
   const hasVclusterImage = images.some((image) => vclusterImagePattern.test(image))
-  if (hasVclusterImage) return kind === 'statefulset' || kind === 'deployment' ? name : stripPodSuffix(name)
+  const isWorkload = kind === 'statefulset' || kind === 'deployment'
+  if (hasVclusterImage) return isWorkload ? name : stripPodSuffix(name)
 
-  const isVclusterRelease = kind === 'release' && /^vcluster-v?\d/.test(cellsByColumn['CHART'] ?? '')
-  // A control plane's Service has the ports 443, for the API, and 10250, where it stands in for the kubelets.
+  const isVclusterRelease = kind === 'release' && chartCellPattern.test(cellsByColumn['CHART'] ?? '')
   const isControlPlaneService =
-    kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(cellsByColumn['PORT(S)'] ?? '')
-  return isVclusterRelease || isControlPlaneService || kind === 'vcluster' ? name : undefined
+    kind === 'service' && controlPlanePortsPattern.test(cellsByColumn['PORT(S)'] ?? '')
+  const hasClusterName = isVclusterRelease || isControlPlaneService || kind === 'vcluster'
+  return hasClusterName ? name : undefined
 }
 
-/** The vCluster CLI and most pipelines name the namespace or the Argo CD Application `vcluster-NAME`. */
+/**
+ * Adds the cluster `dev` if an object such as the pod `dev-0` has a namespace or an Argo CD Application
+ * `vcluster-dev`. The vCluster CLI and most pipelines follow this convention.
+ */
 function addByNamingConvention(output: ParsedOutput, addCluster: AddCluster): void {
   // An empty kind is an unknown one.
   const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event|)$/
@@ -131,7 +168,7 @@ function addFromCommands(output: ParsedOutput, addCluster: AddCluster): void {
 
     // For example, `helm install NAME loft/vcluster`.
     const [releaseName, chart = ''] = args
-    if (tool === 'helm' && /(?:^|\/)vcluster(?:$|-\d|:)/.test(chart)) addCluster(releaseName, namespace)
+    if (tool === 'helm' && chartArgumentPattern.test(chart)) addCluster(releaseName, namespace)
 
     if (tool === 'kubectl' && verb === 'logs' && namedObject.name !== undefined) {
       const firstLogLines = output.allLines.slice(start, start + searchedLogLineCount)
@@ -194,7 +231,7 @@ function podNameToClusterName(podName: string): string {
  * name.
  */
 function stripPodSuffix(name: string): string {
-  return name.replace(/-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/, '')
+  return name.replace(podSuffixPattern, '')
 }
 
 /** Returns `dev` for the labels `app=vcluster,release=dev`. */

@@ -47,7 +47,7 @@ export function computeFilesForNextUpgrade(
       : allClusters.filter(isUpgradable).filter((cluster) => findVersionLineKey(cluster) === versionLine)
   const clustersToUpgrade = clustersOnLine.filter((cluster) => {
     const isChosen = cluster.uniqueLabel === chosenCluster.uniqueLabel
-    return isChosen || !mustYieldVersionLine(cluster, clustersOnLine)
+    return isChosen || !isExcludedByVersionConflict(cluster, clustersOnLine)
   })
   return computeEditedFiles(openedFiles, clustersToUpgrade.map(toDesiredState))
 }
@@ -61,7 +61,9 @@ export async function computeFilesForReadyUpgrades(
   allClusters: readonly AssessedCluster[],
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
   const readyClusters = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
-  const clustersToUpgrade = readyClusters.filter((cluster) => !mustYieldVersionLine(cluster, readyClusters))
+  const clustersToUpgrade = readyClusters.filter(
+    (cluster) => !isExcludedByVersionConflict(cluster, readyClusters),
+  )
   const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
     openedFiles,
     clustersToUpgrade.map(toDesiredState),
@@ -110,7 +112,8 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The lines of a file with this flag are not shown. Its type allows only true and undefined.
+  // The pull request hides the lines of a file with `hasValuesFromSecret`, whose type allows only true and
+  // undefined.
   const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
   const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
@@ -147,10 +150,11 @@ function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
 }
 
 /**
- * One line cannot hold two versions, so two different steps on it would both fail. In such a conflict, a
- * cluster for which we found no installer is left out in favour of one that is, or may be, installed.
+ * Checks whether a cluster must be left out because another one needs a different version on the same line.
+ * In such a conflict, a cluster for which we found no installer gives way to a cluster that has, or may have,
+ * an installer.
  */
-function mustYieldVersionLine(
+function isExcludedByVersionConflict(
   cluster: UpgradableCluster,
   otherClusters: readonly UpgradableCluster[],
 ): boolean {

@@ -247,16 +247,15 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
   queue = queue.slice(1)
   if (nextConfig) {
     lastUndoGroup = request.undoGroup
-    // Changed lines are marked only after an edit: undo and replaced texts show what the user has already
-    // seen.
+    // Changed lines are marked only after an edit. After an undo, or after the whole values text was
+    // replaced, the user has already seen them.
     const isEdit = history.redoStack.length === 0 && nextConfig.text === stateBefore.config.text
     const viewBeforeEdit = isEdit ? stateBefore.view : null
     // After a keystroke, the field and the values file are painted first. Rules and templates run after that
     // frame.
     const isFieldInput = listActions(request)[0]?.type === 'field'
-    let isShown = false
-    if (isFieldInput) isShown = showValuesEarlyIfPossible(nextConfig, history)
-    if (!isShown) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
+    const wasShownEarly = isFieldInput && showValuesEarlyIfPossible(nextConfig, history)
+    if (!wasShownEarly) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
     if (request.controlId)
       logRecentAnswer({ controlId: request.controlId, stateBefore, stateAfter: getWizardState() })
   }
@@ -277,7 +276,8 @@ function getChartCatalog(chartId: string): Catalog {
 
 function getConfigManifests(config: Config): ReturnType<LoadedCharts['renderManifests']> {
   const state = getWizardState()
-  // A chart package of the user renders asynchronously in a worker, so its current manifests must do.
+  // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
+  // used instead.
   if (isUploadedChartId(config.chart)) return state.view.manifests
   const isViewLagging = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !isViewLagging) return state.view.manifests

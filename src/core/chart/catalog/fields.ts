@@ -12,11 +12,14 @@ export { type ChartSetting, type ChartSettingType } from './schema.ts'
 
 // Looks up settings in the schema of a chart version, and suggests the right key for a misspelt one.
 
-const findSchemaNode = (catalog: Catalog, path: Path): ChartSchemaNode | null =>
-  path.reduce<ChartSchemaNode | null>(
-    (parent, key) => parent && getChildSchemaNode(catalog, parent, key),
-    getRootSchemaNode(catalog),
-  )
+function findSchemaNode(catalog: Catalog, path: Path): ChartSchemaNode | null {
+  let node: ChartSchemaNode | null = getRootSchemaNode(catalog)
+  for (const key of path) {
+    if (!node) return null
+    node = getChildSchemaNode(catalog, node, key)
+  }
+  return node
+}
 
 /**
  * Returns the type, default and flags of the setting at a path, which may contain indices and free keys.
@@ -61,7 +64,8 @@ export function supportsSetting(catalog: Catalog, path: Path): boolean {
   const setting = findChartSetting(catalog, path)
   if (!setting || setting.isRejectedByChart) return false
   if (!setting.isDeprecated) return true
-  // The catalog does not mark a section as rejected if the chart rejects all its keys, but as deprecated.
+  // If the chart rejects all keys of a section, the catalog marks that section as deprecated, not as
+  // rejected.
   const sectionPrefix = `${path.join('.')}.`
   const containsRejectedKeys = catalog.rejected.some((rejectedPath) => rejectedPath.startsWith(sectionPrefix))
   return !containsRejectedKeys
@@ -69,7 +73,8 @@ export function supportsSetting(catalog: Catalog, path: Path): boolean {
 
 /**
  * Counts the insertions, deletions, replacements and swaps of adjacent characters that turn one string into
- * another.
+ * another (the Damerau-Levenshtein distance). It fills a table row by row, in which each cell has the
+ * distance between the first `row` characters of `a` and the first `column` characters of `b`.
  */
 function measureEditDistance(a: string, b: string): number {
   let rowBeforePrevious: number[] = []
@@ -78,11 +83,10 @@ function measureEditDistance(a: string, b: string): number {
     const currentRow = [row]
     for (let column = 1; column <= b.length; column++) {
       const isSameCharacter = a[row - 1] === b[column - 1]
-      let fewestEdits = Math.min(
-        (previousRow[column] ?? 0) + 1,
-        (currentRow[column - 1] ?? 0) + 1,
-        (previousRow[column - 1] ?? 0) + (isSameCharacter ? 0 : 1),
-      )
+      const editsWithDeletion = (previousRow[column] ?? 0) + 1
+      const editsWithInsertion = (currentRow[column - 1] ?? 0) + 1
+      const editsWithReplacement = (previousRow[column - 1] ?? 0) + (isSameCharacter ? 0 : 1)
+      let fewestEdits = Math.min(editsWithDeletion, editsWithInsertion, editsWithReplacement)
       const isSwap = row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
       if (isSwap) fewestEdits = Math.min(fewestEdits, (rowBeforePrevious[column - 2] ?? 0) + 1)
       currentRow.push(fewestEdits)

@@ -33,17 +33,20 @@ export interface ProFeature {
 
 type FeatureOptions = Partial<Pick<ProFeature, 'lastChartMinor' | 'needsProImage' | 'freeAlternative'>>
 
-/** Unless the options say otherwise, a feature needs the Pro image, and has no last chart version. */
+/**
+ * Defines a feature that needs a licence from `firstChartMinor` on (20 means 0.20). Unless the options say
+ * otherwise, it needs the Pro image, and has no last chart version.
+ */
 const defineFeature = (
   name: string,
   path: string,
-  since: number,
+  firstChartMinor: number,
   tier: LicenceTier,
   options: FeatureOptions = {},
 ): ProFeature => ({
   name,
   path: path.split('.'),
-  firstChartMinor: since,
+  firstChartMinor,
   lastChartMinor: Infinity,
   tier,
   needsProImage: true,

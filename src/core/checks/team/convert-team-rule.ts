@@ -22,7 +22,7 @@ export interface TeamRuleBudget {
   remainingSteps: number
 }
 
-/** Real rules need a thousandth of this. */
+/** The initial budget. Real rules need a thousandth of it. */
 export const maxTeamRuleSteps = 10_000_000
 
 /** A longer list of findings for one rule would not be read. */

@@ -16,8 +16,7 @@ import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
 // the steps that remedy it. This file turns those steps into corrections: edits of the new values that avoid
-// the effect, usually by keeping the running value. `from` is the running release, and `to` the one with the
-// new values.
+// the effect, usually by keeping the running value.
 
 /** A change to the new values that removes an effect. */
 export interface ValueCorrection {
@@ -83,19 +82,19 @@ const plainLinePattern = /^[^\n{]+$/
  * @param render renders the new chart with other overrides
  */
 export function applyValueCorrections(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
 ): CorrectedRelease {
   const corrections: EffectCorrection[] = []
-  let correctedRelease = to
-  let effects = listChangeEffects(from, correctedRelease)
+  let correctedRelease = newRelease
+  let effects = listChangeEffects(runningRelease, correctedRelease)
   for (let round = 0; round < maxRounds; round++) {
-    const correction = findNextCorrection(from, correctedRelease, effects)
+    const correction = findNextCorrection(runningRelease, correctedRelease, effects)
     if (!correction) break
     corrections.push(correction)
     correctedRelease = render(correction.edits.reduce(applyEditToValues, correctedRelease.overrides))
-    effects = listChangeEffects(from, correctedRelease)
+    effects = listChangeEffects(runningRelease, correctedRelease)
   }
   return {
     corrections,
@@ -106,8 +105,8 @@ export function applyValueCorrections(
 }
 
 function findNextCorrection(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   effects: readonly ChangeEffect[],
 ): EffectCorrection | null {
   const effectsToCorrect = effects.filter(needsValueCorrection)
@@ -115,7 +114,7 @@ function findNextCorrection(
   const replicaEffects = effectsToCorrect.filter(({ remedySteps }) => remedySteps.includes('one-replica'))
   const otherEffects = effectsToCorrect.filter((effect) => !replicaEffects.includes(effect))
   for (const effect of [...otherEffects, ...replicaEffects]) {
-    const correction = findValueCorrection(from, to, effect)
+    const correction = findValueCorrection(runningRelease, newRelease, effect)
     if (correction) return { ...correction, effect }
   }
   return null
@@ -133,20 +132,20 @@ export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWor
 }
 
 /**
- * Returns the correction that avoids an effect, or null if no value can avoid it. The first step of the
- * effect decides which.
+ * Returns the correction that avoids an effect, or null if no value can avoid it. The effect's first remedy
+ * step decides the kind of correction.
  */
 export function findValueCorrection(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   effect: ChangeEffect,
 ): ValueCorrection | null {
   const [firstStep] = effect.remedySteps
   if (firstStep === 'one-replica') return buildSingleReplicaCorrection()
-  if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(from, to)
-  if (firstStep === 'keep-etcd') return buildEtcdCorrection(from)
-  if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(to)
-  return buildRestoringCorrection(from, to, effect)
+  if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(runningRelease, newRelease)
+  if (firstStep === 'keep-etcd') return buildEtcdCorrection(runningRelease)
+  if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease)
+  return buildRestoringCorrection(runningRelease, newRelease, effect)
 }
 
 function buildSingleReplicaCorrection(): ValueCorrection {
@@ -155,18 +154,21 @@ function buildSingleReplicaCorrection(): ValueCorrection {
   return { title: t`Use ${String(replicaCount)} replica`, edits: [{ op: 'set', path, value: replicaCount }] }
 }
 
-function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): ValueCorrection {
+function buildKubernetesCorrection(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): ValueCorrection {
   // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes `v1.30.2`.
-  const isSameDistro = getReleaseDistro(from) === getReleaseDistro(to)
+  const isSameDistro = getReleaseDistro(runningRelease) === getReleaseDistro(newRelease)
   const runningTag = isSameDistro
-    ? getKubernetesTagToCarryOver(from, to)
-    : readKubernetesTag(from).replace(/[-+].*$/, '')
-  return buildTagCorrection(buildKubernetesVersionEdit(to, runningTag).path, runningTag)
+    ? getKubernetesTagToCarryOver(runningRelease, newRelease)
+    : readKubernetesTag(runningRelease).replace(/[-+].*$/, '')
+  return buildTagCorrection(buildKubernetesVersionEdit(newRelease, runningTag).path, runningTag)
 }
 
-function buildEtcdCorrection(from: RenderedRelease): ValueCorrection {
+function buildEtcdCorrection(runningRelease: RenderedRelease): ValueCorrection {
   const path = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
-  return buildTagCorrection(path, readEtcdTagWithDigest(from))
+  return buildTagCorrection(path, readEtcdTagWithDigest(runningRelease))
 }
 
 function buildTagCorrection(path: Path, imageTag: string): ValueCorrection {
@@ -176,10 +178,10 @@ function buildTagCorrection(path: Path, imageTag: string): ValueCorrection {
 }
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
-function buildFsGroupCorrection(to: RenderedRelease): ValueCorrection {
+function buildFsGroupCorrection(newRelease: RenderedRelease): ValueCorrection {
   const userId =
-    readReleaseValue(to, `${securitySection}.containerSecurityContext.runAsUser`) ??
-    readReleaseValue(to, `${securitySection}.podSecurityContext.runAsUser`)
+    readReleaseValue(newRelease, `${securitySection}.containerSecurityContext.runAsUser`) ??
+    readReleaseValue(newRelease, `${securitySection}.podSecurityContext.runAsUser`)
   const path = splitDottedPath(`${securitySection}.podSecurityContext.fsGroup`)
   return { title: t`Set fsGroup`, edits: [{ op: 'set', path, value: userId ?? null }] }
 }
@@ -189,20 +191,21 @@ function buildFsGroupCorrection(to: RenderedRelease): ValueCorrection {
  * restored.
  */
 function buildRestoringCorrection(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   effect: ChangeEffect,
 ): ValueCorrection | null {
-  let edits = buildRestoringEdits(from, to, effect.paths)
+  let edits = buildRestoringEdits(runningRelease, newRelease, effect.paths)
   if (edits.length === 0 && effect.fallbackSectionPath)
-    edits = buildRestoringEdits(from, to, [effect.fallbackSectionPath])
+    edits = buildRestoringEdits(runningRelease, newRelease, [effect.fallbackSectionPath])
   const [firstEdit] = edits
   if (!firstEdit) return null
 
   const mainCausePath = effect.paths[0] ?? null
-  const isCausedByNewStore = isSameJson(mainCausePath, storeEnabledPaths[getReleaseStore(to)])
-  if (isCausedByNewStore) return { title: t`Keep ${storeDisplayNames[getReleaseStore(from)]}`, edits }
-  return { title: formatKeepTitle(getAtPath(from.effectiveValues, firstEdit.path)), edits }
+  const isCausedByNewStore = isSameJson(mainCausePath, storeEnabledPaths[getReleaseStore(newRelease)])
+  if (isCausedByNewStore)
+    return { title: t`Keep ${storeDisplayNames[getReleaseStore(runningRelease)]}`, edits }
+  return { title: formatKeepTitle(getAtPath(runningRelease.effectiveValues, firstEdit.path)), edits }
 }
 
 /**
@@ -210,17 +213,17 @@ function buildRestoringCorrection(
  * these settings.
  */
 function buildRestoringEdits(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   pathsToRestore: readonly Path[],
 ): readonly Edit[] {
   const shouldRestore = (path: Path): boolean =>
     pathsToRestore.some((pathToRestore) => doPathsOverlap(path, pathToRestore))
-  return diffValues(from.effectiveValues, to.effectiveValues)
-    .filter(({ path }) => shouldRestore(path) && supportsSetting(to.catalog, path))
+  return diffValues(runningRelease.effectiveValues, newRelease.effectiveValues)
+    .filter(({ path }) => shouldRestore(path) && supportsSetting(newRelease.catalog, path))
     .map(({ path, before }): Edit => {
       const oldValue = before ?? null
-      const newDefault = getAtPath(to.catalog.defaults, path) ?? null
+      const newDefault = getAtPath(newRelease.catalog.defaults, path) ?? null
       return isSameJson(oldValue, newDefault) ? { op: 'unset', path } : { op: 'set', path, value: oldValue }
     })
 }
@@ -239,12 +242,16 @@ function formatKeepTitle(value: Json | undefined): string {
  * setting keeps the old etcd running until its data is copied, so the old settings of its StatefulSet are
  * restored too. Source: vcluster-docs migrate-etcd-backing-store.mdx, chart/templates/etcd-statefulset.yaml.
  */
-export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): ValueCorrection | null {
-  if (getReleaseStore(from) !== 'deployed-etcd' || getReleaseStore(to) !== 'embedded-etcd') return null
+export function buildEtcdMigration(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): ValueCorrection | null {
+  if (getReleaseStore(runningRelease) !== 'deployed-etcd' || getReleaseStore(newRelease) !== 'embedded-etcd')
+    return null
   const enableMigration: Edit = { op: 'set', path: splitDottedPath(etcdMigrationDottedPath), value: true }
   const statefulSetPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet')
   return {
     title: t`Migrate the data`,
-    edits: [enableMigration, ...buildRestoringEdits(from, to, [statefulSetPath])],
+    edits: [enableMigration, ...buildRestoringEdits(runningRelease, newRelease, [statefulSetPath])],
   }
 }

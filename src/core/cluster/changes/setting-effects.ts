@@ -12,8 +12,7 @@ import {
 } from './rendered-release.ts'
 import { listTenantEffects } from './tenants.ts'
 
-// Lists what changed settings for nodes, networking and syncing do to a running virtual cluster. `from` is
-// the running release, and `to` the new one.
+// Lists what changed settings for nodes, networking and syncing do to a running virtual cluster.
 
 type SyncDirection = 'toHost' | 'fromHost'
 
@@ -51,14 +50,26 @@ const basicGatewayKinds = ['gateways', 'httpRoutes']
 /** Matches the end of the key of a custom resource, such as `/v1` in `teams.example.com/v1`. */
 const apiVersionSuffixPattern = /\/.*$/
 
-export function listSettingEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const effects = installTimeSections.flatMap((section) => listInstallTimeEffects(from, to, section))
+export function listSettingEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const effects = installTimeSections.flatMap((section) =>
+    listInstallTimeEffects(runningRelease, newRelease, section),
+  )
   // Private nodes can be chosen only at the first deployment. Source: vcluster-docs high-availability.mdx.
-  if (hasPrivateNodes(from) !== hasPrivateNodes(to)) {
+  if (hasPrivateNodes(runningRelease) !== hasPrivateNodes(newRelease)) {
     effects.push(createEffect('node-mode-fixed', [splitDottedPath('privateNodes.enabled')]))
   }
-  effects.push(...listNetworkEffects(from, to), ...listManifestAndChartRemovalEffects(from, to))
-  if (!hasPrivateNodes(to)) effects.push(...listSyncEffects(from, to), ...listTenantEffects(from, to))
+  effects.push(
+    ...listNetworkEffects(runningRelease, newRelease),
+    ...listManifestAndChartRemovalEffects(runningRelease, newRelease),
+  )
+  if (!hasPrivateNodes(newRelease))
+    effects.push(
+      ...listSyncEffects(runningRelease, newRelease),
+      ...listTenantEffects(runningRelease, newRelease),
+    )
   return effects
 }
 
@@ -67,15 +78,15 @@ function hasPrivateNodes(release: RenderedRelease): boolean {
 }
 
 function listInstallTimeEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   { effectName, sinceChartMinor, section, keys }: InstallTimeSection,
 ): readonly ChangeEffect[] {
-  const olderChartMinor = Math.min(getChartMinorNumber(from), getChartMinorNumber(to))
+  const olderChartMinor = Math.min(getChartMinorNumber(runningRelease), getChartMinorNumber(newRelease))
   if (olderChartMinor < sinceChartMinor) return []
   const changedPaths = keys
     .map((key) => `${section}.${key}`)
-    .filter((path) => isSettingChanged(from, to, path))
+    .filter((path) => isSettingChanged(runningRelease, newRelease, path))
   return changedPaths.length > 0 ? [createEffect(effectName, changedPaths.map(splitDottedPath))] : []
 }
 
@@ -84,15 +95,18 @@ function listInstallTimeEffects(
  * (pkg/k8s/k8s.go), and the certificate contains the first address of the Service range (pkg/certs). Both are
  * in loft-sh/vcluster.
  */
-function listNetworkEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listNetworkEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
-  if (isSettingChanged(from, to, clusterDomainPath)) {
+  if (isSettingChanged(runningRelease, newRelease, clusterDomainPath)) {
     effects.push(createEffect('domain-changed', [splitDottedPath(clusterDomainPath)]))
   }
   const isSetInEitherRelease = (path: string): boolean =>
-    [from, to].some((release) => Boolean(readReleaseValue(release, path)))
+    [runningRelease, newRelease].some((release) => Boolean(readReleaseValue(release, path)))
   const changedRangePaths = ['serviceCIDR', 'networking.serviceCIDR'].filter(
-    (path) => isSettingChanged(from, to, path) && isSetInEitherRelease(path),
+    (path) => isSettingChanged(runningRelease, newRelease, path) && isSetInEitherRelease(path),
   )
   if (changedRangePaths.length > 0) {
     effects.push(createEffect('service-range-changed', changedRangePaths.map(splitDottedPath)))
@@ -104,9 +118,12 @@ function listNetworkEffects(from: RenderedRelease, to: RenderedRelease): readonl
  * Warns about objects that remain when syncing is turned off: vCluster does not delete them. Source:
  * pkg/setup/cleanup.go of loft-sh/vcluster, which cleans up replicated Services only.
  */
-function listSyncEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listSyncEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
-  const pathsLeftOnHost = listNoLongerSyncedPaths(from, to, 'toHost')
+  const pathsLeftOnHost = listNoLongerSyncedPaths(runningRelease, newRelease, 'toHost')
   if (pathsLeftOnHost.length > 0) {
     const includesGatewayKinds = pathsLeftOnHost.some((path) => isPathPrefix(gatewayApiPath, path))
     const details = includesGatewayKinds ? { fallbackSectionPath: gatewayApiPath } : {}
@@ -117,7 +134,10 @@ function listSyncEffects(from: RenderedRelease, to: RenderedRelease): readonly C
   const customResourcePaths = pathsLeftOnHost.filter((path) =>
     isPathPrefix(['sync', 'toHost', 'customResources'], path),
   )
-  const pathsLeftInTenant = [...listNoLongerSyncedPaths(from, to, 'fromHost'), ...customResourcePaths]
+  const pathsLeftInTenant = [
+    ...listNoLongerSyncedPaths(runningRelease, newRelease, 'fromHost'),
+    ...customResourcePaths,
+  ]
   if (pathsLeftInTenant.length > 0) {
     effects.push(createEffect('imports-left-in-tenant', toEnabledPaths(pathsLeftInTenant)))
   }
@@ -129,14 +149,14 @@ function toEnabledPaths(sectionPaths: readonly Path[]): readonly Path[] {
 }
 
 function listNoLongerSyncedPaths(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   direction: SyncDirection,
 ): readonly Path[] {
-  const stillSyncedIds = new Set(listSyncedPaths(to, direction).map(toResourceId))
+  const stillSyncedIds = new Set(listSyncedPaths(newRelease, direction).map(toResourceId))
   // A resource type that the new version does not have was not disabled by the user.
-  return listSyncedPaths(from, direction).filter(
-    (path) => !stillSyncedIds.has(toResourceId(path)) && supportsSetting(to.catalog, path),
+  return listSyncedPaths(runningRelease, direction).filter(
+    (path) => !stillSyncedIds.has(toResourceId(path)) && supportsSetting(newRelease.catalog, path),
   )
 }
 

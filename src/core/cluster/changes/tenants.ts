@@ -7,14 +7,18 @@ import type { EffectId } from './effect-kinds.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
-// have in a running virtual cluster. `from` is the running release, and `to` the new one.
+// have in a running virtual cluster.
 
 /** An effect that editing certain sections of the values can have. */
 interface SectionEffect {
   readonly effectId: EffectId
   /** The dotted paths of the sections, such as `policies.limitRange`. */
   readonly sections: readonly string[]
-  readonly isTriggered: (from: RenderedRelease, to: RenderedRelease, section: string) => boolean
+  readonly isTriggered: (
+    runningRelease: RenderedRelease,
+    newRelease: RenderedRelease,
+    section: string,
+  ) => boolean
 }
 
 /**
@@ -38,18 +42,21 @@ const sectionEffects: readonly SectionEffect[] = [
   {
     effectId: 'policies-enforced',
     sections: ['policies.networkPolicy'],
-    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'NetworkPolicy'),
+    isTriggered: (runningRelease, newRelease) =>
+      hasNewOrChangedObjects(runningRelease, newRelease, 'NetworkPolicy'),
   },
   { effectId: 'metrics-removed', sections: ['integrations.metricsServer'], isTriggered: isTurnedOff },
   {
     effectId: 'new-pods-only',
     sections: ['policies.resourceQuota'],
-    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'ResourceQuota'),
+    isTriggered: (runningRelease, newRelease) =>
+      hasNewOrChangedObjects(runningRelease, newRelease, 'ResourceQuota'),
   },
   {
     effectId: 'new-pods-only',
     sections: ['policies.limitRange'],
-    isTriggered: (from, to) => hasNewOrChangedObjects(from, to, 'LimitRange'),
+    isTriggered: (runningRelease, newRelease) =>
+      hasNewOrChangedObjects(runningRelease, newRelease, 'LimitRange'),
   },
   { effectId: 'new-pods-only', sections: ['sync.toHost.serviceAccounts'], isTriggered: isToggled },
   // The effects of these integrations are unknown: their code is not public, and the manual does not describe
@@ -75,13 +82,16 @@ const firstMinorDeletingServiceCopies = 25
 /**
  * Lists the effects of changing which resources of the host cluster tenants may use, and their limits there.
  */
-export function listTenantEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+export function listTenantEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   return [
-    ...listSectionEffects(from, to),
-    ...listPodSecurityEffects(from, to),
-    ...listNodeSelectorEffects(from, to),
-    ...listServiceReplicationEffects(from, to),
-    ...listSleepModeEffects(from, to),
+    ...listSectionEffects(runningRelease, newRelease),
+    ...listPodSecurityEffects(runningRelease, newRelease),
+    ...listNodeSelectorEffects(runningRelease, newRelease),
+    ...listServiceReplicationEffects(runningRelease, newRelease),
+    ...listSleepModeEffects(runningRelease, newRelease),
   ]
 }
 
@@ -89,12 +99,18 @@ function listSubsections(parentSection: string, keys: readonly string[]): readon
   return keys.map((key) => `${parentSection}.${key}`)
 }
 
-function listSectionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listSectionEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
   for (const { effectId, sections, isTriggered } of sectionEffects) {
     for (const section of sections) {
       const sectionPath = splitDottedPath(section)
-      if (isSectionEdited(from, to, sectionPath) && isTriggered(from, to, section)) {
+      if (
+        isSectionEdited(runningRelease, newRelease, sectionPath) &&
+        isTriggered(runningRelease, newRelease, section)
+      ) {
         const enabledPath = splitDottedPath(`${section}.enabled`)
         effects.push(createEffect(effectId, [enabledPath], { fallbackSectionPath: sectionPath }))
       }
@@ -107,9 +123,16 @@ function listSectionEffects(from: RenderedRelease, to: RenderedRelease): readonl
  * Checks whether the user has changed a section that the new chart supports. Defaults that differ between
  * chart versions do not count.
  */
-function isSectionEdited(from: RenderedRelease, to: RenderedRelease, sectionPath: Path): boolean {
-  const isUnchanged = isSameJson(getAtPath(from.overrides, sectionPath), getAtPath(to.overrides, sectionPath))
-  return !isUnchanged && supportsSetting(to.catalog, sectionPath)
+function isSectionEdited(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  sectionPath: Path,
+): boolean {
+  const isUnchanged = isSameJson(
+    getAtPath(runningRelease.overrides, sectionPath),
+    getAtPath(newRelease.overrides, sectionPath),
+  )
+  return !isUnchanged && supportsSetting(newRelease.catalog, sectionPath)
 }
 
 /** `enabled` may be a boolean or a string, and `auto` does not count. */
@@ -117,22 +140,26 @@ function isEnabled(release: RenderedRelease, section: string): boolean {
   return read.switchAsString(release.effectiveValues, splitDottedPath(`${section}.enabled`)) === 'true'
 }
 
-function isTurnedOn(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
-  return !isEnabled(from, section) && isEnabled(to, section)
+function isTurnedOn(runningRelease: RenderedRelease, newRelease: RenderedRelease, section: string): boolean {
+  return !isEnabled(runningRelease, section) && isEnabled(newRelease, section)
 }
 
-function isTurnedOff(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
-  return isEnabled(from, section) && !isEnabled(to, section)
+function isTurnedOff(runningRelease: RenderedRelease, newRelease: RenderedRelease, section: string): boolean {
+  return isEnabled(runningRelease, section) && !isEnabled(newRelease, section)
 }
 
-function isToggled(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
-  return isEnabled(from, section) !== isEnabled(to, section)
+function isToggled(runningRelease: RenderedRelease, newRelease: RenderedRelease, section: string): boolean {
+  return isEnabled(runningRelease, section) !== isEnabled(newRelease, section)
 }
 
 /** Checks whether the new release renders objects of a kind, with other specs than the running release. */
-function hasNewOrChangedObjects(from: RenderedRelease, to: RenderedRelease, kind: string): boolean {
-  const newSpecs = listRenderedSpecs(to, kind)
-  return newSpecs.length > 0 && !isSameJson(listRenderedSpecs(from, kind), newSpecs)
+function hasNewOrChangedObjects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  kind: string,
+): boolean {
+  const newSpecs = listRenderedSpecs(newRelease, kind)
+  return newSpecs.length > 0 && !isSameJson(listRenderedSpecs(runningRelease, kind), newSpecs)
 }
 
 function listRenderedSpecs({ manifests }: RenderedRelease, kind: string): readonly JsonObject[] {
@@ -145,36 +172,51 @@ function listRenderedSpecs({ manifests }: RenderedRelease, kind: string): readon
  * Checks whether the sync of a kind of class, such as storage classes, is turned on or now selects fewer
  * classes.
  */
-function areClassesNewlyLimited(from: RenderedRelease, to: RenderedRelease, section: string): boolean {
-  if (!isEnabled(to, section)) return false
-  if (!isEnabled(from, section)) return true
+function areClassesNewlyLimited(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  section: string,
+): boolean {
+  if (!isEnabled(newRelease, section)) return false
+  if (!isEnabled(runningRelease, section)) return true
   return (
-    hasNewRequiredLabel(from, to, splitDottedPath(`${section}.selector.matchLabels`)) ||
-    hasNewRequiredExpression(from, to, splitDottedPath(`${section}.selector.matchExpressions`))
+    hasNewRequiredLabel(runningRelease, newRelease, splitDottedPath(`${section}.selector.matchLabels`)) ||
+    hasNewRequiredExpression(
+      runningRelease,
+      newRelease,
+      splitDottedPath(`${section}.selector.matchExpressions`),
+    )
   )
 }
 
-function hasNewRequiredLabel(from: RenderedRelease, to: RenderedRelease, labelsPath: Path): boolean {
-  const oldLabels = read.object(from.effectiveValues, labelsPath)
-  const newLabels = read.object(to.effectiveValues, labelsPath)
+function hasNewRequiredLabel(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  labelsPath: Path,
+): boolean {
+  const oldLabels = read.object(runningRelease.effectiveValues, labelsPath)
+  const newLabels = read.object(newRelease.effectiveValues, labelsPath)
   return Object.keys(newLabels).some((key) => !isSameJson(oldLabels[key], newLabels[key]))
 }
 
 function hasNewRequiredExpression(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   expressionsPath: Path,
 ): boolean {
-  const oldExpressions = read.list(from.effectiveValues, expressionsPath)
-  const newExpressions = read.list(to.effectiveValues, expressionsPath)
+  const oldExpressions = read.list(runningRelease.effectiveValues, expressionsPath)
+  const newExpressions = read.list(newRelease.effectiveValues, expressionsPath)
   return newExpressions.some(
     (newExpression) => !oldExpressions.some((oldExpression) => isSameJson(oldExpression, newExpression)),
   )
 }
 
 /** Reports a stricter Pod Security level. */
-function listPodSecurityEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const isStricter = rankPodSecurityLevel(to) > rankPodSecurityLevel(from)
+function listPodSecurityEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const isStricter = rankPodSecurityLevel(newRelease) > rankPodSecurityLevel(runningRelease)
   return isStricter ? [createEffect('pods-not-synced', [podSecurityPath])] : []
 }
 
@@ -187,10 +229,14 @@ function rankPodSecurityLevel(release: RenderedRelease): number {
  * A narrower node selector removes nodes from the virtual cluster if only the selected nodes are synced.
  * Otherwise it affects only new pods.
  */
-function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const isSelectorNarrower = hasNewRequiredLabel(from, to, nodeLabelsPath)
+function listNodeSelectorEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const isSelectorNarrower = hasNewRequiredLabel(runningRelease, newRelease, nodeLabelsPath)
   const areFewerNodesSynced =
-    areOnlyLabelledNodesSynced(to) && (isSelectorNarrower || !areOnlyLabelledNodesSynced(from))
+    areOnlyLabelledNodesSynced(newRelease) &&
+    (isSelectorNarrower || !areOnlyLabelledNodesSynced(runningRelease))
   if (areFewerNodesSynced) {
     const switchPaths = listSubsections(nodesSection, ['enabled', 'selector.all']).map(splitDottedPath)
     return [createEffect('nodes-deleted', switchPaths, { fallbackSectionPath: nodeLabelsPath })]
@@ -214,26 +260,33 @@ function createWholeSectionEffect(effectId: EffectId, sectionPath: Path): Change
 /**
  * Reports what happens to the copies of Services that are no longer replicated from or to the host cluster.
  */
-function listServiceReplicationEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listServiceReplicationEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
   const fromHostPath = splitDottedPath('networking.replicateServices.fromHost')
-  if (isAnyServiceCopyDropped(from, to, fromHostPath)) {
-    const areCopiesDeleted = getChartMinorNumber(to) >= firstMinorDeletingServiceCopies
+  if (isAnyServiceCopyDropped(runningRelease, newRelease, fromHostPath)) {
+    const areCopiesDeleted = getChartMinorNumber(newRelease) >= firstMinorDeletingServiceCopies
     effects.push(
       createEffect(areCopiesDeleted ? 'services-deleted' : 'imports-left-in-tenant', [fromHostPath]),
     )
   }
   const toHostPath = splitDottedPath('networking.replicateServices.toHost')
-  if (isAnyServiceCopyDropped(from, to, toHostPath)) {
+  if (isAnyServiceCopyDropped(runningRelease, newRelease, toHostPath)) {
     // The empty list turns off the remedy steps that this effect has by default.
     effects.push(createEffect('copies-left-on-host', [toHostPath], { remedySteps: [] }))
   }
   return effects
 }
 
-function isAnyServiceCopyDropped(from: RenderedRelease, to: RenderedRelease, servicesPath: Path): boolean {
-  const remainingCopyNames = new Set(listServiceCopyNames(to, servicesPath))
-  return listServiceCopyNames(from, servicesPath).some((name) => !remainingCopyNames.has(name))
+function isAnyServiceCopyDropped(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  servicesPath: Path,
+): boolean {
+  const remainingCopyNames = new Set(listServiceCopyNames(newRelease, servicesPath))
+  return listServiceCopyNames(runningRelease, servicesPath).some((name) => !remainingCopyNames.has(name))
 }
 
 function listServiceCopyNames({ effectiveValues }: RenderedRelease, servicesPath: Path): readonly string[] {
@@ -241,9 +294,12 @@ function listServiceCopyNames({ effectiveValues }: RenderedRelease, servicesPath
 }
 
 /** Reports that sleep mode is turned on or off. Other changes of its settings are not reported. */
-function listSleepModeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldSleepSection = findEnabledSleepSection(from.effectiveValues)
-  const newSleepSection = findEnabledSleepSection(to.effectiveValues)
+function listSleepModeEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldSleepSection = findEnabledSleepSection(runningRelease.effectiveValues)
+  const newSleepSection = findEnabledSleepSection(newRelease.effectiveValues)
   if (oldSleepSection && newSleepSection) return []
   const toggledSection = oldSleepSection ?? newSleepSection
   if (!toggledSection) return []

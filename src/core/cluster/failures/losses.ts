@@ -56,7 +56,7 @@ const recoveryOrder = [
   'host', // The API server of the host cluster comes back.
 ] as const
 
-/** When an outage ends, in seconds if that happens automatically. */
+/** What ends an outage. If it ends by itself, `seconds` says how long that takes. */
 export interface Recovery {
   readonly until: (typeof recoveryOrder)[number]
   readonly seconds?: SecondsRange
@@ -85,7 +85,10 @@ export function getMaxRecoverySeconds(recovery: Recovery | undefined): number | 
   return maxSeconds
 }
 
-/** Returns when both recoveries are complete. */
+/**
+ * Returns the recovery that ends later. If both end by themselves, it has the later of their minimums and of
+ * their maximums.
+ */
 export function pickLaterRecovery(a: Recovery, b: Recovery): Recovery {
   if (!a.seconds || !b.seconds) return compareRecoveries(a, b) > 0 ? a : b
   const [minA, maxA] = a.seconds
@@ -133,34 +136,36 @@ export function buildFailureContext(
   pods: readonly Pod[],
 ): FailureContext {
   const { nodes } = installation
-  const failedNodes = new Set(listFailedNodes(failure))
-  const directlyFailedPods = listDirectlyFailedPodNames(failure)
+  const failedNodeNames = new Set(listFailedNodes(failure))
+  const directlyFailedPodNames = listDirectlyFailedPodNames(failure)
   const drainResult = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
   const blockedEvictions = drainResult?.blockedEvictions ?? []
-  const failedPods = pods
-    .filter(({ name, node }) => node && (failedNodes.has(node.name) || directlyFailedPods.includes(name)))
+  const failedPodNames = pods
+    .filter(
+      ({ name, node }) => node && (failedNodeNames.has(node.name) || directlyFailedPodNames.includes(name)),
+    )
     .map(({ name }) => name)
     .filter((name) => !blockedEvictions.some(({ pod }) => pod === name))
 
-  const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodes }
+  const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodeNames }
   const hostWithoutFailedNodes = {
-    nodes: nodes.filter(({ name }) => !failedNodes.has(name)),
+    nodes: nodes.filter(({ name }) => !failedNodeNames.has(name)),
     unusableNodeNames: noNodeNames,
   }
   const reschedulingChecks: ReschedulingChecks = {
     byItself: drainResult
       ? (name) => drainResult.pods.some((pod) => pod.name === name && pod.node)
-      : createLazyNodeSearch(pods, failedPods, hostWithFailedNodes, { areOldPodsTerminating: true }),
-    afterOutOfService: createLazyNodeSearch(pods, failedPods, hostWithFailedNodes),
-    afterDeletion: createLazyNodeSearch(pods, failedPods, hostWithoutFailedNodes),
+      : createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes, { areOldPodsTerminating: true }),
+    afterOutOfService: createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes),
+    afterDeletion: createLazyNodeSearch(pods, failedPodNames, hostWithoutFailedNodes),
   }
   return {
     installation,
     failure,
     pods,
-    failedNodeNames: failedNodes,
-    evictions: predictEvictions(nodes, failedNodes, installation.kubeMinor),
-    failedPodNames: failedPods,
+    failedNodeNames,
+    evictions: predictEvictions(nodes, failedNodeNames, installation.kubeMinor),
+    failedPodNames,
     blockedEvictions,
     canBeRescheduled: reschedulingChecks,
   }
@@ -172,13 +177,13 @@ export function buildFailureContext(
  */
 function createLazyNodeSearch(
   pods: readonly Pod[],
-  failedPods: readonly string[],
+  failedPodNames: readonly string[],
   host: HostNodeState,
   { areOldPodsTerminating = false } = {},
 ) {
   let newNodes: ReadonlyMap<string, SchedulableNode | null> | undefined
   return (name: string): boolean => {
-    newNodes ??= findReplacementNodes(pods, failedPods, host, { areOldPodsTerminating })
+    newNodes ??= findReplacementNodes(pods, failedPodNames, host, { areOldPodsTerminating })
     return Boolean(newNodes.get(name))
   }
 }
@@ -194,8 +199,8 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
   if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
-  // A pod that loses a volume without the store's data is treated like one on a node that has stopped
-  // responding.
+  // What remains is a node that has stopped responding. A pod that loses a volume which does not hold the
+  // store's data is treated in the same way.
   return predictSilentNodeRecovery(pod, context)
 }
 
@@ -270,9 +275,9 @@ export function countComponentLosses(
   const recoveries = failedPods
     .map((pod) => ({ name: pod.name, ...predictPodRecovery(pod, context) }))
     .toSorted(compareRecoveries)
-  const budget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
-  const unavailableCount = budget
-    ? countUnavailableInDrain(recoveries, scheduledPods.length - budget.minHealthyPods)
+  const disruptionBudget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
+  const unavailableCount = disruptionBudget
+    ? countUnavailableInDrain(recoveries, scheduledPods.length - disruptionBudget.minHealthyPods)
     : failedPods.length
   return {
     totalCount: allPods.length,
@@ -292,14 +297,14 @@ function countUnavailableInDrain(recoveries: readonly Recovery[], maxUnavailable
 }
 
 /**
- * Predicts when `neededPods` pods run again; returns null if that many still run. Pods that were already
- * Pending need a node.
+ * Predicts when `neededPodCount` pods run again; returns null if that many still run. If the failed pods are
+ * too few to reach that count, pods that were already Pending must find a node.
  */
 export function predictQuorumRecovery(
   { runningCount, recoveries }: ComponentLosses,
-  neededPods: number,
+  neededPodCount: number,
 ): Recovery | null {
-  if (runningCount >= neededPods) return null
-  const missingCount = neededPods - runningCount
+  if (runningCount >= neededPodCount) return null
+  const missingCount = neededPodCount - runningCount
   return recoveries[missingCount - 1] ?? { until: 'node' }
 }

@@ -50,7 +50,8 @@ function listReferenceChecks(kind: string, reference: string, release: Release):
   const name = parts.at(-1) ?? ''
   const namespace = parts.at(-2) || release.namespace
   const isReleaseNamespace = namespace === release.namespace
-  if (parts.length > 2 || !objectNamePattern.test(namespace)) return []
+  const hasTooManySlashes = parts.length > 2
+  if (hasTooManySlashes || !objectNamePattern.test(namespace)) return []
   if (name === '*') return isReleaseNamespace ? [] : [buildClusterObjectCheck('Namespace', namespace)]
   if (!objectNamePattern.test(name)) return []
   const check =

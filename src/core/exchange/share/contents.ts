@@ -2,7 +2,9 @@ import { type PossibleSecret, separatePossibleSecrets } from '../../cluster/secr
 import { type Config, defaultConfig } from '../../config.ts'
 import { decodeLink, redactConfig } from './index.ts'
 
-/** The text in a shared link that a person wrote. It may therefore contain a secret that was not detected. */
+// Finds the text in a shared link that a person wrote, because it may contain a secret that was not detected.
+
+/** The text in a shared link that a person wrote. */
 export interface HumanWrittenLinkText {
   /** The values that the user typed, as opposed to switches, numbers, names and the like. */
   readonly freeText: readonly PossibleSecret[]
@@ -10,7 +12,7 @@ export interface HumanWrittenLinkText {
   readonly note: string
 }
 
-/** Decodes a link to find the text in it that a person wrote, and that its recipient can read. */
+/** Decodes a link, given as the part of its URL after `#`, to find the text that its recipient can read. */
 export function findHumanWrittenText(fragment: string, senderConfig: Config): HumanWrittenLinkText {
   const offeredMinors = [senderConfig.chart]
   const baseConfig = defaultConfig
@@ -20,7 +22,8 @@ export function findHumanWrittenText(fragment: string, senderConfig: Config): Hu
     const { config: configWithoutSecrets } = redactConfig(senderConfig)
     return { freeText: listFreeText(configWithoutSecrets), note: '' }
   }
-  // With the sender's starting point, the text that it wrote does not count as written by a person.
+  // A starting point is a ready-made configuration. The sender's is restored here, so that its ready-made
+  // text does not count as written by a person.
   const configWithStartingPoint = { ...decodedLink.config, start: senderConfig.start }
   return { freeText: listFreeText(configWithStartingPoint), note: decodedLink.senderNote ?? '' }
 }

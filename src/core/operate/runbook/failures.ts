@@ -16,6 +16,9 @@ import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from '.
 
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
 
+/** With fewer members, etcd does not survive the loss of one. */
+const minFaultTolerantEtcdReplicas = 3
+
 /** Returns null if the installation cannot be modelled. */
 export function buildFailuresSection(context: RunbookContext): RunbookSection | null {
   const installation = buildInstallationModel(context.config, context.view)
@@ -36,12 +39,13 @@ export function buildFailuresSection(context: RunbookContext): RunbookSection | 
 }
 
 /**
- * Builds a table with a row for each failure. All failures answer the same questions, which are the columns.
+ * Builds a table with a row for each failure. All failures list the same kinds of effects, which are the
+ * columns.
  */
 function buildFailureTableBlock(failures: readonly FailureTableRow[]): RunbookBlock {
   const [firstFailure] = failures
-  const columnTitles = firstFailure?.effects.map((answer) => answer.title) ?? []
-  const rows = failures.map(({ title, effects }) => [title, ...effects.map((answer) => answer.tableCellText)])
+  const columnTitles = firstFailure?.effects.map((effect) => effect.title) ?? []
+  const rows = failures.map(({ title, effects }) => [title, ...effects.map((effect) => effect.tableCellText)])
   return runbookBlock.table([t`What fails`, ...columnTitles], rows)
 }
 
@@ -76,7 +80,7 @@ function explainDeadNode(): readonly RunbookBlock[] {
  */
 function explainHangingLeader(context: RunbookContext): readonly RunbookBlock[] {
   const { deployedEtcd, controlPlane } = context
-  if (!deployedEtcd || deployedEtcd.replicas < 3) return []
+  if (!deployedEtcd || deployedEtcd.replicas < minFaultTolerantEtcdReplicas) return []
   const restartCommands =
     controlPlane.replicas > 1
       ? buildDeleteLeaderCommands(context)

@@ -55,6 +55,7 @@ export const listProgramCalls = (blocks: readonly RunbookBlock[]): readonly Prog
 export const isReleaseKnownToHelm = ({ config }: RunbookContext): boolean =>
   findHelmRecordNamespace(resolveInstaller(config), config.release) !== null
 
+/** Builds a Helm command for the release, in the namespace in which Helm keeps its record. */
 export const buildReleaseHelmCommand = (
   { config }: RunbookContext,
   verb: string,
@@ -106,7 +107,7 @@ export interface Runbook {
 }
 
 /** Writes a section; null if it does not apply to the configuration. */
-export type SectionWriter = (facts: RunbookContext) => RunbookSection | null
+export type SectionWriter = (context: RunbookContext) => RunbookSection | null
 
 /** Creates each kind of block. */
 export const runbookBlock = {
@@ -127,7 +128,7 @@ export const runbookBlock = {
     ...chainCommands(...[commands].flat()),
     ...(note === undefined ? {} : { note }),
   }),
-  /** Like `command`, with a name that says what the commands do. */
+  /** Like `command`, with a title that says what the commands do. */
   titledCommand: (
     title: string,
     commands: PrintedCommand | readonly PrintedCommand[],
@@ -140,13 +141,13 @@ export const runbookBlock = {
   }),
 }
 
-/** Turns the commands of a tool's step into a block, with their name if they have one. */
+/** Turns the commands of an installer's step into a block, with their title if they have one. */
 export const buildInstallerCommandBlock = ({ title, commands, note }: InstallerStep): RunbookBlock =>
   title === undefined
     ? runbookBlock.command(commands, note)
     : runbookBlock.titledCommand(title, commands, note)
 
-/** Turns the steps of a tool into blocks: each text introduces its commands. */
+/** Turns the steps of an installer into blocks: each text introduces its commands. */
 export const convertToolStepsToBlocks = (steps: readonly InstallerStep[]): readonly RunbookBlock[] =>
   steps.flatMap((step) =>
     step.commands.length > 0

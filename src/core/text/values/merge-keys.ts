@@ -9,12 +9,13 @@ import { isSameJson } from './tree.ts'
 /** What happens to the merge key of a map that is edited. */
 export interface MergeKeyPlan {
   readonly shouldRemoveMergeKey: boolean
-  /** The entries that the map has after the edit without writing them. */
+  /** The entries that the merge key provides after the edit, so that they need not be written in the map. */
   readonly inheritedValues: JsonObject
 }
 
 /**
- * Keeps the merge key of a map if we know what it will provide, and if the new value has all of these keys.
+ * Keeps the merge key of a map if we know which keys it will provide, and if the new value has all of those
+ * keys.
  */
 export function planMergeKey(
   state: PatchState,
@@ -67,8 +68,11 @@ export function hasBrokenAlias(state: PatchState, node: YamlNode, isBelowMergeKe
   if (node.kind !== 'alias') {
     return node.children.some((child) => hasBrokenAlias(state, child.value, isBelowMergeKey || child.isMerge))
   }
+  // `valuesByAnchor` has the value of each known anchor after the edit, or undefined if the edit removes the
+  // anchor.
   const anchorName = node.anchor ?? ''
-  if (!state.valuesByAnchor.has(anchorName)) return false
+  const isAnchorKnown = state.valuesByAnchor.has(anchorName)
+  if (!isAnchorKnown) return false
   const anchorValue = state.valuesByAnchor.get(anchorName)
   const isAnchorRemoved = anchorValue === undefined
   return isBelowMergeKey ? !isObject(anchorValue) : isAnchorRemoved

@@ -62,23 +62,25 @@ export const serviceMonitorTemplate: Template = (context) => {
 }
 
 /**
- * Builds the endpoints for the metrics of the running components, with the client certificate from the
- * kubeconfig Secret.
+ * Builds the endpoints for the metrics of the running components. Old charts read only those of the API
+ * server.
  */
-const buildScrapeEndpoints = (context: TemplateContext): JsonObject[] =>
-  Object.entries(context.versionSpecific.metricsEndpoints)
+function buildScrapeEndpoints(context: TemplateContext): JsonObject[] {
+  return Object.entries(context.versionSpecific.metricsEndpoints)
     .filter(([component]) => component === 'apiserver' || !hasOldSingleEndpointMonitor(context))
     .filter(([, endpoint]) => endpoint.isServed(context))
     .map(([component, { path }]) => buildScrapeEndpoint(context, component, path))
+}
 
-const hasOldSingleEndpointMonitor = (context: TemplateContext): boolean =>
-  hasOldBehaviour(context, 'basic-service-monitor')
+function hasOldSingleEndpointMonitor(context: TemplateContext): boolean {
+  return hasOldBehaviour(context, 'basic-service-monitor')
+}
 
 /** Builds the label by which the ServiceMonitor tells the Service from the headless one. */
 export const buildMonitorLabel = (context: TemplateContext): Record<string, string> =>
   hasOldSingleEndpointMonitor(context) ? {} : { 'vcluster.loft.sh/service': 'true' }
 
-/** Builds an endpoint of the ServiceMonitor. */
+/** Builds an endpoint of the ServiceMonitor, which uses the client certificate from the kubeconfig Secret. */
 function buildScrapeEndpoint(context: TemplateContext, component: string, path: string): JsonObject {
   const { versionSpecific, release } = context
   const secretName = `vc-${release.name}`

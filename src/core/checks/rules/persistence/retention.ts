@@ -18,7 +18,7 @@ const controlPlanePolicyPath = [...valuePaths.volumeClaim, 'retentionPolicy']
 const etcdPolicyPath = [...valuePaths.etcdVolumeClaim, 'retentionPolicy']
 const firstKubeMinorWithRetention = 27
 
-/** Examples without these facts have the purpose development. */
+/** The host facts for examples in production. Other examples have the purpose (`intent`) development. */
 const production = { intent: 'production' } as const
 
 export const retentionRules: readonly Rule[] = [

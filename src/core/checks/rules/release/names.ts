@@ -46,8 +46,9 @@ export const clusterRoleNameRule: Rule = {
   check(context) {
     const { name, namespace } = context.release
     const combinedLength = name.length + namespace.length
-    if (combinedLength <= maxCombinedLength || !context.renderedChart?.kinds.includes('ClusterRole'))
-      return []
+    if (combinedLength <= maxCombinedLength) return []
+    const hasClusterRole = context.renderedChart?.kinds.includes('ClusterRole')
+    if (!hasClusterRole) return []
     const message = t`Name and namespace have ${combinedLength} characters together: beyond ${maxCombinedLength}, the name of the ClusterRole is truncated.`
     return [{ paths: [], configField: 'release.namespace', message, fix: buildShortenFix(context) }]
   },

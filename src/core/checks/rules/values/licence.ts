@@ -149,7 +149,9 @@ function formatFeatureNames(features: readonly ProFeature[]): string {
 function checkLicence(context: RuleContext): readonly RawFinding[] {
   if (context.cluster.licence === 'paid' || usesOpenSourceImage(context)) return []
   const usesByFeatureName = groupItems(listUnlicensedFeatures(context), ({ name }) => name)
-  return [...usesByFeatureName.values()].flatMap((uses) => reportUnlicensedFeature(context, uses))
+  return [...usesByFeatureName.values()].flatMap((featureUses) =>
+    reportUnlicensedFeature(context, featureUses),
+  )
 }
 
 function listUnlicensedFeatures(context: RuleContext): readonly FeatureInUse[] {
@@ -166,11 +168,14 @@ function listUnlicensedFeatures(context: RuleContext): readonly FeatureInUse[] {
   })
 }
 
-function reportUnlicensedFeature(context: RuleContext, uses: readonly FeatureInUse[]): readonly RawFinding[] {
-  const [feature] = uses
+function reportUnlicensedFeature(
+  context: RuleContext,
+  featureUses: readonly FeatureInUse[],
+): readonly RawFinding[] {
+  const [feature] = featureUses
   if (!feature) return []
   let finding: RawFinding = {
-    paths: uses.map(({ path }) => path),
+    paths: featureUses.map(({ path }) => path),
     message: describeLicenceNeed(context, feature),
   }
 

@@ -10,7 +10,7 @@ import { getBaseName } from '../../basics.ts'
 // Builds the objects that Helm passes to every template: `.Capabilities`, `.Release` and `.Files`.
 
 /** The API versions that `helm template` 4.1.4 assumes for every Kubernetes version. */
-const apiVersions = Object.entries({
+const versionsByApiGroup = {
   '': 'v1',
   'admissionregistration.k8s.io': 'v1 v1alpha1 v1beta1',
   'internal.apiserver.k8s.io': 'v1alpha1',
@@ -34,11 +34,14 @@ const apiVersions = Object.entries({
   'storage.k8s.io': 'v1beta1 v1 v1alpha1',
   'storagemigration.k8s.io': 'v1beta1',
   'apiextensions.k8s.io': 'v1beta1 v1',
-}).flatMap(([group, versions]) =>
+}
+
+/** The same API versions as a list, such as `v1` and `apps/v1`. */
+const apiVersions = Object.entries(versionsByApiGroup).flatMap(([group, versions]) =>
   versions.split(' ').map((version) => (group ? `${group}/${version}` : version)),
 )
 
-/** `.Capabilities` for a Kubernetes version. */
+/** Builds `.Capabilities` for a Kubernetes version. */
 export function buildCapabilitiesObject(kubeVersion: string): GoObject {
   const { major, minor } = parseVersion(kubeVersion)
   const version = kubeVersion.startsWith('v') ? kubeVersion : `v${kubeVersion}`
@@ -64,7 +67,7 @@ export function buildCapabilitiesObject(kubeVersion: string): GoObject {
   return new GoObject({ type: '*common.Capabilities', data: fields, methods: {} })
 }
 
-/** Creates a file's content: a string in templates, base64 in JSON. */
+/** Wraps a file's content, which is printed as a string in templates, and as base64 in JSON. */
 const buildBytesObject = (data: Uint8Array): GoObject =>
   new GoObject({
     type: '[]uint8',
@@ -73,7 +76,7 @@ const buildBytesObject = (data: Uint8Array): GoObject =>
     printedText: bytesToGoString(data),
   })
 
-/** `.Release`. Templates cannot distinguish the first revision from later ones here. */
+/** Builds `.Release`. Its revision is always 1, also in an upgrade. */
 export const buildHelmReleaseObject = ({ name, namespace, isUpgrade }: Release): GoMap => ({
   Name: name,
   Namespace: namespace,
@@ -89,7 +92,7 @@ export interface ChartPackageFile {
   readonly data: Uint8Array
 }
 
-/** `.Files`: the chart's files except templates, values and subcharts. */
+/** Builds `.Files` from the chart's files, except templates, values and subcharts. */
 export function buildFilesObject(files: readonly ChartPackageFile[]): GoObject {
   const readFile = (name: string): Uint8Array =>
     files.find((file) => file.name === name)?.data ?? new Uint8Array()

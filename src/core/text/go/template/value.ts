@@ -133,8 +133,8 @@ export function getGoKind(value: GoValue): string {
 }
 
 /**
- * Go types of lists and maps with a named type. Functions treat them like others, unless they ask for the
- * type.
+ * The Go types of lists and maps that have a special one, such as `[]string`. Template functions treat such a
+ * value like any other list or map, unless they ask for its type.
  */
 const typeNamesByValue = new WeakMap<object, string>()
 

@@ -50,7 +50,7 @@ const maxShownNameLength = 70
  * Matches a plain name such as `WatchList`, but no placeholder such as `${GATE}`, which cannot be looked up.
  */
 const plainGateNamePattern = /^\w+$/
-/** Go reads these values as true, in lowercase. */
+/** The values that Go reads as true. The value of a gate is converted to lowercase before it is compared. */
 const trueSpellings = ['1', 't', 'true']
 
 const featureGateDocs = 'https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/'
