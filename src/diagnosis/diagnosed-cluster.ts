@@ -23,8 +23,8 @@ export interface DiagnosedCluster {
   /** The pasted output is about another cluster than the user's values file or command-line options. */
   readonly isDifferentFromRequested: boolean
   /**
-   * Printed commands cannot hit a wrong cluster: either its name is known, or they have only words such as
-   * NAME for the user to replace.
+   * Printed commands cannot hit a wrong cluster: either the name of the cluster is known, or the commands
+   * contain only placeholders, such as NAME, for the user to replace.
    */
   readonly canBeUsedInCommands: boolean
   readonly hasEmbeddedEtcd: boolean
@@ -49,16 +49,16 @@ export function identifyDiagnosedCluster(
   const { evidence } = parsedOutput
   const { subject } = problem
   const requestedRelease = input.release ?? {}
-  const isOutsideVcluster = subject.role === 'other'
-  const cluster = isOutsideVcluster ? null : findClusterOfSubject(subject, parsedOutput)
+  const isObjectOutsideVcluster = subject.role === 'other'
+  const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, parsedOutput)
   const namespace =
     findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
   return {
     cluster,
     namespace,
-    isObjectOutsideVcluster: isOutsideVcluster,
+    isObjectOutsideVcluster,
     isDifferentFromRequested:
-      !isOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
+      !isObjectOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
     canBeUsedInCommands: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
     hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
     kubeContext: evidence.findSection(problem.lineIndex).command?.kubeContext,
@@ -83,8 +83,8 @@ export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): bo
 }
 
 /**
- * Returns the cluster that the subject belongs to or has the name of, else the only known cluster if that is
- * safe to assume.
+ * Returns the cluster that the subject belongs to or is named after. Otherwise, if only one cluster is known,
+ * it returns that cluster, unless the subject may be unrelated to it.
  */
 function findClusterOfSubject(
   subject: ObjectOfLine,

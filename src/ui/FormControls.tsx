@@ -54,9 +54,12 @@ interface YamlInputProps extends Omit<React.ComponentProps<'textarea'>, 'value' 
   readonly errorLine?: number | null
 }
 
+const minYamlRowCount = 2
+
 /** A small YAML field with line numbers that grows with its text. Tab leaves it, as in every other field. */
 export function YamlInput({ value, errorLine, className, ...rest }: YamlInputProps): React.JSX.Element {
-  const rowCount = Math.max(2, (value || (rest.placeholder ?? '')).split('\n').length)
+  const shownText = value || (rest.placeholder ?? '')
+  const rowCount = Math.max(minYamlRowCount, shownText.split('\n').length)
   const isInvalid = errorLine !== undefined && errorLine !== null
   return (
     <div className={joinClassNames(styles['frame'], isInvalid && styles['invalid'], className)}>

@@ -24,7 +24,7 @@ import { useClustersInFilesOrRunning } from './use-cluster-rows.ts'
 // blocks each upgrade, and the next safe step.
 
 const pathSeparatorPattern = /[/\\]/
-const relativePathSegments = new Set(['', '.', '..'])
+const unsafePathSegments = new Set(['', '.', '..'])
 
 export default function Clusters(): React.JSX.Element {
   const { files, readFileCount, assessment } = useClusters()
@@ -90,7 +90,10 @@ function formatHeading(
   return isSupportEnding ? messages.noUpgradeYet() : messages.upToDate(clusters.length)
 }
 
-/** Names the version at which upgrades end, and says why if there is a newer one. */
+/**
+ * Names the newest version to which upgrades are recommended. If a newer one is only for new clusters, it
+ * says so.
+ */
 function VersionAdvice(): React.JSX.Element {
   const { minor: recommendedMinor } = adviseVersion({ today: getTodayIsoDate() }, { isNewCluster: false })
   const minorForNewClusters = chartMinorsNewestFirst.find(isOnlyForNewClusters)
@@ -182,5 +185,5 @@ async function downloadUpgrades(clusters: readonly AssessedCluster[]): Promise<v
  */
 function sanitiseFilePath(filePath: string): string {
   const segments = filePath.split(pathSeparatorPattern)
-  return segments.filter((segment) => !relativePathSegments.has(segment)).join('/')
+  return segments.filter((segment) => !unsafePathSegments.has(segment)).join('/')
 }

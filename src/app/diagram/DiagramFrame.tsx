@@ -8,8 +8,9 @@ import { messages } from './messages.ts'
 import styles from './Picture.module.css'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
-// The frame around the diagram: a headline above it and one line below it, at a fixed height. If the values
-// file has a problem, that replaces the headline.
+// The frame around the diagram of the virtual cluster, in which the user can click a node to simulate its
+// failure. The frame has a fixed height, a headline above and one line below. A problem of the values file
+// replaces the headline.
 
 interface DiagramFrameProps {
   readonly headline: DiagramHeadline

@@ -75,8 +75,8 @@ export function useValuesFileProblem(): FileProblem | null {
 }
 
 /**
- * Returns the first error that makes the diagram wrong. A broken team rule does not, and neither does an
- * error that the diagram can show.
+ * Returns the first error that makes the diagram wrong. It skips violations of team rules, and errors that
+ * the diagram itself can show.
  */
 function findFirstValuesError({ view }: WizardState): Finding | undefined {
   // The errors of a running cluster may concern the change and not the new values. So they are ignored,
@@ -134,13 +134,9 @@ async function describeSyntaxProblem(invalidText: string): Promise<FileProblem |
     // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)
   if (repairResult) {
-    const {
-      unrepairableDamage: questionForUser,
-      repairedDamage: repairedDamages,
-      textWithoutRemovedLines: repairedText,
-    } = repairResult
-    if (questionForUser) return { line: null, message: questionForUser.message, isUnparsable: true }
-    const [firstDamage] = repairedDamages
+    const { unrepairableDamage, repairedDamage, textWithoutRemovedLines: repairedText } = repairResult
+    if (unrepairableDamage) return { line: null, message: unrepairableDamage.message, isUnparsable: true }
+    const [firstDamage] = repairedDamage
     if (firstDamage) return { line: null, message: firstDamage.message, isUnparsable: true, repairedText }
   }
   return { line: parseResult.line, message: getYamlErrorReason(parseResult), isUnparsable: true }

@@ -31,7 +31,7 @@ export async function startDownload(kind: DeliveryKind, options: DownloadOptions
     // The page has reported what failed to load.
     return
   }
-  const hasErrors = haveValuesErrors()
+  const hasErrors = hasErrorsInValues()
   const generatedFiles = getGeneratedFiles(kind)
   const mustAskAboutSecrets = !options.areSecretOptionsShown && hasUnconfirmedSecrets(generatedFiles)
   const hasInvalidInputs = revealAndListInvalidInputs().length > 0
@@ -42,7 +42,7 @@ export async function startDownload(kind: DeliveryKind, options: DownloadOptions
   return downloadWithoutAsking(kind)
 }
 
-function haveValuesErrors(): boolean {
+function hasErrorsInValues(): boolean {
   const { view, config } = getWizardState()
   const readiness = assessReadiness(view, config)
   const isRejectedByHelm = readiness.state === 'refused'
@@ -72,7 +72,8 @@ export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
     return
   }
   const zipName = `${buildBaseName(request)}.zip`
-  // For the other kinds, the page lists the files before the download, so their zip must contain no others.
+  // Only "everything" includes runbooks. For any other download, the page lists the files beforehand, and the
+  // zip must match that list.
   const runbookFiles = kind === 'everything' ? await loadRunbookFiles(request) : []
   return downloadZip(zipName, [...files, ...runbookFiles])
 }

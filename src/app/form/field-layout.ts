@@ -14,7 +14,7 @@ export interface FieldCell {
 }
 
 interface FieldLayout {
-  /** Null if the field has a row of its own. */
+  /** The field's place in a table or beside other fields. Null if the field has a row of its own. */
   readonly tableCell: FieldCell | null
   /** Shown after the field's help. */
   readonly note: string | null

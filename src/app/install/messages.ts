@@ -30,8 +30,9 @@ export const messages = {
   needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
   valuesLineCount: (count: number) => t`${count} lines of values`,
   /**
-   * The keys say why the values are in a file instead of the command: the installer `always` reads a file,
-   * the values have a `secret`, or they are `unsuitable` for pasting into a terminal.
+   * Each key is a reason why the values are in a file instead of in the command. `always`: the installer
+   * always reads a file. `secret`: the values contain a secret. `unsuitable`: a terminal would change the
+   * values.
    */
   downloadHintsByReason: {
     always: () => t`Download the values first, and run the command in the same folder.`,

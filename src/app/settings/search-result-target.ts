@@ -16,7 +16,7 @@ import { isFormLocationShown } from '../form/shown.ts'
 interface SearchResultTarget {
   /** It is null if no step shows a field for the result. */
   readonly formLocation: FormLocation | null
-  /** The setting to open in "All settings" in that case. */
+  /** The setting to open in "All settings" if there is no form location. */
   readonly settingPath: Path
 }
 
@@ -41,10 +41,11 @@ function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
   // For a section with an `enabled` switch, `editedPath` is that switch. For any other result, it equals
   // `path`.
   const switchLocations = findFormLocations(result.editedPath)
+  // A result that is listed under a step leads only to the switch, unless a field edits the whole section.
   const isListedUnderStep = result.stepTitle !== null
   const firstFieldId = pathLocations[0]?.anchor
-  const hasFieldForWholePath = firstFieldId === result.pathText
-  if (isListedUnderStep && !hasFieldForWholePath) return switchLocations
+  const hasFieldForWholeSection = firstFieldId === result.pathText
+  if (isListedUnderStep && !hasFieldForWholeSection) return switchLocations
   // A field for the whole section can do more than the switch, so it comes first.
   return [...pathLocations, ...switchLocations]
 }

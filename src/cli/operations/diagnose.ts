@@ -150,6 +150,7 @@ function buildDiagnosisInput(
     text,
     values: importedRelease?.values ?? null,
     valuesFileNames: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
+    // An empty name or namespace is left out, so that the pasted text can supply it.
     release: { ...(name && { name }), ...(namespace && { namespace }) },
     ...(chartVersion && { chartVersion }),
     installer: resolveInstallerDetails(request, importedRelease),
@@ -163,8 +164,8 @@ function buildDiagnosisInput(
 }
 
 /**
- * Takes the installer from the option or the file. Helm is assumed if there are details to add to an unknown
- * one.
+ * Takes the installer from `--installer` or the values file. If neither names one but the file reveals
+ * details of the installation, Helm is assumed.
  */
 function resolveInstallerDetails(
   request: DiagnoseRequest,
@@ -223,7 +224,7 @@ function createSettingLookup(
   let allFindings: readonly Finding[] | null = null
   return ({ path }: SettingAtFault, ruleId: string | null): SettingInValuesFile => {
     const location = importResult.locateValue(path)
-    // The locator falls back to the nearest parent of a setting, which has a smaller `depth`.
+    // If the setting is not in the file, the location is that of its nearest parent, so fewer keys are found.
     const isSetInFile = location?.foundKeyCount === path.length
     allFindings ??= lintAsUpgrade(loadedRelease, teamFile)
     const settingFindings = allFindings.filter(({ paths }) =>

@@ -137,7 +137,7 @@ async function findFolderPair({ from = [], to = [] }: PlanOptions, io: Io): Prom
 }
 
 async function isFolder(path: string, io: Io): Promise<boolean> {
-  // Only a folder gives a list.
+  // The result is a list only if the path is a folder.
   const filesInFolder = await io.listFilesRecursively?.(path)
   return Boolean(filesInFolder)
 }
@@ -192,7 +192,10 @@ async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> 
   return result.isSafeToApply ? 0 : 1
 }
 
-/** The options have a key only for what the user has passed, and for `output`, which has a default. */
+/**
+ * Returns the key of the first option that is not allowed. `options` has keys only for what the user has
+ * passed, and for `output`, which has a default.
+ */
 function findUnexpectedOption(
   options: PlanOptions,
   allowedKeys: readonly (keyof PlanOptions)[],

@@ -26,7 +26,7 @@ type LibraryReport = Omit<Api.Outlook, 'ok'>
 type PodPlacement = LibraryReport['pods'][number]
 /** Whether the API survives the failure of any one node, and of any one zone. */
 type ApiSurvival = LibraryReport['outlives']
-/** The effects of a failure for people: a text for each affected thing, such as the API, under its title. */
+/** The effects of a failure in words. Each key is the title of something affected, such as the API. */
 type EffectsByTitle = Api.Answers
 /** The effects of a failure for programs, in the format of `whatif --batch`. */
 type FailureOutcome = ReturnType<typeof predictFailureOutcome>
@@ -34,9 +34,13 @@ type FailureOutcome = ReturnType<typeof predictFailureOutcome>
 type RecoverySteps = ReturnType<typeof listRecoverySteps>
 
 export interface PodsReport extends LibraryReport {
-  /** This is null if the options fail or drain no node. */
+  /**
+   * The failure that the user asked for. It is null if the command-line options name no node to fail or
+   * drain.
+   */
   readonly off: RequestedFailureReport | null
   readonly upgrade: NodeUpgradeReport
+  /** The usual failures, which are simulated whatever the user asked for. */
   readonly failures: readonly UsualFailureReport[]
 }
 
@@ -82,7 +86,7 @@ export function buildPodsReport(
   const pods = placePods(installation.nodes, installation.workloads)
   return {
     verdict: summariseResilience(installation),
-    outlives: judgePlacement(installation, pods),
+    outlives: judgeSurvivalOfPlacement(installation, pods),
     pods: listPlacements(pods),
     off: requestedFailure ? reportRequestedFailure(installation, requestedFailure, release) : null,
     upgrade: reportNodeUpgrade(installation, pods, release),
@@ -114,7 +118,7 @@ function reportNodeUpgrade(
   const crowdedNodeOrZone = findCrowdedNodeOrZone(installation, podsAfterDrains)
   return {
     pods: listPlacements(podsAfterDrains),
-    outlives: judgePlacement(installation, podsAfterDrains),
+    outlives: judgeSurvivalOfPlacement(installation, podsAfterDrains),
     refused: blockedEvictions,
     evict: crowdedNodeOrZone?.podsToEvict ?? [],
     answers: describeEffectsByTitle(installation, upgradeFailure),
@@ -140,7 +144,7 @@ function describeEffectsByTitle(installation: InstallationModel, failure: Failur
   return Object.fromEntries(effects.map((effect) => [effect.title, effect.text]))
 }
 
-function judgePlacement(installation: InstallationModel, pods: readonly Pod[]): ApiSurvival {
+function judgeSurvivalOfPlacement(installation: InstallationModel, pods: readonly Pod[]): ApiSurvival {
   return {
     node: judgeApiSurvival('node', installation, pods),
     zone: judgeApiSurvival('zone', installation, pods),

@@ -26,7 +26,7 @@ export function contradictsValues(
   const value = getAtPath(effectiveValues ?? overrides, splitDottedPath(path))
   const isValueUnknown = value === undefined && effectiveValues === null
   if (isValueUnknown) return false
-  // The chart may turn a switch with the value `auto` on.
+  // A switch with the value `auto` may be on, because the chart decides that.
   const mustBeOn = operator === 'is' && expectedValue === true
   if (mustBeOn && value === 'auto') return false
   return !meetsCondition(value ?? null, condition)

@@ -1,5 +1,9 @@
 import { isRecoveryStep, type PlanStep } from '../../core/operate/plan/plan.ts'
-import { type RunbookBlock, type RunbookCommandBlock, runbookBlock } from '../../core/operate/runbook/write.ts'
+import {
+  type RunbookBlock,
+  type RunbookCommandBlock,
+  runbookBlock,
+} from '../../core/operate/runbook/write.ts'
 import { changesCluster } from '../../core/text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
 import { t } from '../../i18n/index.ts'
@@ -12,7 +16,9 @@ import {
   readFillInLines,
 } from './shared-scripts.ts'
 
-// Merges the texts and commands ("blocks") that several virtual clusters have in one step of a plan. Commands that differ only in the names of the clusters are shown once, with variables. A script loops over these clusters if that is safe. Otherwise, the reader chooses one cluster at a time, as for a restore.
+// Merges the texts and commands ("blocks") that several virtual clusters have in one step of a plan. Commands
+// that differ only in the names of the clusters are shown once, with variables. A script loops over these
+// clusters if that is safe. Otherwise, the reader chooses one cluster at a time, as for a restore.
 
 /** The blocks that one virtual cluster has in a step. */
 export interface ClusterBlocks {
@@ -34,12 +40,21 @@ interface CommonBlocks {
   readonly step: PlanStep
   readonly clusterNames: readonly ClusterNames[]
   readonly blocks: readonly RunbookBlock[]
-  /** Those of `blocks` that read variables such as `$name`, and so need a script around them that sets these. */
+  /**
+   * Those of `blocks` that read variables such as `$name`, and so need a script around them that sets these.
+   */
   readonly commandsWithVariables: readonly RunbookCommandBlock[]
 }
 
-/** Returns the blocks of a step for all virtual clusters. One commit serves them all, so everything up to the last Git command appears once. */
-export function mergeStepBlocks(step: PlanStep, clusters: readonly ClusterBlocks[], scope: MergeScope): readonly RunbookBlock[] {
+/**
+ * Returns the blocks of a step for all virtual clusters. One commit serves them all, so everything up to the
+ * last Git command appears once.
+ */
+export function mergeStepBlocks(
+  step: PlanStep,
+  clusters: readonly ClusterBlocks[],
+  scope: MergeScope,
+): readonly RunbookBlock[] {
   const { blocksThroughGit } = splitAfterLastGitCommand(clusters[0]?.blocks ?? [])
   const clustersWithLaterBlocks = clusters
     .map((cluster) => ({ ...cluster, blocks: splitAfterLastGitCommand(cluster.blocks).laterBlocks }))
@@ -65,18 +80,26 @@ function isCommandBlock(block: RunbookBlock): block is RunbookCommandBlock {
   return block.kind === 'command'
 }
 
-/** Groups the clusters whose blocks differ only in their names. For example, another backing store has another backup, and so starts a new group. */
+/**
+ * Groups the clusters whose blocks differ only in their names. For example, another backing store has another
+ * backup, and so starts a new group.
+ */
 function groupSimilarClusters(clusters: readonly ClusterBlocks[]): readonly (readonly ClusterBlocks[])[] {
   const groups: [ClusterBlocks, ...ClusterBlocks[]][] = []
   for (const cluster of clusters) {
-    const similarGroup = groups.find(([firstCluster]) => replaceNamesByVariables([firstCluster, cluster]) !== null)
+    const similarGroup = groups.find(
+      ([firstCluster]) => replaceNamesByVariables([firstCluster, cluster]) !== null,
+    )
     if (similarGroup) similarGroup.push(cluster)
     else groups.push([cluster])
   }
   return groups
 }
 
-/** Returns one list of blocks that stands for those of all clusters, or null if they differ in more than their names. */
+/**
+ * Returns one list of blocks that stands for those of all clusters, or null if they differ in more than their
+ * names.
+ */
 function replaceNamesByVariables(clusters: readonly ClusterBlocks[]): readonly RunbookBlock[] | null {
   const firstBlocks = clusters[0]?.blocks ?? []
   const areBlocksIdentical = new Set(clusters.map(({ blocks }) => JSON.stringify(blocks))).size === 1
@@ -88,7 +111,9 @@ function replaceNamesByVariables(clusters: readonly ClusterBlocks[]): readonly R
   if (!areAllNamesKnown || !hasSameBlockCount) return null
 
   const commonBlocks = firstBlocks.map((_, position) => {
-    const blockOfEachCluster = clusters.map(({ blocks }) => blocks[position]).filter((block) => block !== undefined)
+    const blockOfEachCluster = clusters
+      .map(({ blocks }) => blocks[position])
+      .filter((block) => block !== undefined)
     return parameterizeBlock(blockOfEachCluster, clusterNames)
   })
   return commonBlocks.every((block) => block !== null) ? commonBlocks : null
@@ -98,28 +123,40 @@ function listKnownNames(clusters: readonly ClusterBlocks[]): readonly ClusterNam
   return clusters.map(({ names }) => names).filter((names) => names !== null)
 }
 
-/** Returns the blocks for a group of similar clusters: once for all if possible, and otherwise for each under its label. */
-function buildGroupBlocks(step: PlanStep, group: readonly ClusterBlocks[], scope: MergeScope): readonly RunbookBlock[] {
-  const common = findCommonBlocks(step, group)
-  if (!common) return group.flatMap(({ label, blocks }) => [runbookBlock.introduction(t`For ${label}:`), ...blocks])
+/**
+ * Returns the blocks for a group of similar clusters: once for all if possible, and otherwise for each under
+ * its label.
+ */
+function buildGroupBlocks(
+  step: PlanStep,
+  group: readonly ClusterBlocks[],
+  scope: MergeScope,
+): readonly RunbookBlock[] {
+  const commonBlocks = findCommonBlocks(step, group)
+  if (!commonBlocks)
+    return group.flatMap(({ label, blocks }) => [runbookBlock.introduction(t`For ${label}:`), ...blocks])
 
-  const heading = buildGroupHeading(group, common, scope)
-  if (common.commandsWithVariables.length === 0) return [...heading, ...common.blocks]
-  const canLoop = scope.hasOneKubeContext && !needsDecisionPerCluster(common)
-  const body = canLoop ? wrapCommandsInLoops(common) : wrapCommandsForChosenCluster(common)
+  const heading = buildGroupHeading(group, commonBlocks, scope)
+  if (commonBlocks.commandsWithVariables.length === 0) return [...heading, ...commonBlocks.blocks]
+  const canLoop = scope.hasOneKubeContext && !needsDecisionPerCluster(commonBlocks)
+  const body = canLoop ? wrapCommandsInLoops(commonBlocks) : wrapCommandsForChosenCluster(commonBlocks)
   return [...heading, ...body]
 }
 
 function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
   const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
   if (!blocks) return null
-  // A command has got variables if its text is no longer the one that the first cluster had.
+  // A command contains variables if its text differs from all original commands of the first cluster.
   const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
   const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
   return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
 }
 
-function buildGroupHeading(group: readonly ClusterBlocks[], { blocks }: CommonBlocks, scope: MergeScope): readonly RunbookBlock[] {
+function buildGroupHeading(
+  group: readonly ClusterBlocks[],
+  { blocks }: CommonBlocks,
+  scope: MergeScope,
+): readonly RunbookBlock[] {
   const heading: RunbookBlock[] = []
   const isForSomeClustersOnly = group.length < scope.clusterCount
   if (isForSomeClustersOnly) heading.push(runbookBlock.introduction(t`For ${formatClusterLabels(group)}:`))
@@ -130,14 +167,20 @@ function buildGroupHeading(group: readonly ClusterBlocks[], { blocks }: CommonBl
   return heading
 }
 
-/** The reader must decide for each cluster whether to roll it back, whether to make a second change (such as pruning after a sync), and what to fill in. */
+/**
+ * The reader must decide for each cluster whether to roll it back, whether to make a second change (such as
+ * pruning after a sync), and what to fill in.
+ */
 function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: CommonBlocks): boolean {
   if (isRecoveryStep(step)) return true
   const hasSeveralChanges = commandsWithVariables.filter(changesCluster).length > 1
   return hasSeveralChanges || blocks.filter(isCommandBlock).some(mayHavePlaceholders)
 }
 
-/** Besides its fill-in lines, a command may have placeholders in raw shell text that changes the cluster, such as the values of a Secret. */
+/**
+ * Besides its fill-in lines, a command may have placeholders in raw shell text that changes the cluster, such
+ * as the values of a Secret.
+ */
 function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
   if (readFillInLines(command) !== '') return true
   return command.programCalls.some(({ program, changeScope }) => {
@@ -146,8 +189,16 @@ function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
   })
 }
 
-/** Makes each command with variables run for all clusters. A command that changes a cluster also runs the checks that follow it, so that a failed upgrade does not spread to the next cluster. */
-function wrapCommandsInLoops({ step, clusterNames, blocks, commandsWithVariables }: CommonBlocks): readonly RunbookBlock[] {
+/**
+ * Makes each command with variables run for all clusters. A command that changes a cluster also runs the
+ * checks that follow it, so that a failed upgrade does not spread to the next cluster.
+ */
+function wrapCommandsInLoops({
+  step,
+  clusterNames,
+  blocks,
+  commandsWithVariables,
+}: CommonBlocks): readonly RunbookBlock[] {
   return blocks.map((block) => {
     if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
     const isChange = changesCluster(block)
@@ -159,7 +210,12 @@ function wrapCommandsInLoops({ step, clusterNames, blocks, commandsWithVariables
 }
 
 /** Asks the reader to choose a cluster, and makes each command with variables run for that one. */
-function wrapCommandsForChosenCluster({ step, clusterNames, blocks, commandsWithVariables }: CommonBlocks): readonly RunbookBlock[] {
+function wrapCommandsForChosenCluster({
+  step,
+  clusterNames,
+  blocks,
+  commandsWithVariables,
+}: CommonBlocks): readonly RunbookBlock[] {
   const wrappedBlocks = blocks.map((block) => {
     if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
     return { ...block, ...buildScriptForChosenCluster(clusterNames, block) }
@@ -168,11 +224,11 @@ function wrapCommandsForChosenCluster({ step, clusterNames, blocks, commandsWith
 }
 
 function buildClusterPrompt(step: PlanStep, clusterNames: readonly ClusterNames[]): RunbookBlock {
-  const choices = [...new Set(clusterNames.map(formatClusterNames))].join(', ')
+  const clusterList = [...new Set(clusterNames.map(formatClusterNames))].join(', ')
   return runbookBlock.command(
     declarePlaceholderVariable('CLUSTER', 'CHOICE'),
     isRecoveryStep(step)
-      ? t`Replace CHOICE with one of ${choices}. Repeat the step from here for each one that must go back.`
-      : t`Replace CHOICE with one of ${choices}. Repeat the step from here for each of them.`,
+      ? t`Replace CHOICE with one of ${clusterList}. Repeat the step from here for each one that must go back.`
+      : t`Replace CHOICE with one of ${clusterList}. Repeat the step from here for each of them.`,
   )
 }

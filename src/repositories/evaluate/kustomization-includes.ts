@@ -30,19 +30,22 @@ export function indexKustomizationIncludes(
   return { includesByFile, includedFiles: new Set([...includesByFile.values()].flat()) }
 }
 
-/** Lists the kustomizations that no other one includes. Of each cycle, one member is listed too, so that the cycle gets reported. */
+/**
+ * Lists the kustomizations that no other one includes. Of each cycle, one member is listed too, so that the
+ * cycle gets reported.
+ */
 export function listRootKustomizationFiles({
   includesByFile,
   includedFiles,
 }: KustomizationIncludes): readonly string[] {
   const rootFiles: string[] = []
   const reachedFiles = new Set<string>()
-  const listNewIncludes = (file: string): readonly string[] =>
+  const listIncludesUnlessReached = (file: string): readonly string[] =>
     reachedFiles.has(file) ? [] : (includesByFile.get(file) ?? [])
   const addRootUnlessReached = (file: string): void => {
     if (reachedFiles.has(file)) return
     rootFiles.push(file)
-    for (const reachedFile of findReachablePaths([file], listNewIncludes)) {
+    for (const reachedFile of findReachablePaths([file], listIncludesUnlessReached)) {
       reachedFiles.add(reachedFile)
     }
   }

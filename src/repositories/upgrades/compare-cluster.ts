@@ -61,9 +61,9 @@ export function compareClusterSnapshots(
   uncertainty: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
-  const isRemoved = !after || (hasInstaller(before) && hasNoInstaller(after))
+  const isRemoved = !after || (isKnownToBeInstalled(before) && isKnownNotToBeInstalled(after))
   if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
-  const isAdded = hasNoInstaller(before) && hasInstaller(after)
+  const isAdded = isKnownNotToBeInstalled(before) && isKnownToBeInstalled(after)
   if (isAdded) return [reportOnlyNewCluster(after, uncertainty)]
 
   // A snapshot that is not fully evaluated may lack its overlays. Comparing its values would show changes
@@ -181,21 +181,24 @@ function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapsh
   return isSameJson(summariseInputs(before), summariseInputs(after))
 }
 
+/**
+ * Checks whether the cluster's Namespace is removed from Git, and Flux or Argo CD will therefore delete it.
+ */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   const wasPrunable = before.isNamespacePrunable === true
   const hasNamespaceLeftGit = after.isNamespacePrunable === undefined
-  return !hasNoInstaller(before) && wasPrunable && hasNamespaceLeftGit
+  return !isKnownNotToBeInstalled(before) && wasPrunable && hasNamespaceLeftGit
 }
 
 function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): boolean {
   return first.size === second.size && [...first].every((name) => second.has(name))
 }
 
-function hasInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
+function isKnownToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === true
 }
 
-function hasNoInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
+function isKnownNotToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === false
 }
 

@@ -56,23 +56,24 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   const singleFiles = await importSingleFiles(files, repository)
   const clustersToImport = listClustersToImport(repository, singleFiles.clusters)
   const labels = createUniqueLabels(clustersToImport.map(({ labelParts }) => labelParts))
+  // Progress assumes that all clusters, and the final batch, each take the same share of the files.
   const estimateFilesRead = (clusterIndex: number): number =>
     Math.floor((files.length * (clusterIndex + 1)) / (labels.length + 1))
 
-  const problems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.problems])
+  const fileProblems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.problems])
   yield {
     ...emptyBatch,
-    importProblems: problems,
+    importProblems: fileProblems,
     unrelatedGapCount: repository.irrelevantGapCount,
     filesRead: estimateFilesRead(0),
   }
 
   const importedClusters: ClusterWithoutLabel[] = []
-  const laterProblems: ImportProblem[] = []
+  const clusterProblems: ImportProblem[] = []
   for (const [index, { runImport }] of clustersToImport.entries()) {
     const result = await runImport()
     if ('problem' in result) {
-      laterProblems.push(result.problem)
+      clusterProblems.push(result.problem)
       continue
     }
     importedClusters.push(result.cluster)
@@ -80,12 +81,12 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
     yield { ...emptyBatch, clusters: [labelledCluster], filesRead: estimateFilesRead(index) }
   }
 
-  const allProblems = [...problems, ...laterProblems]
+  const allProblems = [...fileProblems, ...clusterProblems]
   const fileOutcomes = listFileOutcomes(importedClusters, singleFiles.valuesSourceFiles, allProblems)
   const unrelatedFileCount = countUnrelatedFiles(files, fileOutcomes)
   yield {
     ...emptyBatch,
-    importProblems: laterProblems,
+    importProblems: clusterProblems,
     fileOutcomes,
     unrelatedFileCount,
     filesRead: files.length,
@@ -94,7 +95,10 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
 
 type ClusterOrProblem = { readonly cluster: ClusterWithoutLabel } | { readonly problem: ImportProblem }
 
-/** Unique labels need the names of all clusters in advance, whereas each import waits for its batch. */
+/**
+ * A cluster whose import is put off until its batch is due. Its label parts are known earlier, because unique
+ * labels need the names of all clusters.
+ */
 interface ClusterToImport {
   readonly labelParts: LabelParts
   readonly runImport: () => ClusterOrProblem | Promise<ClusterOrProblem>
@@ -130,14 +134,14 @@ async function importRepositoryCluster(
   const file = getFile(traced.file)
   const importResult = await importTracedCluster(traced, getFile)
   if (!importResult.ok) return { problem: createFailureProblem(file, importResult) }
-  const isInstalled = decideIsInstalled(traced, installerSearch, repository)
+  const isInstallerFound = decideIsInstallerFound(traced, installerSearch, repository)
   return {
     cluster: {
       file,
       importedRelease: importResult,
       releaseIdInFile: null,
       tracedCluster: { ...traced, getFile },
-      isInstallerFound: isInstalled,
+      isInstallerFound,
     },
   }
 }
@@ -146,17 +150,17 @@ function getTracedLabelParts({
   name,
   namespace,
   hostCluster,
-  file: path,
+  file: filePath,
   comparisonKey,
 }: TracedCluster): LabelParts {
   const shownName = hasExternalPlaceholder(name.value)
-    ? (toNameWithWildcards(name.value) ?? guessClusterName(path))
+    ? (toNameWithWildcards(name.value) ?? guessClusterName(filePath))
     : name.value
   return {
     name: shownName,
     namespace: namespace?.value ?? null,
     host: hostCluster,
-    filePath: path,
+    filePath,
     comparisonKey,
   }
 }
@@ -170,8 +174,11 @@ const getSingleFileLabelParts = (
   filePath: getPath(file),
 })
 
-/** Returns null if we found no installer, but a gap may install the cluster. */
-function decideIsInstalled(
+/**
+ * Checks whether something installs the cluster. Returns null if that is unknown, because we found no
+ * installer, but a part that we cannot evaluate may have one.
+ */
+function decideIsInstallerFound(
   traced: TracedCluster,
   installerSearch: InstallerSearch,
   { isFileInRelevantGap }: RepositoryWithFiles,

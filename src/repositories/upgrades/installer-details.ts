@@ -56,7 +56,7 @@ function deriveFromSingleFile(
   { isValuesFile, installer }: ImportedCluster['importedRelease'],
 ): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
-  // The file is no values file, so a command that needs one cannot use it.
+  // The file is not a values file, so it is of no use to an installer whose command takes one.
   if (!installer || getInstallerOperations(installer).takesValuesFile) return {}
   return { fileName: file.name }
 }
@@ -81,7 +81,8 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
 function findStartingFilePath({ gitOpsOwners, comparisonKey, file }: TracedClusterWithFiles): string {
   const outermostOwner = gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // For a script or module, the comparison key is the path of its file.
+  // The comparison key identifies a cluster across versions of a repository. For a script or module, it is
+  // the path of that file.
   return comparisonKey ?? file
 }
 
@@ -100,8 +101,8 @@ function syncsOrRollsBackAutomatically({ fields }: GitOpsOwner): boolean {
 function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
   const outermostOwner = gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The comparison key differs from the file if a kustomization lists the file. It also differs if Argo CD
-  // runs in another cluster than the host, for which we know no kubectl context.
+  // The comparison key is the plain path of the owner's file, except in two cases: a kustomization lists the
+  // file, or Argo CD runs in another cluster than the host, for which we know no kubectl context.
   if (comparisonKey !== outermostOwner.file) return false
   if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 

@@ -39,12 +39,15 @@ export interface ChangedFile {
 /** GitHub rejects longer comments. */
 const maxCommentLength = 65_536
 
-/** The room that the summary leaves for what follows it, and the room that each section leaves for a note. */
-const reservedLengths = { afterSummary: 1000, forNote: 200 }
+/** The number of characters that the summary leaves free for the text after it. */
+const lengthReservedAfterSummary = 1000
+
+/** The number of characters that each section leaves free for a note that the next one was left out. */
+const lengthReservedForNote = 200
 
 /**
- * Searching for secrets takes long. It is skipped for a diff so long that it would hardly fit even without
- * them.
+ * Redacting secrets is slow, so a diff longer than this is left out at once. Even after redaction, it would
+ * hardly fit into a comment.
  */
 const maxUnredactedDiffLength = 2 * maxCommentLength
 
@@ -80,7 +83,7 @@ export function formatPullRequestComment(
   const allNotes = [...notes]
   if (hasValuesFromSecret)
     allNotes.push(t`The changed lines are left out, because some values come from a Secret.`)
-  let markdown = truncateToCommentLimit(formatSummary(change, allNotes), reservedLengths.afterSummary)
+  let markdown = truncateToCommentLimit(formatSummary(change, allNotes), lengthReservedAfterSummary)
 
   const diffSection = hasValuesFromSecret ? '' : formatDiffSection(change, files)
   if (diffSection !== null && canAppend(markdown, diffSection)) markdown += diffSection
@@ -105,7 +108,7 @@ export function truncateToCommentLimit(text: string, reservedLength = 0): string
 }
 
 function canAppend(markdown: string, section: string): boolean {
-  return markdown.length + section.length <= maxCommentLength - reservedLengths.forNote
+  return markdown.length + section.length <= maxCommentLength - lengthReservedForNote
 }
 
 /** Formats the title, the changes to the installer, the table of changed settings, and the notes. */

@@ -51,10 +51,10 @@ type SecretDecision = Omit<Delivery, keyof InstallGuide>
 
 /** Everything that the files and steps are built from. */
 interface DeliveryContext {
-  /** Has the config with the real secrets. */
+  /** The config in this request has the real secrets. */
   readonly request: DeliveryRequest
   readonly decision: SecretDecision
-  /** Has the config that goes into the files, which may have placeholders instead. */
+  /** The config in this input goes into the files, and may have placeholders instead of secrets. */
   readonly fileInput: DownloadInput
   readonly operations: ConfigOperations
 }
@@ -73,7 +73,8 @@ export function buildDelivery(request: DeliveryRequest, operations: ConfigOperat
 function decideSecretHandling(request: DeliveryRequest): SecretDecision {
   const { config, view } = request
   const foundSecrets = findSecrets(config, view)
-  // Editor text that cannot be parsed is delivered instead of the values, so their secrets do not count then.
+  // Editor text that cannot be parsed is delivered instead of the values, so secrets in the values do not
+  // count.
   const isInvalidText = request.kind === 'text' && config.invalidText !== null
   const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
   const offeredSecretHandlings = listSecretHandlings(config, request.installerId, relevantSecrets)

@@ -58,6 +58,7 @@ export const distros: readonly DistroInfo[] = [
 export const readDistroId = (values: JsonObject): DistroInfo['id'] =>
   distros.findLast(({ enabledPath }) => getDottedValue(values, enabledPath) === true)?.id ?? 'k8s'
 
+/** The purposes of a virtual cluster, in display order. The config stores the purpose as `intent`. */
 export const intents: readonly { readonly id: ClusterPurpose; readonly title: string }[] = [
   { id: 'development', title: 'Development' },
   { id: 'staging', title: 'Staging' },

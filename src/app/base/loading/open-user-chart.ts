@@ -16,14 +16,14 @@ import { openPackageSource, formatPackageTitle, getPackageId } from './packages.
 
 // Opens a Helm chart that the user has dropped or selected, either as a package (.tgz) or as a folder.
 
-/** Limits for data that the user has not reviewed yet. */
+/** These limits protect the page from a huge file or folder that the user has dropped. */
 const maxFileBytes = 20 * 1024 ** 2
 const maxFiles = 3000
 
 /** Whether a file is a packed chart. Everything else is imported as values. */
 export const isChartArchive = ({ name }: File): boolean => /\.(tgz|tar\.gz)$/.test(name)
 
-/** Whether a folder is a chart, and not one with files that install vCluster. */
+/** Whether a folder is a Helm chart. Other folders are imported as files that install vCluster. */
 export const isChartDirectoryEntry = async (folder: FileSystemDirectoryEntry): Promise<boolean> =>
   (await listFolderEntries(folder)).some(({ name }) => name === 'Chart.yaml')
 
@@ -79,8 +79,8 @@ async function readChartFolder(folder: FileSystemDirectoryEntry): Promise<Packag
 /** Opens the user's chart, selects it and reports what is new in it. */
 export async function openUserChart(chart: File | FileSystemDirectoryEntry): Promise<void> {
   try {
-    const source = chart instanceof File ? await readBytes(chart) : await readChartFolder(chart)
-    const { catalog } = await openPackageSource(source)
+    const packageSource = chart instanceof File ? await readBytes(chart) : await readChartFolder(chart)
+    const { catalog } = await openPackageSource(packageSource)
     const summary = await describeOpenedChart(catalog)
     // Each edit of the config dismisses the current notice, so this one is shown only after the edit is done.
     dispatchEdit({ chart: getPackageId(catalog) }, { onDone: () => notify({ tone: 'info', ...summary }) })

@@ -1,3 +1,5 @@
+// Retries an action, such as focusing an element, until the part of the page that it needs is rendered.
+
 /** Ends the retries of the latest call, because only one call waits at a time. */
 let cancelPreviousWait = (): void => {}
 
@@ -14,9 +16,9 @@ export function retryUntilRendered(attempt: () => boolean): void {
   })
   function stop(): void {
     observer.disconnect()
-    for (const type of inputEvents) removeEventListener(type, stop, true)
+    for (const type of inputEvents) removeEventListener(type, stop, { capture: true })
   }
-  for (const type of inputEvents) addEventListener(type, stop, true)
+  for (const type of inputEvents) addEventListener(type, stop, { capture: true })
   observer.observe(document.body, { childList: true, subtree: true, attributes: true })
   cancelPreviousWait = stop
 }

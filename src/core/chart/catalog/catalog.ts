@@ -21,9 +21,12 @@ export interface Catalog {
   readonly defaults: JsonObject
   /** The structure of the chart's values.schema.json. */
   readonly schema: JsonObject
-  /** Component -> Kubernetes minor version -> image that the release ships for it. */
+  /** The images that the release ships, by component and then by Kubernetes minor version. */
   readonly kubernetesVersionSupport: Readonly<Record<string, Readonly<Record<string, string>>>>
-  /** Paths that need a licence, including everything below them; items are `[]` and free keys `*`. */
+  /**
+   * Paths that need a licence, including everything below them. In a path, `[]` stands for any item of a
+   * list, and `*` for any key of a map.
+   */
   readonly pro: readonly string[]
   /** Deprecated paths, including everything below them. */
   readonly deprecated: readonly string[]

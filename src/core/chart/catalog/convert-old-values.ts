@@ -11,7 +11,10 @@ const secondsPerMinute = 60
 const secondsPerHour = 3600
 const digitsPattern = /^\d+$/
 
-/** The image tags of chart 0.25. Later charts get the same, as they would after an upgrade through 0.25. */
+/**
+ * The Kubernetes image tags of chart 0.25. They are used for later charts too, because an upgrade through
+ * 0.25 would keep them.
+ */
 const chart25TagsByKubeMinor: Readonly<Record<number, string>> = {
   30: 'v1.30.2',
   31: 'v1.31.1',

@@ -21,7 +21,7 @@ type Direction = (typeof directions)[number]
 
 const proxyPath: Path = ['experimental', 'proxy', 'customResources']
 const firstMinorWithCustomResources = 21
-const firstMinorWithNamespacedImports = 23
+const firstMinorWithNamespacedFromHost = 23
 /** From this chart on, a resource must not also be proxied, or be synced in the other direction. */
 const firstMinorWithOverlapChecks = 31
 
@@ -31,8 +31,8 @@ export function* checkSyncedCustomResources(input: StartupInput): Generator<Star
   yield* findConflicts(input)
   for (const direction of directions) {
     const sectionPath = getSyncPath(direction)
-    for (const [key, settings] of Object.entries(read.object(values, sectionPath))) {
-      const path = [...sectionPath, key]
+    for (const [resourceName, settings] of Object.entries(read.object(values, sectionPath))) {
+      const path = [...sectionPath, resourceName]
       if (direction === 'toHost') yield* checkScopeToHost(settings, path)
       else yield* checkScopeFromHost(settings, path, chartMinor)
       yield* checkPatchList(values, [...path, 'patches'], chartMinor)
@@ -55,7 +55,7 @@ function* checkScopeToHost(settings: Json, path: Path): Generator<StartupRejecti
 /** Checks the scope of a resource from the host cluster, and then the mappings that depend on it. */
 function* checkScopeFromHost(settings: Json, path: Path, chartMinor: number): Generator<StartupRejection> {
   const scope = readScalarAtDottedPath(settings, 'scope')
-  const supportsNamespaced = chartMinor >= firstMinorWithNamespacedImports
+  const supportsNamespaced = chartMinor >= firstMinorWithNamespacedFromHost
   const allowedScopes = supportsNamespaced ? ['Cluster', 'Namespaced'] : ['Cluster']
   if (scope !== '' && !allowedScopes.includes(scope)) {
     yield { path: [...path, 'scope'], message: notAllowedValueMessage(scope, allowedScopes) }
@@ -71,13 +71,15 @@ function* checkMappings(
   path: Path,
 ): Generator<StartupRejection> {
   const isNamespaced = scope === 'Namespaced'
-  if (isNamespaced && mappings.length === 0)
+  if (isNamespaced && mappings.length === 0) {
     yield { path: [...path, 'mappings'], message: missingSettingMessage('byName') }
-  if (!isNamespaced && mappings.length > 0)
+  }
+  if (!isNamespaced && mappings.length > 0) {
     yield {
       path: [...path, 'mappings'],
       message: t`Mappings need the scope Namespaced: set it, or remove them.`,
     }
+  }
   if (isNamespaced) yield* checkResourceMappings(path, mappings)
 }
 
@@ -85,33 +87,39 @@ function* checkMappings(
 function* findConflicts({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   const hasOverlapChecks = chartMinor >= firstMinorWithOverlapChecks
   const proxiedGroups = hasOverlapChecks
-    ? listEnabledKeys(values, proxyPath).map(parseCustomResourceGroup)
+    ? listEnabledResourceNames(values, proxyPath).map(parseCustomResourceGroup)
     : []
-  const keysFromHost = listEnabledKeys(values, getSyncPath('fromHost'))
+  const resourceNamesFromHost = listEnabledResourceNames(values, getSyncPath('fromHost'))
   for (const direction of directions) {
-    for (const key of listEnabledKeys(values, getSyncPath(direction))) {
-      const path = [...getSyncPath(direction), key]
-      const integration = findSyncingIntegration(values, chartMinor, direction, key)
+    for (const resourceName of listEnabledResourceNames(values, getSyncPath(direction))) {
+      const path = [...getSyncPath(direction), resourceName]
+      const integration = findSyncingIntegration(values, chartMinor, direction, resourceName)
       if (integration !== null) {
         yield {
           path,
           pathToRemove: path,
-          message: t`The integration ${integration} already syncs ${key}: remove it here.`,
+          message: t`The integration ${integration} already syncs ${resourceName}: remove it here.`,
         }
       }
-      const isSyncedBothWays = direction === 'toHost' && keysFromHost.includes(key)
+      const isSyncedBothWays = direction === 'toHost' && resourceNamesFromHost.includes(resourceName)
       if (hasOverlapChecks && isSyncedBothWays) {
-        yield { path, message: t`${key} is synced both to and from the host cluster: remove one of them.` }
+        yield {
+          path,
+          message: t`${resourceName} is synced both to and from the host cluster: remove one of them.`,
+        }
       }
-      if (proxiedGroups.includes(parseCustomResourceGroup(key))) {
-        yield { path, message: t`The API group of ${key} is also in experimental.proxy: remove one of them.` }
+      if (proxiedGroups.includes(parseCustomResourceGroup(resourceName))) {
+        yield {
+          path,
+          message: t`The API group of ${resourceName} is also in experimental.proxy: remove one of them.`,
+        }
       }
     }
   }
 }
 
-function listEnabledKeys(values: JsonObject, mapPath: Path): readonly string[] {
+function listEnabledResourceNames(values: JsonObject, mapPath: Path): readonly string[] {
   return Object.entries(read.object(values, mapPath))
     .filter(([, settings]) => read.isTrue(settings, ['enabled']))
-    .map(([key]) => key)
+    .map(([resourceName]) => resourceName)
 }

@@ -17,7 +17,7 @@ import { invalidFormatMessage } from './wording.ts'
 const firstMinorWithPrivateNodes = 26
 
 const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
-const initContainerResourcesPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
+const initContainerResourcesDottedPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
 
 /** Checks the ranges of Service addresses, which the certificates of a new virtual cluster need. */
 export function* checkServiceRange(input: StartupInput): Generator<StartupRejection> {
@@ -30,7 +30,10 @@ export function* checkServiceRange(input: StartupInput): Generator<StartupReject
   }
 }
 
-/** Private nodes have a setting of their own, which counts if the general one is empty. */
+/**
+ * Returns the dotted path of the ranges: `serviceCIDR`, or `networking.serviceCIDR` if private nodes are on
+ * and `serviceCIDR` is empty.
+ */
 function getServiceRangePath({ values, chartMinor }: StartupInput): string {
   const hasPrivateNodes = chartMinor >= firstMinorWithPrivateNodes && isSectionEnabled(values, 'privateNodes')
   const hasGeneralSetting = readScalarAtDottedPath(values, 'serviceCIDR') !== ''
@@ -66,7 +69,10 @@ function* checkInitContainerQuantities(
   values: JsonObject,
   section: 'limits' | 'requests',
 ): Generator<StartupRejection> {
-  for (const [path, value] of findSettingEntries(values, `${initContainerResourcesPath}.${section}.*`)) {
+  for (const [path, value] of findSettingEntries(
+    values,
+    `${initContainerResourcesDottedPath}.${section}.*`,
+  )) {
     if (typeof value === 'string' && isQuantity(value)) continue
     yield buildSharedNodesRejection(
       path,
@@ -109,8 +115,8 @@ function isNamespaceAndName(service: string): boolean {
 }
 
 /**
- * Builds a rejection that holds only while private nodes are off, and therefore names their switch as
- * related.
+ * Builds a rejection that applies only while private nodes are off. It lists `privateNodes.enabled` as a
+ * related path.
  */
 function buildSharedNodesRejection(path: Path, message: string): StartupRejection {
   return { path, relatedPaths: [privateNodesEnabledPath], message }

@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 
-// The messages about invalid values that several of our copies of the control plane's startup checks share.
+// The vCluster control plane validates its values at startup, and the wizard repeats those checks. This file
+// has the error messages that several checks share.
 
 const maxQuotedLength = 60
 

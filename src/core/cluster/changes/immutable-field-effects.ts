@@ -56,7 +56,7 @@ export function listImmutableFieldEffects(
   // Helm still applies all other changes (helm pkg/kube/client.go), so the upgrade ends half done.
   effects.push(createEffect('half-applied'))
   // If a Deployment replaces a StatefulSet or the reverse, Helm deletes the old one only after everything
-  // else was accepted.
+  // else was accepted. After a rejection, both therefore run.
   const isWorkloadKindChanged = oldObjects.controlPlane?.kind !== newObjects.controlPlane?.kind
   if (isWorkloadKindChanged) effects.push(createEffect('two-control-planes'))
   return effects
@@ -94,20 +94,20 @@ function listStatefulSetEffects(
     return createEffect(
       'field-fixed',
       [splitDottedPath(valuesSectionByComponent[component])],
-      nameComponent(component),
+      buildComponentField(component),
     )
   })
 }
 
 /** An effect names its component only if that is not the control plane. */
-function nameComponent(component: Component): Pick<ChangeEffect, 'affectedComponent'> {
+function buildComponentField(component: Component): Pick<ChangeEffect, 'affectedComponent'> {
   return component === 'etcd' ? { affectedComponent: 'etcd' } : {}
 }
 
 function buildPodManagementEffect({ component, oldSpec }: StatefulSetUpdate): ChangeEffect {
   const path = splitDottedPath(`${valuesSectionByComponent[component]}.scheduling.podManagementPolicy`)
-  const remedySteps = retainClaimsIfNeeded(oldSpec, ['orphan-statefulset', 'upgrade'])
-  return createEffect('pod-management-fixed', [path], { ...nameComponent(component), remedySteps })
+  const remedySteps = prependRetainStepIfNeeded(oldSpec, ['orphan-statefulset', 'upgrade'])
+  return createEffect('pod-management-fixed', [path], { ...buildComponentField(component), remedySteps })
 }
 
 function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetUpdate): ChangeEffect {
@@ -118,9 +118,12 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
   const persistencePath = splitDottedPath(`${valuesSectionByComponent[component]}.persistence`)
   const paths = settingKeysByClaimEffect[effectId].map((key) => [...persistencePath, 'volumeClaim', key])
   // The cause may also be another setting, so the effect falls back on the whole `persistence` section.
-  const details: Partial<ChangeEffect> = { ...nameComponent(component), fallbackSectionPath: persistencePath }
+  const details: Partial<ChangeEffect> = {
+    ...buildComponentField(component),
+    fallbackSectionPath: persistencePath,
+  }
   if (effectId !== 'claims-grow-by-hand') return createEffect(effectId, paths, details)
-  const remedySteps = retainClaimsIfNeeded(oldSpec, ['expand-claims', 'orphan-statefulset', 'upgrade'])
+  const remedySteps = prependRetainStepIfNeeded(oldSpec, ['expand-claims', 'orphan-statefulset', 'upgrade'])
   return createEffect(effectId, paths, { ...details, remedySteps })
 }
 
@@ -128,7 +131,10 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
  * The manual steps delete the StatefulSet. If its volume claims would be deleted with it, a step that retains
  * them is added at the front.
  */
-function retainClaimsIfNeeded(oldSpec: JsonObject, steps: readonly RemedyStepId[]): readonly RemedyStepId[] {
+function prependRetainStepIfNeeded(
+  oldSpec: JsonObject,
+  steps: readonly RemedyStepId[],
+): readonly RemedyStepId[] {
   const retentionPolicy = read.string(
     oldSpec,
     splitDottedPath('persistentVolumeClaimRetentionPolicy.whenDeleted'),

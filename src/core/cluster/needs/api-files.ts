@@ -37,8 +37,8 @@ function buildConfigMapCheck(
     ['--from-file', fileName],
     ['--namespace', namespace],
   )
-  // A new installation must run the command as a preparation. A running virtual cluster may have the
-  // ConfigMap already, so there the command is only offered.
+  // For a new installation, the command is a required preparation. A running virtual cluster may have the
+  // ConfigMap already, so the command is optional.
   const helpKind = isUpgrade ? 'commands' : 'preparation'
   return {
     ...buildNamespacedObjectCheck('ConfigMap', configMapName, namespace, [fileName]),

@@ -52,7 +52,10 @@ export function listNodeLabelChecks(
   return [...checksByLabels.values()]
 }
 
-/** Builds the check that at least one node matches one of the alternatives. */
+/**
+ * Builds the check that at least one node matches one of the alternatives. An alternative is a list of label
+ * requirements that a node must all meet.
+ */
 export function buildMatchingNodeCheck(alternatives: readonly LabelAlternative[]): HostCheck {
   const selectors = alternatives.map(formatLabelSelector)
   const id = `node/${selectors.join('|')}`
@@ -98,8 +101,8 @@ function listTopologyChecks(
   for (const key of listRequiredTopologyKeys(workload.podSpec)) {
     if (isAlwaysMet({ key, operator: 'Exists', values: [] }, platform)) continue
     // The check for several zones includes the check for the zone label.
-    const needsOwnCheck = key !== zoneLabel || zoneCount <= 1
-    if (needsOwnCheck) checks.push(buildTopologyLabelCheck(key))
+    const isCoveredByZoneCountCheck = key === zoneLabel && zoneCount > 1
+    if (!isCoveredByZoneCountCheck) checks.push(buildTopologyLabelCheck(key))
   }
   if (zoneCount > 1) {
     // One selector cannot express several alternatives, so the zones of all nodes are counted in that case.

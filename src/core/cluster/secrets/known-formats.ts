@@ -5,7 +5,7 @@ import type { SecretReason, SecretSpan } from './spans.ts'
 // patterns, upper limits such as `{0,200}` keep the search fast on long texts, and `\\?"` is a quote that
 // JSON may have escaped.
 
-const prefixedTokens = {
+const tokenPatternsByKind = {
   jwt: /eyJ[\w-]{8,4000}\.eyJ[\w-]{8,8000}\.[\w-]*/,
   github: /gh[pousr]_\w{20,}/,
   githubFineGrained: /github_pat_\w{20,}/,
@@ -23,8 +23,8 @@ const prefixedTokens = {
   /** The Base64 encoding of `-----BEGIN`, followed by `RSA PRIVATE`, `EC PRIVATE` or `PRIVATE`. */
   privateKeyInBase64: /LS0tLS1CRUdJTi(?:BSU0EgUFJJVkFURS|BFQyBQUklWQVRF|BQUklWQVRF)[\w+/=]*/,
 }
-const prefixedTokenSources = Object.values(prefixedTokens).map(({ source }) => source)
-/** Matches any of `prefixedTokens` at the start of a word. */
+const prefixedTokenSources = Object.values(tokenPatternsByKind).map(({ source }) => source)
+/** Matches any of `tokenPatternsByKind` at the start of a word. */
 const prefixedTokenPattern = new RegExp(
   String.raw`(?<![\w-])(?<secret>${prefixedTokenSources.join('|')})`,
   'g',

@@ -120,7 +120,8 @@ function matchAtOffset(stickyPattern: RegExp, script: string, offset: number): R
 }
 
 /**
- * A variable must have several lines to count as a file. The output of `echo` must not go to the terminal.
+ * Checks whether a statement can stand for a file: an assignment of several lines, or an `echo` or `printf`
+ * whose output is redirected.
  */
 function canSupplyFile({ variable, quotedString, redirection }: StringStatement): boolean {
   if (variable !== null) return quotedString.includes('\n')

@@ -54,8 +54,8 @@ const inlineValuesPath = ['spec', 'values']
 const chartValuesFileFields = ['valuesFile', 'valuesFiles']
 
 /**
- * The maps of a HelmRelease in which we look for misplaced values, each with the fields for values that Flux
- * does read there.
+ * Users sometimes put values into a field that Flux ignores. These are the maps of a HelmRelease in which we
+ * look for such values, each with the fields from which Flux does read values.
  */
 const valuesFieldsByMap: readonly MapWithValidFields[] = [
   // Flux reads no values at the top level, or directly in `spec.chart`.
@@ -74,9 +74,8 @@ export function readFluxHelmRelease(
   allObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {
   const helmRelease = objectInDocument.object
-  const apiVersion = readNonEmptyText(helmRelease, ['apiVersion'])?.match(apiVersionPattern)?.groups?.[
-    'version'
-  ]
+  const groupAndVersion = readNonEmptyText(helmRelease, ['apiVersion'])
+  const apiVersion = groupAndVersion?.match(apiVersionPattern)?.groups?.['version']
   if (apiVersion === undefined || helmRelease['kind'] !== 'HelmRelease') return null
 
   const helmReleaseFields = createJsonFieldReader(helmRelease)

@@ -99,7 +99,7 @@ function checkAndRepairMarkers(text: string): RepairedText {
   return { text: lines.join('\n'), problems }
 }
 
-/** Checks whether there is content below a line that does not start with a document marker. */
+/** Checks whether the next content below the given line starts a document without a marker such as `---`. */
 function hasUnmarkedDocumentBelow(lines: readonly string[], lineIndex: number): boolean {
   for (let index = lineIndex + 1; index < lines.length; index++) {
     const line = lines[index] ?? ''

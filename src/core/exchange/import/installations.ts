@@ -47,16 +47,16 @@ function findTerraformReleases(text: string, options: TerraformOptions): readonl
 
 function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
-  const referableObjects = [] as const
+  const noReferencedObjects = [] as const
   const releasesOrFailures = parsedDocuments.flatMap((document) =>
-    findReleasesInDocument(document, referableObjects),
+    findReleasesInDocument(document, noReferencedObjects),
   )
   // A failure is reported when the file is imported by itself.
   return releasesOrFailures.every((result) => result.ok) ? releasesOrFailures : []
 }
 
 function isVclusterRelease({ chart, kind }: FoundRelease): boolean {
-  // The parser of commands has already dropped those for other charts.
+  // The parser of shell commands has already dropped the commands that install other charts.
   return kind === 'command' || isVclusterChart(chart.name ?? '')
 }
 

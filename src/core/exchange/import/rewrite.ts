@@ -64,14 +64,16 @@ export async function updateInstallerFile(
 ): Promise<UpdatedInstallerFile | null> {
   const file = await importInstallerFile(fileText, request)
   const newValues = parseNewValues(request.values)
-  if (!file || !newValues || file.importedRelease.convertedFromDistro !== null) return null
+  if (!file || !newValues) return null
   const { importedRelease } = file
+  const hasLegacyValuesFormat = importedRelease.convertedFromDistro !== null
+  if (hasLegacyValuesFormat) return null
   const unwrittenParts: UpdatablePart[] = []
 
   const textWithNewValues = isUpToDate(importedRelease, newValues) ? null : await writeValues(file, newValues)
   const writtenValues = textWithNewValues === null ? importedRelease.values : newValues.values
-  if (textWithNewValues === null && !isSameJson(writtenValues, newValues.values))
-    unwrittenParts.push('values')
+  const hasUnwrittenValues = textWithNewValues === null && !isSameJson(writtenValues, newValues.values)
+  if (hasUnwrittenValues) unwrittenParts.push('values')
   let updatedText = textWithNewValues ?? fileText
 
   const { version } = request

@@ -20,6 +20,8 @@ const describedKindPattern = /^Kind: +\S/m
 const helmListHeaderPattern = /^NAME\s+NAMESPACE\s+REVISION\s/m
 /** Matches the fence of a code block, or a `cat` command. */
 const guideOrScriptPattern = /^[ \t]*(?:```|~~~|cat )/m
+/** Matches the API version of a Chart.yaml: `v1` or `v2`. */
+const chartApiVersionPattern = /^v[12]$/
 
 const describeSupportedFormats = (): string =>
   t`Supported formats are a values file, a Flux HelmRelease, an Argo CD Application, Terraform, the output of "helm get values" and a Secret vc-config-*.`
@@ -58,7 +60,7 @@ function describeMissingValues(objects: readonly JsonObject[]): string {
 function describeUnknownKeys(keys: readonly string[]): string {
   const keyList = keys
     .slice(0, maxShownKeys)
-    .map((key) => JSON.stringify(key.slice(0, maxShownKeyLength)))
+    .map((unknownKey) => JSON.stringify(unknownKey.slice(0, maxShownKeyLength)))
     .join(', ')
   return keys.length > maxShownKeys
     ? t`No chart version has the settings ${keyList} and more.`
@@ -109,7 +111,7 @@ function listApiVersionLineNumbers({ text, linesBefore }: SourceDocument): reado
  */
 export function isChartFile(object: JsonObject): boolean {
   if (object['kind'] !== undefined) return false
-  const hasChartApiVersion = /^v[12]$/.test(readNonEmptyText(object, ['apiVersion']) ?? '')
+  const hasChartApiVersion = chartApiVersionPattern.test(readNonEmptyText(object, ['apiVersion']) ?? '')
   const isChartYaml = hasChartApiVersion && 'name' in object && 'version' in object
   const isChartLock = Array.isArray(object['dependencies']) && 'digest' in object
   return isChartYaml || isChartLock
@@ -120,11 +122,11 @@ function describeChartFile(chart: JsonObject): string {
   const vclusterDependency = asList(chart['dependencies']).find((dependency) =>
     isVclusterChart(readNonEmptyText(dependency, ['name']) ?? ''),
   )
-  const key =
+  const valuesKey =
     vclusterDependency === undefined
       ? null
       : (readNonEmptyText(vclusterDependency, ['alias']) ?? readNonEmptyText(vclusterDependency, ['name']))
-  return key === null
+  return valuesKey === null
     ? t`This file describes a chart. The values are in the values.yaml next to it.`
-    : t`This file describes a chart. The values are in the values.yaml next to it, below "${key}".`
+    : t`This file describes a chart. The values are in the values.yaml next to it, below "${valuesKey}".`
 }

@@ -58,7 +58,7 @@ export interface LinkCodec {
 
 interface ListCodecOptions {
   readonly version: string
-  /** The last of `optionalKeys` that the codec knows. It does not accept a longer list when it reads. */
+  /** The last of `optionalKeys` that the codec knows. The codec rejects a link that has later fields. */
   readonly lastKey: OptionalKey
   readonly getTextShortener?: () => KnownTextShortener
 }
@@ -101,7 +101,8 @@ const codec2 = createListCodec({ version: '2', lastKey: 'p' })
 /** Adds the texts of the sender. */
 const codec3 = createListCodec({ version: '3', lastKey: 'n' })
 /**
- * Adds what an incomplete link lacks. An older wizard rejects such a link, and so cannot show it as complete.
+ * Adds the record of what was left out of the link. An older wizard rejects such a link, and so cannot show
+ * it as complete.
  */
 const codec4 = createListCodec({ version: '4', lastKey: 'x' })
 /** Adds which values are not secrets, and shortens the long texts that the wizard itself writes. */

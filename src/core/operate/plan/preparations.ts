@@ -55,9 +55,10 @@ export function buildPreparationSteps(
 /** Returns the step in which the user confirms that the expected release runs. Its commands only read. */
 function buildRunningCheckStep(input: PlanInput): PlanStep {
   const version = describeRunningVersion(input)
-  const hostInstallation = findRunbookContextOfState(input, input.runningRelease)
-  const checkBlocks = hostInstallation
-    ? buildReleaseCheckBlocks(input, hostInstallation, version)
+  // Only a release on a host cluster has a runbook context.
+  const runbookContext = findRunbookContextOfState(input, input.runningRelease)
+  const checkBlocks = runbookContext
+    ? buildReleaseCheckBlocks(input, runbookContext, version)
     : buildHostlessCheckBlocks(input, version)
   const blocks = [
     ...buildPlaceholderHint(input),
@@ -101,16 +102,16 @@ function buildPlaceholderHint({
  */
 function buildReleaseCheckBlocks(
   input: PlanInput,
-  installation: RunbookContext,
+  runbookContext: RunbookContext,
   version: string,
 ): readonly RunbookBlock[] {
   const commands = [buildShellCommand('kubectl config current-context')]
-  const releaseStatusCommand = isReleaseKnownToHelm(installation)
-    ? buildReleaseHelmCommand(installation, 'history', ['--max', '1'])
+  const releaseStatusCommand = isReleaseKnownToHelm(runbookContext)
+    ? buildReleaseHelmCommand(runbookContext, 'history', ['--max', '1'])
     : getInstallerOperations(input.installer).buildStatusCommand?.(getInstallerForCommands(input))
   if (releaseStatusCommand) commands.push(releaseStatusCommand)
-  const workloadNames = listWorkloadsInStartOrder(installation).map(({ kindAndName }) => kindAndName)
-  commands.push(kubectl(installation, 'get', ...workloadNames))
+  const workloadNames = listWorkloadsInStartOrder(runbookContext).map(({ kindAndName }) => kindAndName)
+  commands.push(kubectl(runbookContext, 'get', ...workloadNames))
 
   const hasWrapperChart = input.installer.wrapper !== undefined
   const expectedResult = hasWrapperChart
@@ -138,19 +139,19 @@ function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
     ...renderStateForCommands(input, release),
     setUps: input.getLintEnvironment?.(release).setUps,
     lacksClusterRole: needsDisabledClusterRole(release, (overrides) =>
-      renderObjects(input, release, overrides),
+      renderObjectsWithOverrides(input, release, overrides),
     ),
   })
 }
 
 /** Returns the Kubernetes objects that the chart of a release renders for other values. */
-function renderObjects(
+function renderObjectsWithOverrides(
   input: PlanInput,
   release: RenderedRelease,
   overrides: JsonObject,
 ): readonly JsonObject[] {
   const { manifests } = renderWithOverrides(input, release, overrides)
-  return manifests.flatMap(({ object }) => (object ? [object] : []))
+  return manifests.map(({ object }) => object).filter((object) => !!object)
 }
 
 function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {

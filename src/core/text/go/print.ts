@@ -20,7 +20,10 @@ export function formatGoFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'
   const [mantissa = '', exponent = ''] = value.toExponential().split('e')
-  return `${mantissa}e${exponent.charAt(0)}${exponent.slice(1).padStart(2, '0')}`
+  const exponentSign = exponent.charAt(0)
+  // Go prints at least two digits: `1e+06`.
+  const exponentDigits = exponent.slice(1).padStart(2, '0')
+  return `${mantissa}e${exponentSign}${exponentDigits}`
 }
 
 const surrogatePattern = /[\ud800-\udfff]/
@@ -28,14 +31,15 @@ const surrogatePattern = /[\ud800-\udfff]/
 /** Compares by UTF-8 bytes, which is the order of code points. */
 export function compareUtf8Bytes(a: string, b: string): number {
   if (a === b) return 0
+  // JavaScript compares UTF-16 code units, whose order differs only if there are surrogates.
   if (!surrogatePattern.test(a) && !surrogatePattern.test(b)) return a < b ? -1 : 1
-  const left = Array.from(a, getCodePoint)
-  const right = Array.from(b, getCodePoint)
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const difference = (left[i] ?? 0) - (right[i] ?? 0)
+  const leftCodePoints = Array.from(a, getCodePoint)
+  const rightCodePoints = Array.from(b, getCodePoint)
+  for (let i = 0; i < leftCodePoints.length && i < rightCodePoints.length; i++) {
+    const difference = (leftCodePoints[i] ?? 0) - (rightCodePoints[i] ?? 0)
     if (difference !== 0) return difference
   }
-  return left.length - right.length
+  return leftCodePoints.length - rightCodePoints.length
 }
 
 const getCodePoint = (character: string): number => character.codePointAt(0) ?? 0
@@ -60,9 +64,8 @@ export function toGoString(value: Json | undefined): string {
   if (typeof value === 'boolean') return value ? 'true' : 'false'
   if (Array.isArray(value)) return `[${value.map(toGoString).join(' ')}]`
   const map = value as { readonly [key: string]: Json }
-  return `map[${sortGoKeys(map)
-    .map((key) => `${key}:${toGoString(map[key])}`)
-    .join(' ')}]`
+  const entries = sortGoKeys(map).map((key) => `${key}:${toGoString(map[key])}`)
+  return `map[${entries.join(' ')}]`
 }
 
 /** Strings that YAML reads as one unquoted scalar in any place. */
@@ -71,7 +74,7 @@ const safeUnquotedPattern = /^[A-Za-z0-9+/_.](?:[A-Za-z0-9_.+/@-]|:(?=[A-Za-z0-9
 /**
  * Returns the value that `key: {{ value }}` has in a manifest: Go prints the value, then YAML reads the text.
  * So the string "true" becomes a boolean.
- * @throws TemplateError('manifest') where the text breaks the YAML
+ * @throws HelmError if the text breaks the YAML
  */
 export function printAndParseUnquoted(value: Json | undefined): Json {
   if (typeof value === 'boolean') return value
@@ -111,7 +114,7 @@ const unescapedQuotePattern = /^(?:[^"\\]|\\[^])*"/
 /**
  * Returns the value that `key: "{{ text }}"` has in a manifest. YAML resolves escapes and joins the lines;
  * unlike other YAML parsers, Go's does not require them to be indented.
- * @throws TemplateError('manifest') where the text breaks the YAML
+ * @throws HelmError if the text breaks the YAML
  */
 export function printAndParseInQuotes(text: string): string {
   if (escapeFreeTextPattern.test(text)) return text
@@ -163,9 +166,8 @@ export function marshalGoJson(value: Json | undefined): string {
   if (typeof value === 'boolean') return String(value)
   if (Array.isArray(value)) return `[${value.map(marshalGoJson).join(',')}]`
   const map = value as { readonly [key: string]: Json }
-  return `{${sortGoKeys(map)
-    .map((key) => `${toGoJsonString(key)}:${marshalGoJson(map[key])}`)
-    .join(',')}}`
+  const entries = sortGoKeys(map).map((key) => `${toGoJsonString(key)}:${marshalGoJson(map[key])}`)
+  return `{${entries.join(',')}}`
 }
 
 // oxlint-disable-next-line no-control-regex -- these are what has to be escaped

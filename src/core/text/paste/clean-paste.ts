@@ -15,7 +15,7 @@ import { removeColourCodes, removeTerminalCommands, removePagerLines } from './t
 // kind of damage and describes it for the user.
 
 /** The steps work from the outside in, because a mail may quote a terminal that shows a diff. */
-const steps: readonly PasteRepair[] = [
+const repairSteps: readonly PasteRepair[] = [
   removeColourCodes,
   findMergeConflict,
   removeInvisibleCharacters,
@@ -34,6 +34,7 @@ const steps: readonly PasteRepair[] = [
 const maxRounds = 3
 
 const lineBreakPattern = /\r\n?|\n/
+const byteOrderMarkPattern = /^\ufeff/
 
 /** The result of repairing a pasted text. */
 export interface CleanedPaste {
@@ -60,9 +61,9 @@ export function cleanPaste(text: string, knownSettings: KnownSettingsTree): Clea
   // The YAML reader will reject a text of this length anyway.
   if (text.length > inputLimits.textCharacters) return keepUnchanged(text, null)
   // Helm accepts a byte order mark at the start, so it does not count as damage.
-  const originalLines = text.replace(/^\ufeff/, '').split(lineBreakPattern)
+  const originalLines = text.replace(byteOrderMarkPattern, '').split(lineBreakPattern)
   const result = repairInRounds(originalLines, [
-    ...steps,
+    ...repairSteps,
     (lines) => restoreIndentation(lines, knownSettings),
   ])
   if ('problemForUser' in result) return keepUnchanged(text, result.problemForUser)

@@ -16,18 +16,18 @@ const commentOrDocumentMarkerPattern = /^\s*(?:#|---)/
  */
 export function restoreIndentation(
   lines: readonly string[],
-  tree: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
 ): PasteRepairResult | null {
   const firstContentIndex = lines.findIndex(
     (line) => !isBlankLine(line) && !commentOrDocumentMarkerPattern.test(line),
   )
   if (firstContentIndex < 0) return null
-  const withFirstLineIndented = restoreFirstLineIndent(lines, firstContentIndex, tree)
+  const withFirstLineIndented = restoreFirstLineIndent(lines, firstContentIndex, knownSettings)
   if (withFirstLineIndented) return reportRestoredLines(lines, withFirstLineIndented)
 
-  if (!hasLostAllIndentation(lines, tree)) return null
-  const indentedLines = indentFlatLines(lines, tree)
-  if (indentedLines && hasOnlyChartSettings(indentedLines, tree))
+  if (!hasLostAllIndentation(lines, knownSettings)) return null
+  const indentedLines = indentFlatLines(lines, knownSettings)
+  if (indentedLines && hasOnlyChartSettings(indentedLines, knownSettings))
     return reportRestoredLines(lines, indentedLines)
   const message = t`The text has lost its indentation, and the structure of the chart is not enough to restore it. Copy it again from the file or from the page's raw view.`
   return { problemForUser: { message, line: firstContentIndex + 1 } }
@@ -49,24 +49,32 @@ function reportRestoredLines(
 function restoreFirstLineIndent(
   lines: readonly string[],
   firstContentIndex: number,
-  tree: KnownSettingsTree,
+  knownSettings: KnownSettingsTree,
 ): readonly string[] | null {
   const firstLine = lines[firstContentIndex] ?? ''
-  const isUnindentedKey = firstLine.search(/\S/) === 0 && isKeyLine(firstLine)
+  const isUnindentedKey = measureIndent(firstLine) === 0 && isKeyLine(firstLine)
   if (!isUnindentedKey) return null
   const laterLines = lines.slice(firstContentIndex + 1).filter((line) => !isBlankLine(line))
   if (laterLines.length === 0) return null
-  const commonIndent = laterLines.reduce((smallest, line) => Math.min(smallest, line.search(/\S/)), Infinity)
-  if (commonIndent === 0 || hasOnlyChartSettings(lines, tree)) return null
+  const commonIndent = laterLines.reduce(
+    (smallest, line) => Math.min(smallest, measureIndent(line)),
+    Infinity,
+  )
+  if (commonIndent === 0 || hasOnlyChartSettings(lines, knownSettings)) return null
   const restoredLines = lines.with(firstContentIndex, ' '.repeat(commonIndent) + firstLine)
-  return hasOnlyChartSettings(restoredLines, tree) ? restoredLines : null
+  return hasOnlyChartSettings(restoredLines, knownSettings) ? restoredLines : null
+}
+
+/** Returns the number of white-space characters at the start of a line that is not blank. */
+function measureIndent(line: string): number {
+  return line.search(/\S/)
 }
 
 /** Checks whether the lines are a readable values file without any key that is unknown to the chart. */
-function hasOnlyChartSettings(lines: readonly string[], tree: KnownSettingsTree): boolean {
+function hasOnlyChartSettings(lines: readonly string[], knownSettings: KnownSettingsTree): boolean {
   const parsed = readValues(lines.join('\n'))
   if (!parsed.ok) return false
-  for (const { knownSetting } of walkSettingKeys(parsed.values, tree)) {
+  for (const { knownSetting } of walkSettingKeys(parsed.values, knownSettings)) {
     if (!knownSetting) return false
   }
   return true

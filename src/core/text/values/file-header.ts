@@ -61,7 +61,7 @@ const wordsByOption: WordsById = {
  */
 export const chartVersionCommentPrefix = '# Chart version: '
 
-const defaultTitle = '# For vCluster '
+const defaultTitlePrefix = '# For vCluster '
 
 // The two lines of the header are matched separately, because the user may write comments between them.
 
@@ -73,8 +73,11 @@ const versionLinePattern =
  */
 const nameLinePattern =
   /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
-/** Matches the first line of a starting point, which has only the minor: `# Small, vCluster 0.38`. */
-const titleLinePattern = /^(?<title>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
+/**
+ * Matches the first line without a full header, as in a starting point. It has only the minor:
+ * `# Small, vCluster 0.38`.
+ */
+const minorOnlyLinePattern = /^(?<title>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
 const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
 const trailingVersionPattern = /[\d.]+(?=\s*$)/
@@ -166,15 +169,15 @@ export function setFileHeader(text: string, header: FileHeader): string {
     return setHeaderVersion(text, header.version)
 
   const textWithoutHeader = removeFileHeader(text)
-  const titleMatch = titleLinePattern.exec(textWithoutHeader)
-  const title = titleMatch?.groups?.['title'] ?? defaultTitle
-  const eol = text.includes('\r\n') ? '\r\n' : '\n'
+  const titleMatch = minorOnlyLinePattern.exec(textWithoutHeader)
+  const title = titleMatch?.groups?.['title'] ?? defaultTitlePrefix
+  const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
   const versionLine = title + header.version
-  const nameLine = formatNameLine(header, title) + eol
+  const nameLine = formatNameLine(header, title) + lineBreak
   const canBeReadBack =
     matchesCompletely(versionLinePattern, versionLine) && matchesCompletely(nameLinePattern, nameLine)
   if (!canBeReadBack) return textWithoutHeader
-  const headerText = versionLine + eol + nameLine
+  const headerText = versionLine + lineBreak + nameLine
   return titleMatch
     ? textWithoutHeader.replace(titleMatch[0], () => headerText)
     : headerText + textWithoutHeader
@@ -219,5 +222,5 @@ export function setHeaderVersion(text: string, version: string): string {
   const minor = version.split('.', 2).join('.')
   return text
     .replace(legacyHeaderPattern, (headerText) => headerText.replace(header.version, version))
-    .replace(titleLinePattern, (titleLine) => titleLine.replace(trailingVersionPattern, minor))
+    .replace(minorOnlyLinePattern, (titleLine) => titleLine.replace(trailingVersionPattern, minor))
 }

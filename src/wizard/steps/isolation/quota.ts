@@ -59,8 +59,8 @@ const limitKeyByRequestKey: ReadonlyMap<QuotaKey, QuotaKey> = new Map([
 ])
 
 /**
- * Lets a field edit one amount of the quota. Its key contains dots or slashes, so it cannot be part of a
- * dotted path.
+ * Lets a form field edit one amount of the quota. A dotted path cannot address an amount, because keys such
+ * as `requests.cpu` contain dots or slashes.
  */
 export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
   partName: key,
@@ -136,8 +136,8 @@ export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObj
 }
 
 /**
- * Sets one amount, and updates those that depend on it. An amount that the user has set stays, unless it is a
- * limit below its new request.
+ * Sets one amount, and updates the amounts that depend on it. A dependent amount that the user has set stays,
+ * unless it is a limit that would be below the changed request.
  */
 function withAmount(oldQuota: JsonObject, changedKey: QuotaKey, changedAmount: Json | undefined): JsonObject {
   const newQuota: Record<string, Json> = { ...oldQuota }
@@ -154,7 +154,8 @@ function withAmount(oldQuota: JsonObject, changedKey: QuotaKey, changedAmount: J
     const isLimitOfChangedRequest = key === limitKeyByRequestKey.get(changedKey)
     // Null removes an amount from the chart's quota, so nothing is capped.
     const isBelowChangedAmount = oldAmount !== null && toNumber(oldAmount) < toNumber(changedAmount)
-    if (isCalculatedByWizard || (isLimitOfChangedRequest && isBelowChangedAmount)) setAmount(key, newAmount)
+    const wouldCapChangedRequest = isLimitOfChangedRequest && isBelowChangedAmount
+    if (isCalculatedByWizard || wouldCapChangedRequest) setAmount(key, newAmount)
   }
   return newQuota
 }

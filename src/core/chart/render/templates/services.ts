@@ -37,8 +37,8 @@ export const controlPlaneServiceTemplate: Template = (context) => {
 
 /**
  * Builds the user's spec, followed by the ports and the selector if it lacks them.
- * @throws TemplateError('manifest') if the user's spec is empty: the chart prints `{}`, and further keys
- *   after that are invalid YAML
+ * @throws HelmError if the user's spec is empty: the chart prints `{}`, and further keys after that are
+ *   invalid YAML
  */
 function buildServiceSpec(context: TemplateContext): ServiceSpec {
   const userSpec = context.getValue(specSection)
@@ -59,27 +59,27 @@ function buildServiceSpec(context: TemplateContext): ServiceSpec {
 
 function buildServicePorts(context: TemplateContext): ServicePort[] {
   const { versionSpecific } = context
-  const targetPort = versionSpecific.deploysControlPlanePods(context) ? { targetPort: 8443 } : {}
+  const targetPortField = versionSpecific.deploysControlPlanePods(context) ? { targetPort: 8443 } : {}
   const readNodePort = (name: string): number =>
     emulateUnquotedValue(context.getValue(`${serviceSection}.${name}`))
-  const https = {
+  const httpsPort = {
     name: 'https',
     port: 443,
-    ...targetPort,
+    ...targetPortField,
     nodePort: readNodePort('httpsNodePort'),
     protocol: 'TCP',
   }
-  const ports = [https, ...versionSpecific.buildExtraServicePorts(context)]
+  const ports = [httpsPort, ...versionSpecific.buildExtraServicePorts(context)]
   const proxiesKubelets = isTruthyInGo(context.getValue('networking.advanced.proxyKubelets.byHostname'))
   if (!proxiesKubelets || isLoadBalancer(context)) return ports
-  const kubelet = {
+  const kubeletPort = {
     name: 'kubelet',
     port: 10250,
-    ...targetPort,
+    ...targetPortField,
     nodePort: readNodePort('kubeletNodePort'),
     protocol: 'TCP',
   }
-  return [...ports, kubelet]
+  return [...ports, kubeletPort]
 }
 
 /** Go's `eq` treats a missing value as unequal, and fails for anything but strings. */

@@ -260,20 +260,20 @@ function storeExample(backingStore: JsonObject, networkPolicy: JsonObject = {}):
 
 function oidcIssuerExample(issuerUrl: string): RuleExample {
   const extraArgs = [`--oidc-issuer-url=${issuerUrl}`, '--oidc-client-id=shop']
-  return isolatedExample({ controlPlane: { distro: { k8s: { apiServer: { extraArgs } } } } })
+  return networkPolicyExample({ controlPlane: { distro: { k8s: { apiServer: { extraArgs } } } } })
 }
 
 function proxyExample(proxyUrl: string, networkPolicy: JsonObject = {}): RuleExample {
   const env = [{ name: 'HTTPS_PROXY', value: proxyUrl }]
-  return isolatedExample({ controlPlane: { statefulSet: { env } } }, networkPolicy)
+  return networkPolicyExample({ controlPlane: { statefulSet: { env } } }, networkPolicy)
 }
 
 function snapshotStorageExample(storage: JsonObject): RuleExample {
-  return isolatedExample({ snapshots: { auto: { schedule: '0 3 * * *', storage } } })
+  return networkPolicyExample({ snapshots: { auto: { schedule: '0 3 * * *', storage } } })
 }
 
 /** Builds an example for a recent chart, with the network policies enabled. */
-function isolatedExample(overrides: JsonObject, networkPolicy: JsonObject = {}): RuleExample {
+function networkPolicyExample(overrides: JsonObject, networkPolicy: JsonObject = {}): RuleExample {
   return {
     chart: '0.36',
     overrides: { ...overrides, policies: { networkPolicy: { enabled: true, ...networkPolicy } } },

@@ -112,7 +112,9 @@ export const cloudDiskRules: readonly Rule[] = [
     why: 'The volume stays Pending, unless you have created a class with this name.',
     docs: hyperdiskDocs,
     check: (context) =>
-      listStorageClassSettings(context).flatMap((setting) => checkClassIsIncluded(context, setting)),
+      listStorageClassSettings(context).flatMap((setting) =>
+        checkClassNeedsNewerKubernetes(context, setting),
+      ),
     examples: {
       bad: [
         storageClassExample('dynamic-rwo', { ...gke, kubeVersion: 'v1.35.2-gke.1000' }),
@@ -148,7 +150,10 @@ function checkDiskTypeAsClass(context: RuleContext, setting: StorageClassSetting
 }
 
 /** Reports a class that the platform includes only in later versions of Kubernetes. */
-function checkClassIsIncluded(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
+function checkClassNeedsNewerKubernetes(
+  context: RuleContext,
+  setting: StorageClassSetting,
+): readonly RawFinding[] {
   const { platform, kubeVersion } = context.cluster
   const requiredVersion = findUnmetKubeVersionForClass(setting.className, platform, kubeVersion)
   if (requiredVersion === null) return []
@@ -186,7 +191,7 @@ function describeEbsDriverNeeds(driver: string | null): string {
 
 /** Reports classes that use Google's Persistent Disks, whose types start with `pd-`. */
 function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
-  if (isSettledByHostFacts(context)) return []
+  if (areHostFactsConclusive(context)) return []
   return resolveEffectiveStorageClasses(context)
     .map(({ claimClass }) => claimClass)
     .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
@@ -194,7 +199,7 @@ function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
 }
 
 /** Checks whether we know enough about the real machines to do without general advice on disk types. */
-function isSettledByHostFacts({ host }: RuleContext): boolean {
+function areHostFactsConclusive({ host }: RuleContext): boolean {
   const areMachineTypesKnown = host?.nodes?.some(({ machine }) => machine) === true
   if (!areMachineTypesKnown) return false
   // With the real classes, the rule `storageclass-disk-unsupported` reports machines that do not fit.

@@ -19,7 +19,8 @@ import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
 const volumeSyncPath = splitDottedPath('sync.toHost.persistentVolumes.enabled')
 const classesToHostPath = splitDottedPath('sync.toHost.storageClasses.enabled')
 const classesFromHostPath = splitDottedPath('sync.fromHost.storageClasses.enabled')
-const claimSource = 'loft-sh/vcluster pkg/controllers/resources/persistentvolumeclaims/translate.go@v0.36.1'
+const claimSyncerSource =
+  'loft-sh/vcluster pkg/controllers/resources/persistentvolumeclaims/translate.go@v0.36.1'
 
 /**
  * Add-ons that vCluster installs only on private nodes. The metrics server and ingress-nginx are not among
@@ -39,7 +40,7 @@ const rules: readonly Rule[] = [
     severity: 'warning',
     title: 'Synced volumes need storage classes',
     why: 'With this sync, the control plane looks up the storage class of each PersistentVolumeClaim in the host cluster. The chart allows that only if classes are synced too.',
-    docs: [claimSource, 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'],
+    docs: [claimSyncerSource, 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'],
     check: checkVolumesWithoutClasses,
     examples: {
       bad: [{ overrides: { sync: { toHost: { persistentVolumes: enabled }, fromHost: {} } } }],
@@ -68,7 +69,7 @@ const rules: readonly Rule[] = [
     severity: 'info',
     title: 'Tenants cannot name host storage classes',
     why: 'While storage classes are synced to the host cluster, vCluster rewrites the class name of every PersistentVolumeClaim.',
-    docs: [claimSource],
+    docs: [claimSyncerSource],
     check: checkHiddenHostClasses,
     examples: {
       bad: [{ overrides: { sync: { toHost: { storageClasses: enabled }, fromHost: {} } } }],
@@ -85,10 +86,11 @@ const rules: readonly Rule[] = [
     check({ values, overrides, catalog, placeholderPaths }) {
       // Standalone has no host cluster whose nodes it could share.
       const mayBeStandalone = getAtPath(overrides, splitDottedPath('controlPlane.standalone')) !== undefined
-      const isNodeModeFilledLater = placeholderPaths.some((path) =>
+      // A placeholder, such as a variable of Terraform, may turn private nodes on later.
+      const isPrivateNodesPlaceholder = placeholderPaths.some((path) =>
         isPathPrefix(path, ['privateNodes', 'enabled']),
       )
-      if (mayBeStandalone || isNodeModeFilledLater) return []
+      if (mayBeStandalone || isPrivateNodesPlaceholder) return []
       return nodeAddOns.flatMap((addOnKey) => checkAddOn({ values, catalog }, addOnKey))
     },
     examples: {

@@ -14,22 +14,22 @@ const gatewayResource = 'gateways.gateway.networking.k8s.io'
  * command of the step only shows the address of the load balancer, Ingress or Gateway that exposes the API
  * server.
  */
-export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effective, { release }) => {
-  const apiDnsName = findApiDnsName(effective)
+export const buildDnsRecordSteps: ListFromValues<PostInstallStep> = (effectiveValues, { release }) => {
+  const apiDnsName = findApiDnsName(effectiveValues)
   if (!apiDnsName) return []
   const { name: hostname, exposedBy } = apiDnsName
   const addressColumn = exposedBy === 'load-balancer' ? 'EXTERNAL-IP' : 'ADDRESS'
   const note = t`Wait until ${addressColumn} shows an address, then point ${hostname} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`
-  const commands = [formatAddressCommand(exposedBy, effective, release)]
+  const commands = [formatAddressCommand(exposedBy, effectiveValues, release)]
   return [{ id: 'dns', title: t`Create the DNS record`, note, commands, runsInVirtualCluster: false }]
 }
 
 function formatAddressCommand(
   exposedBy: ApiDnsName['exposedBy'],
-  effective: JsonObject,
+  effectiveValues: JsonObject,
   { name, namespace }: Release,
 ): string {
-  if (exposedBy === 'gateway') return formatGetGatewayCommand(effective, namespace)
+  if (exposedBy === 'gateway') return formatGetGatewayCommand(effectiveValues, namespace)
   const kind = exposedBy === 'ingress' ? 'ingress' : 'service'
   return formatCommandText('kubectl get', `${kind}/${name}`, ['--namespace', namespace])
 }
@@ -37,8 +37,8 @@ function formatAddressCommand(
 /**
  * Formats the command that shows the first Gateway of the TLSRoute, or all Gateways if the values name none.
  */
-function formatGetGatewayCommand(effective: JsonObject, releaseNamespace: string): string {
-  const [gatewayRef] = read.objectList(effective, splitDottedPath('controlPlane.tlsRoute.parentRefs'))
+function formatGetGatewayCommand(effectiveValues: JsonObject, releaseNamespace: string): string {
+  const [gatewayRef] = read.objectList(effectiveValues, splitDottedPath('controlPlane.tlsRoute.parentRefs'))
   const gatewayName = read.string(gatewayRef, ['name'])
   if (gatewayName === '') return formatCommandText('kubectl get', gatewayResource, ['--all-namespaces'])
   const gatewayNamespace = read.string(gatewayRef, ['namespace']) || releaseNamespace

@@ -87,7 +87,10 @@ export const buildReplicasOption = (chart: ChartVersionOrDetails, count: number)
 export const formatOneReplicaValuesFilter = (...fileNames: readonly string[]): string =>
   formatCommandText('sed', '/highAvailability:/,/replicas:/s/replicas: .*/replicas: 1/', ...fileNames)
 
-/** Returns a sed command that does the same for rendered objects. Without files, it reads standard input. */
+/**
+ * Returns a sed command that prints rendered manifests, changed to 1 replica of the StatefulSet. Without
+ * files, it reads standard input.
+ */
 export const formatOneReplicaManifestsFilter = (...fileNames: readonly string[]): string =>
   formatCommandText('sed', '/^kind: StatefulSet/,/replicas:/s/replicas: .*/replicas: 1/', ...fileNames)
 

@@ -49,14 +49,15 @@ export function buildInstallSteps(
 ): readonly InstallStep[] {
   const { config, effectiveValues } = request
   const chartMinor = parseMinorNumber(config.chart) ?? 0
-  const licensing = buildPlatformConnection(format, {
+  const platformConnection = buildPlatformConnection(format, {
     values: effectiveValues,
     chartMinor,
     release: config.release,
   })
-  const licenceSteps = licensing ? [buildLicenceStep(licensing, request, shell)] : []
+  const licenceSteps = platformConnection ? [buildLicenceStep(platformConnection, request, shell)] : []
   const installer = format.install
-  if ('deploymentMode' in installer) {
+  const isStandaloneOrDocker = 'deploymentMode' in installer
+  if (isStandaloneOrDocker) {
     const steps = buildStandaloneOrDockerSteps(installer, request, shell)
     const installIndex = steps.findIndex(({ id }) => id === 'install')
     return steps.toSpliced(installIndex, 0, ...licenceSteps)
@@ -64,17 +65,18 @@ export function buildInstallSteps(
 
   const stages = buildInstallStages(
     installer,
-    buildInstallContext(request, licensing),
+    buildInstallContext(request, platformConnection),
     canInstallFromGit(format),
   )
-  const hostRequirements = omitLicenceSecretCheck(request, licensing)
-  // A second stage is an upgrade, which would change an existing release of the same name too.
+  const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
+  // Some installations have a second stage, which is an upgrade. It would also change an existing release of
+  // the same name.
   const canOverwriteRelease =
     request.isOneOfSeveral === true || installer.takesOverExistingRelease(config.release) || stages.length > 1
   return [
-    buildHostCheckInstallStep(hostRequirements, shell, { canOverwriteRelease }),
+    buildHostCheckInstallStep(requestWithoutLicenceCheck, shell, { canOverwriteRelease }),
     ...buildAddNodesSteps(request, shell),
-    ...buildPrepareSteps(hostRequirements, shell),
+    ...buildPrepareSteps(requestWithoutLicenceCheck, shell),
     ...licenceSteps,
     ...buildCommitAndStageSteps(format, request, stages, shell),
     buildWaitStep(installer, request, shell),
@@ -90,8 +92,12 @@ export function buildInstallSteps(
  * Adds what the install commands must know: whether an earlier step creates the namespace, and which options
  * pass the values.
  */
-function buildInstallContext(request: InstallRequest, licensing: PlatformConnection | null): InstallContext {
-  const isLicenceSecretInNamespace = licensing?.secret?.namespace === request.config.release.namespace
+function buildInstallContext(
+  request: InstallRequest,
+  platformConnection: PlatformConnection | null,
+): InstallContext {
+  const isLicenceSecretInNamespace =
+    platformConnection?.secret?.namespace === request.config.release.namespace
   const context = {
     ...request,
     isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
@@ -105,10 +111,10 @@ function buildInstallContext(request: InstallRequest, licensing: PlatformConnect
  */
 function omitLicenceSecretCheck(
   request: InstallRequest,
-  licensing: PlatformConnection | null,
+  platformConnection: PlatformConnection | null,
 ): InstallRequest {
   const isLicenceSecretCheck = ({ requiredObject }: HostCheck): boolean =>
-    requiredObject.kind === 'Secret' && requiredObject.name === licensing?.secret?.name
+    requiredObject.kind === 'Secret' && requiredObject.name === platformConnection?.secret?.name
   return {
     ...request,
     manualHostChecks: request.manualHostChecks.filter((check) => !isLicenceSecretCheck(check)),
@@ -158,10 +164,14 @@ function buildAddNodesSteps({ config }: InstallRequest, shell: Shell): readonly 
 }
 
 /** Returns the step that connects the virtual cluster to vCluster Platform, which provides the licence. */
-function buildLicenceStep(licensing: PlatformConnection, request: InstallRequest, shell: Shell): InstallStep {
-  const { title, reason, note, secret } = licensing
+function buildLicenceStep(
+  platformConnection: PlatformConnection,
+  request: InstallRequest,
+  shell: Shell,
+): InstallStep {
+  const { title, reason, note, secret } = platformConnection
   const { namespace, isUpgrade } = request.config.release
-  const commands = licensing.commands.map(({ text }) => text)
+  const commands = platformConnection.commands.map(({ text }) => text)
   const doesNamespaceExist = isUpgrade || mustCreateNamespaceFirst(request)
   if (secret?.namespace === namespace && !doesNamespaceExist) {
     commands.unshift(formatCommandText('kubectl create namespace', namespace))
@@ -185,17 +195,13 @@ function buildSetUpSteps(
     .map(({ id, title, note, commands }) => createInstallStep({ id, title, note }, commands, shell))
 }
 
-function explainShortage({
-  canApiStart,
-  canApiSurviveNodeFailure: survivesNodeFailure,
-  neededNodeCount,
-}: NodeShortage): string {
+function explainShortage({ canApiStart, canApiSurviveNodeFailure, neededNodeCount }: NodeShortage): string {
   const wouldMoreNodesHelp = neededNodeCount !== null
   const waitNote = wouldMoreNodesHelp
     ? t`These pods wait until more nodes join.`
     : t`These pods wait for a node that can run them.`
   if (!canApiStart) return `${waitNote} ${t`Until then, the API will not start.`}`
-  return survivesNodeFailure ? waitNote : `${waitNote} ${t`Until then, a failed node may stop the API.`}`
+  return canApiSurviveNodeFailure ? waitNote : `${waitNote} ${t`Until then, a failed node may stop the API.`}`
 }
 
 function describeRunningPods(count: number): string {
@@ -238,7 +244,10 @@ const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep
     shell,
   )
 
-/** With private nodes, no workload runs until one has joined. Auto nodes join by themselves. */
+/**
+ * Returns the step that joins private nodes, without which no workload runs. Nodes from `autoNodes` join by
+ * themselves.
+ */
 function buildJoinNodesSteps(
   { effectiveValues, config }: InstallRequest,
   shell: Shell,

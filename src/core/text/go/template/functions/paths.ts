@@ -2,6 +2,9 @@ import { defineGoFunction, type GoFunctionTable } from '../function.ts'
 
 // Helm's template functions for slash-separated file paths, which port Go's package `path`.
 
+/** Matches the last dot of a file name and what follows it, such as `.gz`. */
+const extensionPattern = /\.[^./]*$/
+
 const base = defineGoFunction(['string'], ([filePath]) => getLastElement(filePath))
 const dir = defineGoFunction(['string'], ([filePath]) => getFolder(filePath))
 const clean = defineGoFunction(['string'], ([filePath]) => cleanPath(filePath))
@@ -51,5 +54,5 @@ function getFolder(filePath: string): string {
 
 /** Returns `.gz` for `a/b.tar.gz`, and an empty string if there is no extension. */
 function getExtension(filePath: string): string {
-  return /\.[^./]*$/.exec(filePath)?.[0] ?? ''
+  return extensionPattern.exec(filePath)?.[0] ?? ''
 }

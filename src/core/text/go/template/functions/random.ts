@@ -8,7 +8,7 @@ import { createGoError, type GoFunction, GoInt, type GoValue } from '../value.ts
 /** This is the base64 of "Gen", so any number of repetitions is valid base64. */
 const base64Filler = 'R2Vu'
 
-const generateCertificate = defineGoFunctionWithRestArgs([], 'any', createPlaceholderCertificate)
+const certificateFunction = defineGoFunctionWithRestArgs([], 'any', createPlaceholderCertificate)
 
 export const randomPlaceholderFunctions: GoFunctionTable = {
   randAlphaNum: defineRandomString('generated0'),
@@ -20,12 +20,12 @@ export const randomPlaceholderFunctions: GoFunctionTable = {
   shuffle: defineGoFunction(['string'], ([text]) => text),
   uuidv4: defineGoFunction([], () => '00000000-0000-4000-8000-000000000000'),
   genPrivateKey: defineGoFunction(['string'], () => formatPlaceholderPem('PRIVATE KEY')),
-  genCA: generateCertificate,
-  genCAWithKey: generateCertificate,
-  genSelfSignedCert: generateCertificate,
-  genSelfSignedCertWithKey: generateCertificate,
-  genSignedCert: generateCertificate,
-  genSignedCertWithKey: generateCertificate,
+  genCA: certificateFunction,
+  genCAWithKey: certificateFunction,
+  genSelfSignedCert: certificateFunction,
+  genSelfSignedCertWithKey: certificateFunction,
+  genSignedCert: certificateFunction,
+  genSignedCertWithKey: certificateFunction,
   buildCustomCert: defineGoFunction(['string', 'string'], () => createPlaceholderCertificate()),
   derivePassword: defineGoFunctionWithRestArgs([], 'any', () => 'generated'),
   bcrypt: defineGoFunction(['string'], () => '$2a$10$generated'),
