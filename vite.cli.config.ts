@@ -14,7 +14,7 @@ const program = 'vcluster-wizard'
  */
 const layers = [
   // Apart, so that `--help` loads none of the others.
-  { name: 'cli-messages', modules: ['cli/usage-error', 'cli/print'] },
+  { name: 'cli-messages', modules: ['cli/usage-error', 'cli/safe-text'] },
   { name: 'core-yaml', modules: ['core/text/values/yaml'] },
   { name: 'core-import', modules: ['core/exchange/import/import-text'] },
   {

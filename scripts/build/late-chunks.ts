@@ -6,10 +6,11 @@ import type { Plugin, Rolldown } from 'vite'
  * task of its own: they are cut to take a slow phone about 50 ms.
  */
 const form = {
+  'screen-imports': /src\/app\/shell\/screen-imports\.ts$/,
   values:
-    /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
+    /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-setting-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
   facts:
-    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
+    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|catalog\/schema-patterns|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
   'first-steps': /src\/wizard\/steps\/(distro|backing-store|high-availability|scheduling)\/step\.ts$/,
   steps: /src\/wizard\/steps\/field-index\.ts$/,
   choices: /src\/wizard\/actions\/perform\.ts$/,
@@ -40,7 +41,7 @@ export const lateGroups = Object.entries(chunks).map(([name, test]) => ({ name, 
 export const compileHint = ({ name }: Rolldown.RenderedChunk): string =>
   name in chunks ? '//# allFunctionsCalledOnLoad' : ''
 
-/** Writes their files into the page, in this order, for `first-paint.tsx`. */
+/** Writes their files into the page, in this order, for `first-paint.ts`. */
 export const listLateChunks: Plugin = {
   name: 'list-late-chunks',
   apply: 'build',

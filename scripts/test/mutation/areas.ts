@@ -19,7 +19,7 @@ export const stepRules = `distro/kubernetes-version distro/kubernetes-tag backin
   high-availability/budget-values scheduling/antiaffinity scheduling/affinity
   scheduling/affinity-shape scheduling/spread scheduling/spread-shape scheduling/spread-volumes
   scheduling/affinity-selector scheduling/pod-management scheduling/priority-classes scheduling/tolerations
-  scheduling/scheduling scheduling/keep-apart scheduling/worst-placement persistence/persistence
+  scheduling/labels-and-env scheduling/keep-apart scheduling/worst-placement persistence/persistence
   persistence/claims persistence/data-volume persistence/retention persistence/storage-class`
 
 export const areas: Readonly<Record<string, Area>> = {
@@ -60,7 +60,7 @@ export const areas: Readonly<Record<string, Area>> = {
       ),
       ...modules(
         'core/exchange/installers',
-        'argo-cd/application-set argo-cd/named-fleet argo-cd/pull-requests flux/several terraform/several',
+        'argo-cd/application-set argo-cd/named-fleet argo-cd/pull-requests flux/fleet terraform/fleet',
       ),
     ],
     tests: ['core/exchange/installers/fleet/*', 'wizard/actions/fleet*', 'wizard/delivery/deliver.contract'],
@@ -68,7 +68,7 @@ export const areas: Readonly<Record<string, Area>> = {
   redaction: {
     sources: modules(
       'core/cluster/secrets',
-      'redact by-place in-text in-comments in-diffs read-structure walk names patterns addresses data-sources logins parameters arguments quoted spans',
+      'redact possible-secrets in-text in-comments in-diffs read-structure walk names plain-text addresses data-sources logins parameters arguments quoted spans',
     ),
     tests: [
       ...within('core/cluster/secrets', 'names parts in-text *'),
@@ -81,21 +81,22 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   form: {
     sources: [
-      ...modules('wizard/actions', 'perform choose rebase update-set-ups'),
+      ...modules('wizard/actions', 'perform change-answer rebase update-set-ups'),
       ...modules(
         'wizard/steps',
         `start/purpose distro/distribution distro/version
         backing-store/choice backing-store/with-store backing-store/prepare-fix
-        high-availability/choice high-availability/pods high-availability/budgets high-availability/zones
+        high-availability/node-failures-question high-availability/scale-replicas
+        high-availability/budgets high-availability/zones
         scheduling/anti-affinity scheduling/which-nodes scheduling/node-pool scheduling/spot-nodes`,
       ),
     ],
     tests: [
       ...within('wizard/steps', 'scheduling/* backing-store/* distro/version start/purpose'),
-      ...within('wizard/steps/high-availability', 'budgets zones choice'),
+      ...within('wizard/steps/high-availability', 'budgets zones node-failures-question'),
       ...within(
         'wizard/actions',
-        `perform choose typed-wins.contract old-work.contract
+        `perform change-answer typed-wins.contract old-work.contract
         rebase.contract take-back.contract wander.contract`,
       ),
     ],
@@ -116,12 +117,15 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   summary: {
     sources: [
-      ...modules('wizard/summary', 'differences facts keep-secrets markdown replay settings summarise'),
-      ...modules('wizard/steps', 'summaries figures'),
+      ...modules(
+        'wizard/summary',
+        'differences installation-rows keep-secrets markdown replay settings summarise',
+      ),
+      ...modules('wizard/steps', 'summaries summarised-settings'),
     ],
     tests: [
-      ...within('wizard/summary', 'settings differences facts markdown keep-secrets'),
-      ...within('wizard/steps', 'figures summaries'),
+      ...within('wizard/summary', 'settings differences installation-rows markdown keep-secrets'),
+      ...within('wizard/steps', 'summarised-settings summaries'),
       'wizard/summary/*',
     ],
   },
@@ -133,7 +137,7 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: modules(
       'core/chart/render',
       `context v0.20 v0.24 v0.30 v0.36 templates/statefulset templates/container templates/volumes
-      templates/etcd templates/services templates/policies templates/rbac`,
+      templates/etcd templates/services templates/network-policies templates/rbac`,
     ),
     tests: [
       'core/chart/render/templates/*',
@@ -143,7 +147,7 @@ export const areas: Readonly<Record<string, Area>> = {
   'write-back': {
     sources: modules(
       'repositories/edit',
-      'write-back apply-edits choose-edits find-source line-edits places relatives',
+      'write-back apply-edits choose-edits find-source line-edits values-places relatives',
     ),
     tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
   },

@@ -1,21 +1,32 @@
 import { closeDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { loadScreenImports } from './lazy-views.ts'
 
 // Nothing is shown while a dialog loads.
 const AboutDialog = createLazyComponent(
-  async () => ({ default: (await import('./HelpDialogs.tsx')).AboutDialog }),
+  async () => ({ default: (await (await loadScreenImports()).helpDialogs()).AboutDialog }),
   { fallback: null },
 )
-const ChartDialog = createLazyComponent(() => import('../packages/ChartDialog.tsx'), { fallback: null })
-const HostDialog = createLazyComponent(() => import('../host/HostDialog.tsx'), { fallback: null })
-const SaveDialog = createLazyComponent(() => import('../export/SaveDialog.tsx'), { fallback: null })
-const ShareDialog = createLazyComponent(() => import('../share/ShareDialog.tsx'), { fallback: null })
+const ChartDialog = createLazyComponent(async () => (await loadScreenImports()).chartDialog(), {
+  fallback: null,
+})
+const HostDialog = createLazyComponent(async () => (await loadScreenImports()).hostDialog(), {
+  fallback: null,
+})
+const SaveDialog = createLazyComponent(async () => (await loadScreenImports()).saveDialog(), {
+  fallback: null,
+})
+const ShareDialog = createLazyComponent(async () => (await loadScreenImports()).shareDialog(), {
+  fallback: null,
+})
 const ShortcutsDialog = createLazyComponent(
-  async () => ({ default: (await import('./HelpDialogs.tsx')).ShortcutsDialog }),
+  async () => ({ default: (await (await loadScreenImports()).helpDialogs()).ShortcutsDialog }),
   { fallback: null },
 )
-const TeamDialog = createLazyComponent(() => import('../team/TeamDialog.tsx'), { fallback: null })
+const TeamDialog = createLazyComponent(async () => (await loadScreenImports()).teamDialog(), {
+  fallback: null,
+})
 
 /** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
 export function Dialogs(): React.JSX.Element {

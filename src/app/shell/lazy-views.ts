@@ -3,20 +3,22 @@ import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The views of the page whose code is loaded on demand. A view's ID is the part of its URL after the `#`.
 
-export const LazyClusters = createLazyComponent(() => import('../clusters/Clusters.tsx'))
-export const LazyFindings = createLazyComponent(() => import('../findings/Findings.tsx'))
-export const LazyInstall = createLazyComponent(() => import('../install/Install.tsx'))
-export const LazySettings = createLazyComponent(() => import('../settings/SettingsView.tsx'))
-export const LazyChanges = createLazyComponent(() => import('../changes/Changes.tsx'))
-export const LazyRunbook = createLazyComponent(() => import('../runbook/RunbookPage.tsx'))
-export const LazyOpenExisting = createLazyComponent(() => import('../open/OpenExisting.tsx'))
-export const LazySharedSummary = createLazyComponent(() => import('../share/summary/SharedSummary.tsx'))
-export const LazyWhatIf = createLazyComponent(() => import('../diagram/WhatIf.tsx'))
+export const loadScreenImports = async () => (await import('./screen-imports.ts')).screenImports
+
+export const LazyClusters = createLazyComponent(async () => (await loadScreenImports()).clusters())
+export const LazyFindings = createLazyComponent(async () => (await loadScreenImports()).findings())
+export const LazyInstall = createLazyComponent(async () => (await loadScreenImports()).install())
+export const LazySettings = createLazyComponent(async () => (await loadScreenImports()).settingsView())
+export const LazyChanges = createLazyComponent(async () => (await loadScreenImports()).changes())
+export const LazyRunbook = createLazyComponent(async () => (await loadScreenImports()).runbookPage())
+export const LazyOpenExisting = createLazyComponent(async () => (await loadScreenImports()).openExisting())
+export const LazySharedSummary = createLazyComponent(async () => (await loadScreenImports()).sharedSummary())
+export const LazyWhatIf = createLazyComponent(async () => (await loadScreenImports()).whatIf())
 
 export const LazyTroubleshoot = createLazyComponent(async () => {
   // If the translations fail to load, a diagnosis is in English.
   const translationsPromise = loadDiagnosisTranslations().catch(() => {})
-  const module = await import('../troubleshoot/Troubleshoot.tsx')
+  const module = await (await loadScreenImports()).troubleshoot()
   await translationsPromise
   return module
 })
