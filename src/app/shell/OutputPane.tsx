@@ -24,6 +24,7 @@ import {
   busyPlaceholder,
   createComponentLoadedAfterPaint,
 } from '../base/loading/lazy-component.tsx'
+import { loadScreenImports } from './lazy-views.ts'
 
 // The pane beside the form. It has Copy and Download buttons, and a tab for each output: the values file, the
 // file for the installer, the manifests and the comparison.
@@ -31,10 +32,10 @@ import {
 const LazyValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
   fallback: <ValuesEditorPlaceholder />,
 })
-const ManifestsPane = createLazyComponent(() => import('../output/manifests/ManifestsPane.tsx'))
-const ToolPane = createLazyComponent(() => import('../output/ToolPane.tsx'))
-const YourFilesPane = createLazyComponent(() => import('../changes/YourFilesPane.tsx'))
-const ComparePane = createLazyComponent(() => import('../compare/ComparePane.tsx'))
+const ManifestsPane = createLazyComponent(async () => (await loadScreenImports()).manifestsPane())
+const ToolPane = createLazyComponent(async () => (await loadScreenImports()).toolPane())
+const YourFilesPane = createLazyComponent(async () => (await loadScreenImports()).yourFilesPane())
+const ComparePane = createLazyComponent(async () => (await loadScreenImports()).comparePane())
 
 interface OutputTab {
   readonly id: string

@@ -8,14 +8,15 @@ import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { loadScreenImports } from './lazy-views.ts'
 
 // The footer of each step, and its variant for phones. It says whether the configuration is ready to install,
 // and has the Back and Next buttons.
 
-const InstallActions = createLazyComponent(() => import('../install/InstallFooterButton.tsx'), {
+const InstallActions = createLazyComponent(async () => (await loadScreenImports()).installFooterButton(), {
   fallback: null,
 })
-const SharedLinkActions = createLazyComponent(() => import('../share/summary/SharedLinkFooter.tsx'), {
+const SharedLinkActions = createLazyComponent(async () => (await loadScreenImports()).sharedLinkFooter(), {
   fallback: null,
 })
 
