@@ -67,7 +67,7 @@ function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisR
     whyNothingIsProven === null ? '' : `${whyNothingIsProven}\n`,
     setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
     formatClusterState(diagnosis.state),
-    formatParagraph('Run this, and diagnose its output together with this text:', indent(nextCommand)),
+    formatParagraph('Run this, and diagnose its output together with this text:', indentLines(nextCommand)),
     formatParagraph('Or is it one of these?', formatList(suggestedSymptoms.map(({ title }) => title))),
     likeliestCause ? formatWarnings(likeliestCause) : '',
     formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
@@ -143,8 +143,9 @@ function formatSetting(
 }
 
 function formatConfirmation({ command, expected: expectedOutput }: CauseAnswer['check']): string {
-  const expectation = expectedOutput === null ? '' : indent(`Expected: ${toPrintableLine(expectedOutput)}`)
-  return formatParagraph('To confirm, run:', indent(command) + expectation)
+  const expectation =
+    expectedOutput === null ? '' : indentLines(`Expected: ${toPrintableLine(expectedOutput)}`)
+  return formatParagraph('To confirm, run:', indentLines(command) + expectation)
 }
 
 function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
@@ -164,7 +165,7 @@ function formatStep(step: RepairStep, index: number): string {
     ? ` (section "${runbookTitles[runbookSection]}" of the runbook)`
     : ''
   const marker = isClusterChanged ? '[changes the cluster] ' : ''
-  const commandLines = commands.map((command) => indent(command, stepCommandIndent)).join('')
+  const commandLines = commands.map((command) => indentLines(command, stepCommandIndent)).join('')
   return `  ${index + 1}. ${marker}${toPrintableLine(text)}${runbookHint}\n${commandLines}`
 }
 
@@ -192,11 +193,11 @@ function formatParagraph(title: string, text: string): string {
 }
 
 function formatList(lines: readonly string[]): string {
-  return lines.map((line) => indent(toPrintableLine(line))).join('')
+  return lines.map((line) => indentLines(toPrintableLine(line))).join('')
 }
 
 /** Indents each line, and ends it with a line break. */
-function indent(text: string, width = 2): string {
+function indentLines(text: string, width = 2): string {
   return text
     .split('\n')
     .map((line) => `${' '.repeat(width)}${line}\n`)

@@ -109,13 +109,13 @@ async function printNewLink(options: ConfigurationOptionValues, io: Io): Promise
  */
 async function loadConfig(options: ConfigurationOptionValues, io: Io): Promise<Config | null> {
   const loadedRelease = await loadRelease(io, options, helmTemplateDefaults)
-  const releaseContext = buildConfigWithoutValues(options, loadedRelease)
+  const configWithoutValues = buildConfigWithoutValues(options, loadedRelease)
   const importedRelease = reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
   // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
-  const isUpgrade = releaseContext.release.isUpgrade || isProbablyInstalled(importedRelease)
-  const release = { ...releaseContext.release, isUpgrade }
-  return { ...defaultConfig, ...releaseContext, release, overrides: importedRelease.values }
+  const isUpgrade = configWithoutValues.release.isUpgrade || isProbablyInstalled(importedRelease)
+  const release = { ...configWithoutValues.release, isUpgrade }
+  return { ...defaultConfig, ...configWithoutValues, release, overrides: importedRelease.values }
 }
 
 /** Lists the settings with free text, which may contain a secret that was not detected. */
@@ -146,8 +146,8 @@ async function printDecodedLink(linkOrFragment: string, io: Io): Promise<ExitCod
 }
 
 /**
- * Creates a link for each line of standard input. That is faster than reading the lines, so worker threads
- * would not help.
+ * Creates a link for each line of standard input. Creating links is faster than reading the lines, so worker
+ * threads would not help.
  */
 async function printBatchAnswers(io: Io): Promise<ExitCode> {
   for await (const lines of readLines(io.stdin)) {

@@ -75,8 +75,9 @@ function findDockerCluster({ parsedOutput }: ProblemInvestigation): VirtualClust
 }
 
 /**
- * Returns the namespace on the host cluster, unless the commands look at a mere consequence that was seen
- * inside the virtual cluster.
+ * Returns the namespace for the commands, which is usually that on the host cluster. If the pasted text comes
+ * from inside the virtual cluster and its symptom cannot show the root cause, the namespace in there is
+ * preferred.
  */
 function chooseNamespace({ problemDetails, diagnosedCluster }: ProblemInvestigation): string | undefined {
   const { subject, symptom } = problemDetails.problem
@@ -87,8 +88,8 @@ function chooseNamespace({ problemDetails, diagnosedCluster }: ProblemInvestigat
 }
 
 /**
- * Returns the kubectl context of the pasted command, unless the printed commands are for another cluster than
- * that command was.
+ * Returns the kubectl context that the user's pasted command used, unless our commands must run on a
+ * different cluster.
  */
 function chooseKubeContext({ problemDetails, diagnosedCluster }: ProblemInvestigation): string | undefined {
   // The commands for a root cause run on the host cluster, so the context of a virtual cluster would be
@@ -99,8 +100,8 @@ function chooseKubeContext({ problemDetails, diagnosedCluster }: ProblemInvestig
 }
 
 /**
- * Returns a section of the cluster's runbook. It is empty without a host cluster, and if the release or its
- * values are unknown.
+ * Returns a section of the virtual cluster's runbook, its manual for operations. The section is empty if the
+ * release or its values are unknown, or if there is no host cluster.
  */
 function buildRunbookSection(
   sectionId: string,
@@ -108,7 +109,8 @@ function buildRunbookSection(
 ): readonly RunbookBlock[] {
   const { input, diagnosedCluster, parsedOutput } = investigation
   const { cluster, namespace, installer } = diagnosedCluster
-  if (!cluster || namespace === undefined || parsedOutput.deploymentMode) return []
+  const runsWithoutHost = Boolean(parsedOutput.deploymentMode)
+  if (!cluster || namespace === undefined || runsWithoutHost) return []
   const kubeContext = keepIfValidWord('context', chooseKubeContext(investigation))
   const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, kubeContext)
   return runbook?.sections.find((section) => section.id === sectionId)?.blocks ?? []

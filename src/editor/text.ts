@@ -50,11 +50,10 @@ export function findMinimalEdit(before: string, after: string): TextEdit | null 
   const shorterLength = Math.min(before.length, after.length)
   let start = 0
   while (start < shorterLength && before[start] === after[start]) start++
+  const maxSuffixLength = shorterLength - start
   let suffixLength = 0
-  while (
-    suffixLength < shorterLength - start &&
-    before[before.length - 1 - suffixLength] === after[after.length - 1 - suffixLength]
-  )
+  while (suffixLength < maxSuffixLength && before.at(-1 - suffixLength) === after.at(-1 - suffixLength)) {
     suffixLength++
+  }
   return { start, end: before.length - suffixLength, text: after.slice(start, after.length - suffixLength) }
 }

@@ -24,7 +24,9 @@ interface StepperProps {
 export function Stepper(props: StepperProps): React.JSX.Element {
   const { id, label, value, defaultText, onChange, min = 0, isInvalid, describedBy, onFocus, onBlur } = props
   const shownText = value.trim() || defaultText
-  const count = /^\d+$/.test(shownText) ? Number(shownText) : null
+  const isWholeNumber = /^\d+$/.test(shownText)
+  // Each of these counts is null if it does not exist, which disables its button and its arrow key.
+  const count = isWholeNumber ? Number(shownText) : null
   const lowerCount = count !== null && count > min ? count - 1 : null
   const higherCount = count === null ? null : count + 1
   const changeCount = (newCount: number | null): void => {

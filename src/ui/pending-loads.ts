@@ -20,7 +20,7 @@ export const isLoading = (): boolean => pendingLoads.size > 0
 export async function waitForPendingLoads(): Promise<void> {
   while (isLoading()) {
     await Promise.all(pendingLoads)
-    // By the next task, the result is rendered, or has started another load.
+    // Wait for the next task of the event loop. By then, the result is rendered or has started another load.
     await new Promise((resolve) => setTimeout(resolve, 0))
   }
 }
@@ -31,11 +31,11 @@ export async function waitForPendingLoads(): Promise<void> {
  */
 export function useDeferredOutput<Value>(value: Value): Value {
   const deferredValue = useDeferredValue(value)
-  const isBehind = deferredValue !== value
+  const isOutdated = deferredValue !== value
   useLayoutEffect(() => {
-    // React calls the returned function when `isBehind` changes, which ends the load.
-    return isBehind ? startManualLoad() : undefined
-  }, [isBehind])
+    // React calls the returned function when `isOutdated` changes, which ends the load.
+    return isOutdated ? startManualLoad() : undefined
+  }, [isOutdated])
   return deferredValue
 }
 

@@ -178,7 +178,7 @@ function WhatIfButton({ clearFailure }: Pick<NodeFailureSimulation, 'clearFailur
   const currentPageId = useCurrentPageId()
   const buttonRef = useFocusAfterWhatIfCloses(currentPageId)
   const openPage = (): void => {
-    // Otherwise the page would show a node that was clicked on another step.
+    // Otherwise the "What if" page would start with the failure of a node that the user clicked earlier.
     clearFailure()
     openWhatIf(currentPageId)
   }

@@ -77,11 +77,12 @@ export default function Findings(): React.JSX.Element {
  * says.
  */
 function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boolean {
-  // The state `unfilled` usually counts the values to correct or fill in, which have their own groups. It can
-  // also mean that the URL left out values of a running cluster, which no group says.
-  const countsValuesToFillIn = readiness.state === 'unfilled' && !view.runningChanges?.hasMissingValues
+  // In the state `unfilled`, the status usually counts the values to correct or fill in, as the headings of
+  // their groups do. The exception is a page URL that left out values of a running cluster: no group reports
+  // that.
+  const statusCountsValuesToFillIn = readiness.state === 'unfilled' && !view.runningChanges?.hasMissingValues
   const warningsHeading = messages.headingsBySeverity.warning(readiness.warningCount)
-  return countsValuesToFillIn || readiness.title === warningsHeading
+  return statusCountsValuesToFillIn || readiness.title === warningsHeading
 }
 
 /**
@@ -131,7 +132,7 @@ function SeverityGroup({ severity, allFindings, yamlLocator }: SeverityGroupProp
 
 interface FindingRowProps {
   readonly finding: Finding
-  /** Its line in the values file, starting at 1. */
+  /** The line of the finding in the values file, starting at 1. */
   readonly line: number | undefined
 }
 
@@ -140,9 +141,9 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
   const [isAcceptDialogOpen, setAcceptDialogOpen] = useState(false)
   const isFileParsable = useWizard((state) => state.config.invalidText === null)
   const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
-  // Accepting writes a comment next to the setting. So the file must parse, and the finding must be about a
-  // setting and not just a position in the text.
-  const canBeAccepted = isFileParsable && !finding.isEnforcedByTeam && !finding.filePosition
+  // Accepting writes a comment next to the setting, so it needs a setting in a file that can be parsed.
+  const isAboutTextPosition = Boolean(finding.filePosition)
+  const canBeAccepted = isFileParsable && !isAboutTextPosition && !finding.isEnforcedByTeam
 
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
   const links = [{ title: messages.goToStep(stepTitle), onClick: () => openFindingField(finding) }]
@@ -225,7 +226,7 @@ function FixSeveralButton(): React.JSX.Element | null {
   if (!combinedFix) return null
   const { patch, fixedCount, totalCount, fixedTitles } = combinedFix
   const title = messages.fixSeveral(fixedCount, totalCount)
-  const fixesOnlySome = fixedCount < totalCount
+  const leavesSomeUnfixed = fixedCount < totalCount
   const applyFixes = (): void =>
     runKeepingFocus(() => {
       setPreviewOpen(false)
@@ -236,10 +237,10 @@ function FixSeveralButton(): React.JSX.Element | null {
     <>
       <Button
         size="small"
-        aria-describedby={fixesOnlySome ? descriptionId : undefined}
+        aria-describedby={leavesSomeUnfixed ? descriptionId : undefined}
         onClick={() => setPreviewOpen(true)}
       >{`${title}…`}</Button>
-      {fixesOnlySome && (
+      {leavesSomeUnfixed && (
         <p id={descriptionId} className={styles['fixed']}>
           {messages.fixedFindings(fixedTitles.join(' · '))}
         </p>

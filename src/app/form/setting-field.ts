@@ -18,6 +18,7 @@ interface DeclaredField extends Pick<(typeof allFieldSets)[number], 'step' | 'co
   readonly entry: FieldEntry
 }
 
+/** Reads and writes a field whose React control is not on the screen. */
 interface UnmountedSettingField {
   readonly name: string
   readonly path: Path
@@ -32,11 +33,11 @@ interface UnmountedSettingField {
 const allDeclaredFields = listDeclaredFields()
 
 export function createUnmountedSettingField(name: string, path: Path, stepId: string): UnmountedSettingField {
-  // A step may declare a field several times, with different conditions. The view "All settings" declares
-  // none.
+  // A step may declare a field several times, with different conditions. A field of the view "All settings"
+  // has no declaration.
   const declarations = allDeclaredFields.filter((field) => field.name === name && field.step === stepId)
   const declaredEntry = declarations[0]?.entry
-  const entryOrDefaults = declaredEntry ?? {}
+  const entryOrEmpty = declaredEntry ?? {}
 
   function findSetting({ catalog }: WizardState): ChartSetting | null {
     return lookUpSetting(catalog, declaredEntry?.path.split('.') ?? path)
@@ -44,7 +45,7 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
 
   function read(state: WizardState): Json | undefined {
     const setting = findSetting(state)
-    return setting ? readField(entryOrDefaults, setting, state) : undefined
+    return setting ? readField(entryOrEmpty, setting, state) : undefined
   }
 
   function isShown(state: WizardState): boolean {
@@ -58,7 +59,7 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
     const setting = findSetting(getWizardState())
     return {
       type: 'field',
-      edits: (state) => (setting ? buildFieldEdits(entryOrDefaults, setting, state, text) : []),
+      edits: (state) => (setting ? buildFieldEdits(entryOrEmpty, setting, state, text) : []),
     }
   }
 
@@ -66,8 +67,8 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
 }
 
 /**
- * Several fields can each edit a part of one setting through a "lens", so their names include the name of
- * that part.
+ * Returns the name of the form field for a setting. A field with a "lens" edits only one part of the setting,
+ * such as one flag in a list of arguments, so its name includes the name of that part.
  */
 export function buildSettingFieldName(path: Path, { lens }: FieldEntry): string {
   return toFormFieldName(lens ? [...path, lens.partName] : path)

@@ -32,10 +32,11 @@ interface StepStatusProps {
 export default function StepStatus({ stepId, isCurrent }: StepStatusProps): React.JSX.Element {
   const allStatuses = useDeferredSelector(selectStepStatuses)
   const isUnlicensed = useReadiness().state === 'unlicensed'
-  const stepIdPerInvalidValue = useReportedInvalidInputs().map(({ stepId: step }) => step)
+  const stepIdPerInvalidValue = useReportedInvalidInputs().map((invalidInput) => invalidInput.stepId)
   const installSummary = useInstallSummary()
   const causedCounts = useCausedFindingCounts({ stepId, isCurrent })
 
+  // Each `stepIdPer…` list has one entry for each problem: the ID of the step that shows the problem.
   const countInStep = (stepIds: readonly string[]): number => stepIds.filter((id) => id === stepId).length
   const errorCount = countInStep(allStatuses.stepIdPerError) + causedCounts.errorCount
   const warningCount = countInStep(allStatuses.stepIdPerWarning) + causedCounts.warningCount
@@ -69,8 +70,9 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
 }
 
 /**
- * Summarises the Install step by its fleet, which is several virtual clusters with one values file, or else
- * by a program such as kubectl. Returns undefined if the usual summary applies.
+ * Returns a special summary for the Install step, or undefined if the usual one applies. It describes the
+ * fleet (several virtual clusters with one values file) if there is one, or else names the program that
+ * installs, such as kubectl.
  */
 function useInstallSummary(): string | undefined {
   const { target: exportFormat } = useExportOptions()
@@ -83,7 +85,8 @@ function useInstallSummary(): string | undefined {
 }
 
 /**
- * The current step also counts the findings that the user's latest answers there have caused on other steps.
+ * Counts the findings on other steps that the user's latest answers on this step have caused. The counts are
+ * 0 unless this step is the current one.
  */
 function useCausedFindingCounts({ stepId, isCurrent }: StepStatusProps) {
   const recentAnswers = useRecentAnswerLog()

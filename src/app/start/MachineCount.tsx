@@ -18,7 +18,8 @@ export default function MachineCount({ config }: { readonly config: Config }): R
   // The current count is offered even if it is not a usual one.
   const offeredCounts = [...new Set([...usualCounts, currentCount])].map(String)
   const canRunSeveralControlPlanes = backingStore !== 'sqlite'
-  const isLimitedByMachineCount = canRunSeveralControlPlanes && controlPlaneCount === 1
+  // Several control planes need at least three machines.
+  const hasTooFewMachinesForReplicas = canRunSeveralControlPlanes && controlPlaneCount === 1
   return (
     <div className={styles['count']}>
       <b aria-hidden="true">{messages.machineCountQuestion()}</b>
@@ -30,7 +31,7 @@ export default function MachineCount({ config }: { readonly config: Config }): R
         onChange={(machineCount) => dispatchEdit({ cluster: { nodes: Number(machineCount) } })}
       />
       <small>
-        {isLimitedByMachineCount
+        {hasTooFewMachinesForReplicas
           ? messages.fewerThanThreeMachines()
           : messages.machineRoles(controlPlaneCount, workerCount)}
       </small>

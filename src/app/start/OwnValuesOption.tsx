@@ -13,7 +13,8 @@ interface OwnValuesOptionProps {
 
 /**
  * The radio button "Your own values" among the presets (ready-made configurations) on the first step. It
- * represents values that match none of them, so that the user can return to those values.
+ * stands for values of the user that match no preset, so that the user can return to them after trying a
+ * preset.
  */
 export default function OwnValuesOption({ answer, isChosen }: OwnValuesOptionProps): React.JSX.Element {
   const config = useWizard((state) => state.config)

@@ -56,14 +56,14 @@ export function formatLintTextReport(
   if (options.verbose && hostChecks.length > 0) sections.push(formatHostChecks(hostChecks))
 
   const summaryParts = [formatFindingCounts(allFindings, printedFindings)]
-  const uncheckedPartCount = formatUncheckedPartCount(allFindings)
-  if (uncheckedPartCount !== null) summaryParts.push(uncheckedPartCount)
+  const uncheckedPartsText = formatUncheckedPartCount(allFindings)
+  if (uncheckedPartsText !== null) summaryParts.push(uncheckedPartsText)
 
   // The hint has its own line, unless findings are hidden: then it is part of the summary.
-  const hint = formatMissingFlagsHint(configurations)
+  const missingFlagsHint = formatMissingFlagsHint(configurations)
   const hiddenCount = allFindings.length - printedFindings.length
-  if (hint !== null && hiddenCount === 0) sections.push(`${hint}\n`)
-  if (hint !== null && hiddenCount > 0) summaryParts.push(hint)
+  if (missingFlagsHint !== null && hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
+  if (missingFlagsHint !== null && hiddenCount > 0) summaryParts.push(missingFlagsHint)
 
   if (coverage) sections.push(describeMissingInstallers(configurations) + describeCoverage(coverage))
   sections.push(`${summaryParts.join('; ')}\n`)
@@ -139,8 +139,9 @@ function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[])
   for (const { locatedFindings, verdict } of configurations) {
     for (const { finding } of locatedFindings) {
       const { missingFact } = finding
-      if (missingFact && verdict.config?.cluster[missingFact] === null)
-        missingFlags.add(flagsByHostFact[missingFact])
+      if (!missingFact) continue
+      const isFactUnstated = verdict.config?.cluster[missingFact] === null
+      if (isFactUnstated) missingFlags.add(flagsByHostFact[missingFact])
     }
   }
   if (missingFlags.size === 0) return null
@@ -150,7 +151,8 @@ function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[])
 function describeMissingInstallers(configurations: readonly LocatedConfiguration[]): string {
   let text = ''
   for (const { mainFileName, cluster } of configurations) {
-    if (cluster?.isInstallerFound !== false) continue
+    const isInstallerMissing = cluster?.isInstallerFound === false
+    if (!isInstallerMissing) continue
     text += `${toPrintableLine(mainFileName)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
   }
   return text
@@ -188,7 +190,7 @@ function formatCountWithNoun(count: number, singular: string, plural: string): s
   return `${count} ${count === 1 ? singular : plural}`
 }
 
-/** The text must have no escape codes of its own. */
+/** Colours the word `error`, `warning` or `info` of each finding. The text must have no escape codes yet. */
 function colourSeverities(text: string): string {
   return text.replaceAll(
     findingStartPattern,

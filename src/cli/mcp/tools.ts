@@ -17,8 +17,9 @@ import { getErrorMessage } from '../usage-error.ts'
 import { whatifOptions } from '../whatif/options.ts'
 import { formatWhatif } from '../whatif/report.ts'
 
-// The tools of the MCP server. They get no access to files, so they read only the texts of the request.
-// Further fields of a request are the options of the command with the same name.
+// The tools of the MCP server. They get no access to files, so they read only the texts of the request. A
+// request may have more fields than its type lists: these are the options of the CLI command that has the
+// name of the tool, such as `lint`.
 
 interface ToolAnswer {
   /** It is empty if the values are rejected. The reasons are then in `stderrLines`. */
@@ -82,8 +83,8 @@ export const renderTool = ({ values, object: objectId, ...options }: RenderReque
 
 export const planTool = ({ from, to, ...options }: PlanRequest) =>
   runTool(async (secrets) => {
-    const sides = { from: [createTextInput('from', from)], to: [createTextInput('to', to)] }
-    const input = { ...parseOptionsObject(planOptions, options), ...sides }
+    const oldAndNewValues = { from: [createTextInput('from', from)], to: [createTextInput('to', to)] }
+    const input = { ...parseOptionsObject(planOptions, options), ...oldAndNewValues }
     assertNotChartPath(input.chart)
     const result = await planChange(input, { secrets })
     return { text: result.ok ? formatPlan(result) : '', stderrLines: result.stderrLines }
@@ -110,8 +111,8 @@ export const explainTool = ({ rule, query, chart }: ExplainRequest) =>
   })
 
 /**
- * Runs a tool, and returns its answer or its error. The tool collects the secrets of its inputs, which are
- * then hidden.
+ * Runs a tool, and returns its answer or its error. The tool adds the secrets of its inputs to `secrets`, and
+ * they are redacted from the result.
  */
 async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Promise<CallToolResult> {
   const secrets = new KnownSecrets()

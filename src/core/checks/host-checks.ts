@@ -89,7 +89,7 @@ export function listHostChecks(
   // Facts that were read from a virtual cluster say nothing about the host cluster.
   const hostFacts = config.host?.isVirtual ? null : config.host
   const workloads = renderedObjects.map(readAsWorkload).filter(hasPodTemplate)
-  const mayBeMissing = createMissingObjectFilter(renderedObjects, release.name)
+  const mayBeMissing = createMayBeMissingFilter(renderedObjects, release.name)
   const input = { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing }
 
   const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
@@ -138,8 +138,10 @@ function hasPodTemplate({ kind, podSpec }: Workload): boolean {
   return kind !== 'Pod' && 'containers' in podSpec
 }
 
-/** Creates a filter for checks whose object neither the chart, Kubernetes nor the control plane creates. */
-function createMissingObjectFilter(
+/**
+ * Creates a filter that keeps a check unless the chart, Kubernetes or the control plane creates its object.
+ */
+function createMayBeMissingFilter(
   renderedObjects: readonly JsonObject[],
   releaseName: string,
 ): (check: HostCheck) => boolean {
@@ -193,7 +195,7 @@ function listChecksForSettings({
     ...listReferencedHostObjectChecks(effectiveValues, release),
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]
-  // An object of the installation can satisfy a check only in the namespace of the release.
+  // The installation creates objects only in the namespace of the release, so checks elsewhere always stay.
   return checks.filter((check) => !isInReleaseNamespace(check, release) || mayBeMissing(check))
 }
 
@@ -235,7 +237,7 @@ function listIngressClassChecks({
   renderedObjects,
   mayBeMissing,
 }: CheckInput): readonly HostCheck[] {
-  // The platform's usual IngressClass is assumed to exist only if the real ones are unknown.
+  // If the host facts do not list the IngressClasses, the built-in class of the platform is assumed to exist.
   const assumedPlatform = hostFacts?.ingressClasses ? null : cluster.platform
   const assumedClassName = getPlatformFacts(assumedPlatform).builtInIngressClass
   return renderedObjects
@@ -247,8 +249,8 @@ function listIngressClassChecks({
 }
 
 /**
- * Requires what the tenants' workloads need. Only a cluster-scoped object is left out if the installation
- * provides it.
+ * Requires what the tenants' workloads need, except for cluster-scoped objects that the installation
+ * provides.
  */
 function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): readonly HostCheck[] {
   return listTenantWorkloadChecks(installation.effectiveValues, cluster.platform).filter((check) => {
@@ -264,7 +266,8 @@ function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): 
 export function needsUserAttention({ isMet, requiredObject, help }: AnsweredCheck): boolean {
   if (isMet === null) return true
   if (isMet) return false
-  // An error of a lint rule would not show the manifest that we offer for the missing object.
+  // A check that offers a manifest for the missing object always counts, because a lint rule would not show
+  // it.
   const offersManifest = help?.kind === 'manifest'
   return offersManifest || needsChangeOutsideValues(requiredObject)
 }

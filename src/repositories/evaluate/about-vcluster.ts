@@ -27,13 +27,14 @@ const anyHintPattern = new RegExp(hintPatterns.map(({ source }) => source).join(
 export const mayConcernVcluster = (text: string): boolean => anyHintPattern.test(text)
 
 /**
- * Matches `vcluster` and `apps/vclusters`, but no other product of its makers, such as `vcluster-platform`.
+ * Matches `vcluster` and `apps/vclusters`, but not the names of related products, such as
+ * `vcluster-platform`.
  */
 const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
 
 export const hasVclusterInName = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
 
-/** Settings that other software does not have. */
+/** The dotted paths of vCluster settings that other software does not have. */
 export const distinctiveSettings: readonly string[] = [
   'controlPlane.distro',
   'controlPlane.backingStore',
@@ -92,8 +93,9 @@ export function jsonDefinesVcluster(value: Json, key = ''): boolean {
     const isChartKey = /^(?:chart(?:_?name)?|url|repoURL)$/i.test(key)
     return isChartKey && isVclusterChart(value)
   }
-  // The schema in a CRD describes such settings, but installs nothing.
-  if (typeof value !== 'object' || value === null || key === 'openAPIV3Schema') return false
+  if (typeof value !== 'object' || value === null) return false
+  // The schema in a CRD may describe the settings of vCluster, but installs nothing.
+  if (key === 'openAPIV3Schema') return false
   if (isObject(value) && hasVclusterFields(value)) return true
   return Object.entries(value).some(([childKey, child]) => jsonDefinesVcluster(child, childKey))
 }
@@ -105,7 +107,9 @@ function hasVclusterFields(map: JsonObject): boolean {
   const hasVirtualClusterKind = typeof kind === 'string' && /^(?:VirtualCluster|VCluster)/.test(kind)
   if (hasVirtualClusterKind && hasPath('metadata')) return true
   const hasChartName = typeof name === 'string' && isVclusterChart(name)
-  if (hasChartName && ['repo', 'repository', 'version', 'alias', 'releaseName'].some(hasPath)) return true
+  const hasChartReferenceField = (): boolean =>
+    ['repo', 'repository', 'version', 'alias', 'releaseName'].some(hasPath)
+  if (hasChartName && hasChartReferenceField()) return true
   return distinctiveSettings.some(hasPath)
 }
 

@@ -11,19 +11,20 @@ import type { InstallerDefinition, InstallerField, InstallerObject } from './ins
 
 /** A field of an installer's object, and where it is written. */
 interface FieldLocation extends FileLine {
-  /** `spec.upgrade.force` */
+  /** The dotted path of the field, such as `spec.upgrade.force`. */
   readonly field: string
-  /** `HelmRelease shop` */
+  /** The kind and name of the object, such as `HelmRelease shop`. */
   readonly object: string
 }
 
 /** A field that changes. An unchanged field counts too if it alters what the change of the release does. */
 export interface InstallerChange extends FieldLocation {
-  /** Short texts that are never secret. */
+  /** The old and the new value, as short texts that are never secret. */
   readonly before: string
   readonly after: string
   readonly explanation: string
   readonly effect: ChangeEffect | null
+  /** True if we cannot tell what the change does. */
   readonly isUnknown: boolean
 }
 
@@ -67,24 +68,29 @@ export const formatInstallerObjectName = ({ kind, name }: InstallerObject): stri
 
 const maxNameLength = 160
 
-export const locateField = (
-  {
-    object,
-    path,
-    isOptionOrFinalizer,
-    location,
-  }: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
+/** Returns the name of a field, its object, and the file and line in which it is written. */
+export function locateField(
+  field: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
   { getFileName }: InstallerDefinition,
-): FieldLocation => ({
-  field: formatPath(isOptionOrFinalizer ? path.slice(0, -1) : path).slice(0, maxNameLength),
-  object: formatInstallerObjectName(object),
-  file: getFileName(location.file),
-  line: location.line,
-})
+): FieldLocation {
+  const { object, path, isOptionOrFinalizer, location } = field
+  // The path of an option, such as `Replace=true`, or of a finalizer ends with its key, which is shown with
+  // the value instead.
+  const shownPath = isOptionOrFinalizer ? path.slice(0, -1) : path
+  return {
+    field: formatPath(shownPath).slice(0, maxNameLength),
+    object: formatInstallerObjectName(object),
+    file: getFileName(location.file),
+    line: location.line,
+  }
+}
 
-/** The fields whose values are names or keywords. Any other text might be a secret. */
+/** Matches the paths of the fields whose values are names or keywords. Any other text might be a secret. */
 const displayableFieldPattern =
   /(?:^|\.)(?:chart|config_context|kubeContext|project|provider|providers\.helm|remediation\.strategy|driftDetection\.mode)$/
+
+/** Matches a reference to a Terraform provider, such as `${helm.staging}`. */
+const providerReferencePattern = /^\$\{(helm[\w.-]*)\}$/
 
 /** Returns the value of a field for display, or null if it might be secret. */
 export function formatValueUnlessSecret({
@@ -94,7 +100,7 @@ export function formatValueUnlessSecret({
   value,
 }: InstallerField): string | null {
   // A Terraform provider such as `${helm.staging}` is shown as `helm.staging`.
-  const text = value.kind === 'scalar' ? String(value.value).replace(/^\$\{(helm[\w.-]*)\}$/, '$1') : ''
+  const text = value.kind === 'scalar' ? String(value.value).replace(providerReferencePattern, '$1') : ''
   const isBoolean = /^(?:true|false)$/.test(text)
   const isShortName = /^[\w./-]{1,60}$/.test(text)
   const isShown = isBoolean || (displayableFieldPattern.test(dottedPath) && isShortName)
@@ -143,13 +149,16 @@ const effectTitles: Partial<Record<EffectId, () => string>> = {
 }
 
 /**
- * Returns the title of a change if the installer determines it, or null if the values do.
- * @param hasDamage whether the values themselves cause damage or are rejected, which matters more than a
- *   warning
+ * Returns the headline for a change if a field of the installer is its most important part, or null if the
+ * values are.
+ * @param hasDamage whether the values themselves cause damage or are rejected; then only a harmful field
+ *   matters more
  */
 export function findInstallerHeadline({ changes }: InstallerReport, hasDamage: boolean): string | null {
   const [worstChange] = changes
-  if (!worstChange || (hasDamage && !isHarmful(worstChange))) return null
+  if (!worstChange) return null
+  const doValuesMatterMore = hasDamage && !isHarmful(worstChange)
+  if (doValuesMatterMore) return null
   if (worstChange.effect) return effectTitles[worstChange.effect.name]?.() ?? null
   const unknownCount = changes.filter(({ isUnknown }) => isUnknown).length
   if (unknownCount === 0) return null
@@ -161,11 +170,11 @@ export function findInstallerHeadline({ changes }: InstallerReport, hasDamage: b
 export const formatLocation = ({ object, file, line }: FieldLocation): string =>
   t`${object} in ${file}, line ${line}`
 
-/** `spec.upgrade.force: not set -> true` */
+/** Returns a text such as `spec.upgrade.force: not set -> true`. */
 export const formatFieldChange = ({ field, before, after }: InstallerChange): string =>
   before === after ? `${field}: ${after}` : `${field}: ${before} -> ${after}`
 
-/** `spec.syncPolicy.syncOptions: Replace=true` */
+/** Returns a text such as `spec.syncPolicy.syncOptions: Replace=true`. */
 export const formatUncheckedField = ({ field, value }: UncheckedField): string =>
   value === null ? field : `${field}: ${value}`
 

@@ -54,34 +54,41 @@ export function findValuesFilesPerRelease(
 ): readonly FilesByWrittenPath[] {
   const isScript = parsedInstallation.kind === 'command'
   const origin = { filePath: span.filePath, moduleCallerPath: moduleCallSpan?.filePath, isScript }
-  let releases: readonly FilesByWrittenPath[] = [new Map()]
+  let filesPerRelease: readonly FilesByWrittenPath[] = [new Map()]
   for (const layer of parsedInstallation.unmergedInputs.layers) {
     if ('values' in layer) continue
     const writtenPath = layer.file
     const existingPath = listCandidatePaths(writtenPath, origin).find((path) => textsByFilePath.has(path))
     // Guessing stops once there are several releases, so that their number does not multiply.
-    const canGuess = isScript && releases.length === 1
+    const canGuess = isScript && filesPerRelease.length === 1
     if (existingPath !== undefined) {
-      releases = addToEachRelease(releases, writtenPath, [{ filePath: existingPath, isGuessed: false }])
+      filesPerRelease = combineWithAlternatives(filesPerRelease, writtenPath, [
+        { filePath: existingPath, isGuessed: false },
+      ])
     } else if (canGuess) {
       const guessedFiles = guessFiles(writtenPath, span.filePath).map((filePath) => ({
         filePath,
         isGuessed: true,
       }))
-      releases = addToEachRelease(releases, writtenPath, guessedFiles)
+      filesPerRelease = combineWithAlternatives(filesPerRelease, writtenPath, guessedFiles)
     }
   }
-  return releases
+  return filesPerRelease
 }
 
-/** Returns a copy of each release for each alternative, in which `writtenPath` means that alternative. */
-function addToEachRelease(
-  releases: readonly FilesByWrittenPath[],
+/**
+ * Combines the files of each release with each file that `writtenPath` may mean: 2 releases and 3
+ * alternatives give 6 releases.
+ */
+function combineWithAlternatives(
+  filesPerRelease: readonly FilesByWrittenPath[],
   writtenPath: string,
   alternatives: readonly MatchedFile[],
 ): readonly FilesByWrittenPath[] {
-  if (alternatives.length === 0) return releases
-  return releases.flatMap((files) => alternatives.map((file) => new Map([...files, [writtenPath, file]])))
+  if (alternatives.length === 0) return filesPerRelease
+  return filesPerRelease.flatMap((files) =>
+    alternatives.map((file) => new Map([...files, [writtenPath, file]])),
+  )
 }
 
 /** Merges the values files and inline values of a release in order, and then its `--set` options. */
@@ -104,11 +111,11 @@ export function mergeValuesLayers(
     layerValues.push(valuesFile?.values ?? {})
     if (!valuesFile) continue
     files.push(valuesFile)
-    // The importer saw only the installer's file, and noted that this values file is missing.
+    // The parser of the installer saw no other file, so it noted that this values file is missing.
     notes = notes.filter((note) => note !== layer.missingFileNote)
     if (matchedFile.isGuessed) notes.push(createGuessNote(layer.file, valuesFile.filePath))
   }
-  // Without any values file, the importer has already merged all that there is.
+  // Without any values file, the parser of the installer has already merged all values.
   if (files.length === 0) return { values: parsedInstallation.values, files, notes }
   const { values } = applySetOptions(mergeValuesInOrder(layerValues), setOptions)
   return { values, files, notes }

@@ -6,7 +6,7 @@ import { looksLikeValuesFile } from './identify.ts'
 /** Returns the paths of the likely files. There can be several, because a variable matches any text. */
 export type ValuesFileGuesser = (writtenPath: string, scriptPath: string) => readonly string[]
 
-/** Each search looks at all values files, and a real repository needs few. */
+/** Each search looks at all values files, so the searches are limited. A real repository needs far fewer. */
 const maxSearches = 200
 
 /** Matches an absolute path, one that starts with `~`, a URL, and `-` for the standard input. */
@@ -74,7 +74,9 @@ function endsWithParts(filePath: string, [firstPart = '', ...laterParts]: readon
  * to the folder `a`.
  */
 function mentionsFile(scriptText: string, filePath: string): boolean {
-  const [name = '', folder] = filePath.split('/').toReversed()
+  const segments = filePath.split('/')
+  const name = segments.at(-1) ?? ''
+  const folder = segments.at(-2)
   if (folder === undefined) return false
   const phrases = [`${folder}/${name}`, `cd ${folder}\n`, `cd ${folder} `, `directory: ${folder}\n`]
   return phrases.some((phrase) => scriptText.includes(phrase))

@@ -123,17 +123,21 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
   // Only the nearest call of a module is evaluated, so the calls further out are unknown too.
   const outerCalls = findOuterCalls(terraform, code.callerFolder)
   const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
-  const isInModules = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
+  const isInRelevantModule = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
   const listDefinedValues: NameResolver = (name) => {
     const definitions = terraform.definitionsByName.get(name) ?? []
-    return definitions.filter(({ path }) => isInModules(path)).map(({ value }) => value)
+    return definitions.filter(({ path }) => isInRelevantModule(path)).map(({ value }) => value)
   }
 
   const unknownExpressions = listUnknownExpressions(terraform, code, outerCalls.names)
+  const jsonSyntaxFiles = [...terraform.textsByFilePath].filter(
+    ([path]) => jsonSyntaxFilePattern.test(path) && isInRelevantModule(path),
+  )
+  // These inputs can change the release although no unknown expression refers to them.
   const hiddenInputs = [
     listInstanceKeys(code.loopItems),
     listUnreadVarFileDefinitions(terraform, code, outerCalls.names, listDefinedValues),
-    [...terraform.textsByFilePath].filter(([path]) => jsonSyntaxFilePattern.test(path) && isInModules(path)),
+    jsonSyntaxFiles,
   ]
   const isFullyEvaluated = unknownExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
@@ -188,8 +192,8 @@ function readsExistingValuesFile(
 }
 
 /**
- * Lists the `each.key` or `count.index` of each loop. Under another one, Terraform replaces a release, unless
- * its state is moved.
+ * Lists the `each.key` or `count.index` of each loop. If this key changes, Terraform replaces the release,
+ * unless its state is moved.
  */
 function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
   return loopItems.flatMap(
@@ -230,14 +234,17 @@ function isEvaluatedDefinition(
   return isOnlyTfvarsFile && otherDefinitions.every(hasEmptyDefault)
 }
 
-/** The value of a `variable` block is a list of its default and its type. */
+/** Checks whether a `variable` block has no default, or an empty one. Its value is `[default, type]`. */
 function hasEmptyDefault({ value }: Definition): boolean {
   if (!Array.isArray(value) || value.length < 2) return false
   const [defaultValue] = asList(value)
   return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
 }
 
-/** Adds the loop items and the arguments of the module call to the values that the files define. */
+/**
+ * Creates a resolver that knows the loop items and the arguments of the module call, besides the values that
+ * the files define.
+ */
 function createNameResolver(
   { loopItems, moduleArguments }: PartlyEvaluatedCode,
   listDefinedValues: NameResolver,

@@ -57,6 +57,7 @@ const symlinkFileType = 0xa000
 /** Finds the directory of a zip file. Returns null if the file is damaged. */
 export function openZipArchive(bytes: Uint8Array): ZipArchive | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  // The end record is searched backwards, because the length of the comment after it is unknown.
   const highestOffset = bytes.length - endRecord.size
   const lowestOffset = Math.max(0, highestOffset - maxCommentBytes)
   for (let offset = highestOffset; offset >= lowestOffset; offset--) {
@@ -125,10 +126,12 @@ function decompress(method: number, packedContent: Uint8Array, claimedSize: numb
   return method === compressionMethods.stored ? packedContent : null
 }
 
+const crcPolynomial = 0xedb88320
+
 /** The standard lookup table for CRC-32, the checksum of zip files. */
 const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
   let sum = byte
-  for (let bit = 0; bit < 8; bit++) sum = sum & 1 ? 0xedb88320 ^ (sum >>> 1) : sum >>> 1
+  for (let bit = 0; bit < 8; bit++) sum = sum & 1 ? crcPolynomial ^ (sum >>> 1) : sum >>> 1
   return sum
 })
 

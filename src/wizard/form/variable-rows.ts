@@ -68,7 +68,8 @@ export function readSecretKeyRef(variable: Json): SecretKeyRef | undefined {
 function convertVariableToRow(variable: JsonObject): JsonObject | undefined {
   const reference = readSecretKeyRef(variable)
   if (!reference) {
-    // Only rows have a `source`. Such a property in the values would be mistaken for that column.
+    // The property `source` is reserved for the column of that name, so a row cannot show a variable that has
+    // it.
     return 'source' in variable ? undefined : variable
   }
   const { name = '' } = variable

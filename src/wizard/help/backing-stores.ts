@@ -6,7 +6,8 @@ import { buildResourcesHelp, buildVolumeMountsHelp, nestHelp } from './help-buil
 // for the section itself. `nestHelp(path, table)` puts a table below a path.
 
 /**
- * The single settings of each backing store. They have no titles, because their form fields provide those.
+ * The individual settings of each backing store. They have no titles, because their form fields provide
+ * those.
  */
 export const backingStoreFieldsHelp: HelpTable = nestHelp('controlPlane.backingStore', {
   'database.embedded.dataSource': {

@@ -23,6 +23,7 @@ export function buildInstallationRows(config: Config): readonly SummaryRow[] {
   const { cluster } = config
   const installerTitle = installerTraitsById[resolveInstaller(config).tool].title
   const isPurposeConfirmed = cluster.confirmed?.includes('purpose')
+  // The purpose, such as production, is stored as `intent`.
   const purposeTitle = isPurposeConfirmed ? translateOptionTitle(intents, cluster.intent) : ''
   const rows: readonly SummaryRow[] = [
     buildNamesRow(config),

@@ -34,8 +34,11 @@ export interface Draft {
   readonly config: Config
 }
 
-const parseTimestamp = (value: Json | undefined): number | null =>
-  typeof value === 'number' && !Number.isNaN(new Date(value).getTime()) ? value : null
+/** Returns null unless the value is a number of milliseconds that `Date` can represent. */
+function parseTimestamp(value: Json | undefined): number | null {
+  const isValidTime = typeof value === 'number' && !Number.isNaN(new Date(value).getTime())
+  return isValidTime ? value : null
+}
 
 /** Parses a stored draft. The text may come from anywhere, so this returns null if it is not valid. */
 function parseDraft(id: string, text: string): Draft | null {
@@ -59,8 +62,9 @@ export function readTabConfig(stored: Json): Config | null {
   const { overrides, text, unread: invalidText, ...otherFields } = stored
   // The values and texts are kept out of this validation, which would limit their size.
   const config = readConfig({ ...otherFields, overrides: {} })
-  const hasTexts = typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
-  if (!config || !hasTexts || !isObject(overrides)) return null
+  const hasValidTextFields =
+    typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
+  if (!config || !hasValidTextFields || !isObject(overrides)) return null
   return completeNotSecretMarks({ ...config, overrides, text, invalidText })
 }
 
@@ -86,7 +90,7 @@ export function removeDraft(id: string): void {
 }
 
 /**
- * `kept` if the draft was saved, `full` or `blocked` if storage failed, and `unreadable` if the work exceeds
+ * `saved` if the draft was saved, `full` or `blocked` if storage failed, and `unreadable` if the work exceeds
  * the limits of a draft.
  */
 export type DraftResult = WriteResult | 'unreadable'

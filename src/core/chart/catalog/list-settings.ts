@@ -45,8 +45,8 @@ function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<Chart
 }
 
 /**
- * A list or map already states the type of its items, so they are no settings of their own. The exception is
- * an item that is a list, because it has an item type to state in turn.
+ * Checks whether a node is the item of a list or map, whose type the parent setting already states. An item
+ * that is itself a list does not count: it becomes a setting, to state the type of its own items.
  */
 function isDescribedByParent(node: ChartSchemaNode): boolean {
   const lastSegment = node.wildcardPath.at(-1)

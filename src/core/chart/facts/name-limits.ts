@@ -4,7 +4,7 @@
  * @checked 2026-11-21
  */
 export const maxNameLengths = {
-  /** Helm itself accepts no longer release name. */
+  /** Helm itself rejects a longer release name. */
   helmRelease: 53,
   /**
    * Pods of a StatefulSet have a label with its name, a hyphen and a 10-character hash, and label values have

@@ -150,8 +150,8 @@ export type AlertName = keyof typeof alertDefinitions
 
 /**
  * Silences an alert while the control plane is scaled to 0, which is what `vcluster pause` does. The replicas
- * of etcd are no sign of a pause, because it scales etcd down only if the control plane is a Deployment
- * (pkg/lifecycle/lifecycle.go@v0.36.1).
+ * of etcd are no sign of a pause, because the command scales etcd down only if the control plane is a
+ * Deployment (pkg/lifecycle/lifecycle.go@v0.36.1).
  */
 function excludePausedCluster(expression: string): string {
   return addCondition(expression, `max(${desiredReplicas}) > 0`)

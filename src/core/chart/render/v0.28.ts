@@ -24,7 +24,8 @@ const whenClusterSecretStoresSynced = whenAny(
 )
 
 const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
-  // Events can only be read. They are part of this rule, and `null` removes the separate one of chart 0.29.
+  // Chart 0.28 can only read events, as part of this rule. So `events: null` removes the separate rule of
+  // chart 0.29.
   endpointsAndLogs: grantRulesWhen(
     alwaysTrue,
     buildPolicyRule(coreApiGroup, ['endpoints', 'events', 'pods/log'], rbacVerbs.getListWatch),

@@ -54,8 +54,8 @@ function isKnownToBeRunning(context: RuleContext): boolean {
 }
 
 /**
- * If the virtual cluster only may be running, just the fixes that are applied without confirmation are
- * simulated.
+ * If the virtual cluster is known to be running, every fix is simulated. Otherwise only safe fixes are,
+ * because they are applied without confirmation.
  */
 function needsSimulation(fix: Fix, context: RuleContext): boolean {
   return isKnownToBeRunning(context) || fix.kind === 'safe'
@@ -65,10 +65,10 @@ function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean
   if (!fix || ruleIdsWithoutSimulation.has(rule)) return false
   // These rules are about the upgrade itself, so their fixes are already meant for a running virtual cluster.
   if (changeEffectRuleIds.has(rule)) return false
-  // Helm rejects unknown keys, so such a file was never installed. Moving the key only makes the value take
-  // effect.
-  const isFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
-  return !isFileNeverInstalled
+  // Helm rejects unknown keys, so a file with such a key was never installed. The fix moves the key to its
+  // right place, which cannot harm anything that runs.
+  const fixesFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
+  return !fixesFileNeverInstalled
 }
 
 /**
@@ -95,8 +95,8 @@ function findRulesWithHarmlessFixes(
 }
 
 /**
- * Replaces the fixes of a finding with those that can still be offered, and warns about the first of them if
- * necessary.
+ * Returns the finding with only the fixes that can still be offered. If the first of these fixes is risky,
+ * the message of the finding gets a warning.
  */
 function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], context: RuleContext): Finding {
   // Without the running values, harm is only a guess. Such a fix stays, but must be confirmed.
@@ -122,8 +122,8 @@ function needsConfirmation(
   // Under another name, Helm would install a second release.
   const renamesRelease = Boolean(fix.patch.release)
   if (renamesRelease && isKnownToBeRunning(context)) return true
-  // Nothing can be simulated while Helm rejects the values. The fixes of errors must still be able to repair
-  // them.
+  // The outcome is unknown while Helm rejects the values. The fix of an error needs no confirmation then, so
+  // that it can still repair the values.
   if (outcome === 'unknown') return finding.severity !== 'error'
   return outcome !== 'harmless'
 }

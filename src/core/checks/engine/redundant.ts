@@ -46,9 +46,7 @@ const dropSteps = [
   dropWarningsBesideErrors,
 ]
 
-/**
- * Removes the findings that others make redundant, and those about defaults that the user has not touched.
- */
+/** Removes the findings that other findings make redundant, and the findings about untouched defaults. */
 export function removeRedundantFindings(findings: Findings, overrides: JsonObject): Findings {
   let remainingFindings = findings
   for (const dropFindings of dropSteps) {
@@ -65,8 +63,9 @@ function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boole
 }
 
 /**
- * Drops an error of the chart's schema if another error is about that value, and drops findings about the
- * value of an unknown key. Both happen in one step, so that each sees all findings.
+ * Drops two kinds of findings: an error of the chart's schema if another error is about the same value, and
+ * any finding about the value of an unknown key. Both are in one step, so that a finding of one kind can
+ * still hide a finding of the other kind.
  */
 function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
@@ -74,9 +73,9 @@ function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
     findings.filter((finding) => isError(finding) && finding.rule !== chartSchemaRuleId),
   )
   return findings.filter((finding) => {
-    if (finding.rule === chartSchemaRuleId) return !liesWithinLocations(finding, specificErrors)
+    if (finding.rule === chartSchemaRuleId) return !isWithinLocations(finding, specificErrors)
     if (explainsUnknownKey(finding)) return true
-    return !liesWithinLocations(finding, unknownKeys)
+    return !isWithinLocations(finding, unknownKeys)
   })
 }
 
@@ -87,8 +86,8 @@ function explainsUnknownKey(finding: Finding): boolean {
 }
 
 /**
- * Drops a finding if another one is about the same setting, and its rule declares that it explains the
- * mistake better.
+ * Drops a finding if another finding is about the same setting, and the rule of that other finding lists the
+ * first one's rule in `hidesSameSettingFindingsOf`.
  */
 function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
   const hiddenLocationsByRuleId = indexHiddenLocations(findings)
@@ -96,7 +95,7 @@ function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
     const hiddenLocations = hiddenLocationsByRuleId.get(finding.rule)
     if (!hiddenLocations) return true
     // If the section `a` is unknown, a better finding about `a.b` does not hide that: `a.c` is unknown too.
-    if (finding.rule === unknownKeyRuleId) return !liesWithinLocations(finding, hiddenLocations)
+    if (finding.rule === unknownKeyRuleId) return !isWithinLocations(finding, hiddenLocations)
     // The chart does not always say which setting it rejects, so a finding without a path is dropped too.
     if (finding.paths.length === 0) return false
     return !overlapsLocations(finding, hiddenLocations)
@@ -158,8 +157,8 @@ function dropFindingsHiddenEverywhere(findings: Findings): Findings {
 }
 
 /**
- * Drops an error of the Kubernetes schema if another rule reports the same field. Of a warning, only the
- * first path counts.
+ * Drops an error of the Kubernetes schema if another rule reports the same field: as an error at an
+ * overlapping location, or as a warning with the same first path.
  */
 function dropKubernetesSchemaDuplicates(findings: Findings): Findings {
   const otherFindings = findings.filter(({ rule }) => rule !== kubernetesSchemaRuleId)
@@ -202,7 +201,7 @@ function indexLocations(findings: Findings): LocationIndex {
 }
 
 /** If the index has `a.b`, this holds for a finding about `a.b` or `a.b.c`, but not for one about `a`. */
-function liesWithinLocations(finding: Finding, locations: LocationIndex): boolean {
+function isWithinLocations(finding: Finding, locations: LocationIndex): boolean {
   return finding.paths.some((path) => locations.paths.hasPathOrAncestor(path))
 }
 

@@ -7,7 +7,7 @@ import { countSubstring } from './grammars.ts'
 // functions of Helm. This file checks that it can be parsed.
 
 /** Matches the name of a function that is built into Go templates. */
-const goFunctionNamePattern =
+const builtInFunctionNamePattern =
   /^(?:and|or|not|len|index|slice|print|printf|println|eq|ne|lt|le|gt|ge|call|html|js|urlquery)$/
 
 /**
@@ -37,7 +37,9 @@ export function findManifestsTemplateParseError(template: string): string | null
   if (declaredVariableCount >= variableCountLimit) return null
   try {
     const templateWithoutPlaceholders = template.replace(placeholderPattern, placeholderSubstitute)
-    parseGoTemplate(templateWithoutPlaceholders, (functionName) => goFunctionNamePattern.test(functionName))
+    parseGoTemplate(templateWithoutPlaceholders, (functionName) =>
+      builtInFunctionNamePattern.test(functionName),
+    )
     return null
   } catch (error) {
     if (!(error instanceof HelmError)) throw error

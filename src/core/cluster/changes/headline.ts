@@ -160,7 +160,8 @@ function describeRejections(rejectedCount: number, effects: readonly ChangeEffec
 }
 
 /**
- * Whether every rejected setting can still be changed by hand, which is so if its steps lead to the upgrade.
+ * Checks whether every rejected setting can still be changed with manual steps. That is the case if the steps
+ * that remedy its effect include the upgrade itself.
  */
 function canApplyManually(effects: readonly ChangeEffect[]): boolean {
   const rejectedSettingEffects = effects.filter(
@@ -171,15 +172,16 @@ function canApplyManually(effects: readonly ChangeEffect[]): boolean {
 
 function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number): string {
   if (hasEffect(effects, 'resumed')) return t`The control plane starts again`
-  // Without damage and rejections, the effects of the whole change are those that say how it restarts.
-  const restart = effects.find(
+  // When nothing is damaged or rejected, an effect of the whole change can only describe the restart.
+  const restartEffect = effects.find(
     (effect) => concernsWholeChange(effect) && !effectsAccompanyingRestart.has(effect.name),
   )
-  if (!restart || restart.name === 'no-restart') return t`Nothing restarts`
-  if (restart.name === 'services-restart') return t`The machines restart one at a time`
+  if (!restartEffect || restartEffect.name === 'no-restart') return t`Nothing restarts`
+  // Without a host cluster, vCluster runs as a service on each machine.
+  if (restartEffect.name === 'services-restart') return t`The machines restart one at a time`
 
   const hasSeveralUpgrades = upgradeCount > 1
-  const isRollingRestart = restart.name === 'rolling' || restart.name === 'etcd-rolling'
+  const isRollingRestart = restartEffect.name === 'rolling' || restartEffect.name === 'etcd-rolling'
   if (!isRollingRestart) {
     return hasSeveralUpgrades
       ? t`${upgradeCount} upgrades, the API is unavailable during each`

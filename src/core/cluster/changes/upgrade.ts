@@ -45,16 +45,16 @@ export function analyseUpgrade(
   to: RenderedRelease,
   invalidPaths: readonly Path[] = [],
 ): Upgrade {
-  const effects = listChangeEffects(from, to, invalidPaths).map(turnEtcdWarningIntoNote)
+  const effects = listChangeEffects(from, to, invalidPaths).map(downgradeEtcdPatchWarning)
   return { from, to, effects }
 }
 
 /**
- * etcd recommends a certain 3.5 patch release before an upgrade to 3.6, and an older but safe one causes a
- * warning. An upgrade plan cannot avoid that warning, because the charts go no further than 3.5.25.
- * vCluster's manual also upgrades from 3.5.25 to 3.6, so a note is enough.
+ * Turns the warning that etcd is older than the 3.5 patch release recommended before 3.6 into a note. An
+ * upgrade plan cannot avoid the warning, because no chart has an etcd 3.5 newer than 3.5.25, and vCluster's
+ * manual also upgrades from 3.5.25 to 3.6. For an unsafe version, the effect is an error, and stays one.
  */
-function turnEtcdWarningIntoNote(effect: ChangeEffect): ChangeEffect {
+function downgradeEtcdPatchWarning(effect: ChangeEffect): ChangeEffect {
   const isEtcdPatchWarning = effect.name === 'etcd-too-old-for-36' && effect.severity !== 'error'
   return isEtcdPatchWarning ? createEffect('etcd-minor', effect.paths, { affectedComponent: 'etcd' }) : effect
 }
@@ -110,6 +110,7 @@ function isIrreversible(effect: ChangeEffect): boolean {
   return irreversibleEffectIds.has(effect.name)
 }
 
+/** The group `take-back` has the changes that nothing rejects, but that cause damage. */
 function isAcceptedButDamaging(effect: ChangeEffect): boolean {
   return getEffectGroup(effect.name) === 'take-back'
 }

@@ -3,7 +3,8 @@ import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 import type { Recovery } from './losses.ts'
 
 // Puts into words how long an outage lasts after a simulated failure. An outage either ends by itself after a
-// range of `seconds`, or lasts `until` something happens.
+// range of `seconds`, or lasts `until` something happens: `node`, `store` or `host` (that part is back),
+// `hand` (the user takes a manual step) or `restore` (the user restores a backup).
 
 /** The duration of one outage, worded for each place in which it is shown. */
 export interface OutageDurationTexts {

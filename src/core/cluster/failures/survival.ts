@@ -122,7 +122,7 @@ export function areEnoughPodsCertainToSurvive(
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): boolean {
-  const placementRules = listUpgradeProofRules(workload, domainKind, nodes)
+  const placementRules = listRulesHoldingDuringUpgrades(workload, domainKind, nodes)
   const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
   const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededToServe(workload)
   return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
@@ -132,30 +132,30 @@ export function areEnoughPodsCertainToSurvive(
  * Lists the placement rules that also hold while the nodes are upgraded. Only these give a guarantee, because
  * pods that crowd together during an upgrade stay there until a later failure hits them.
  */
-function listUpgradeProofRules(
+function listRulesHoldingDuringUpgrades(
   { placementRules, persistentVolumeScope, replicaCount }: SimulatedWorkload,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): readonly PlacementRule[] {
   // A constraint that honours taints does not count a drained node, and lets its pod join the other pods.
-  const drainProofRules = placementRules.filter(({ honorsTaints }) => !honorsTaints)
-  if (domainKind !== 'zone') return drainProofRules
+  const rulesHoldingDuringDrain = placementRules.filter(({ honorsTaints }) => !honorsTaints)
+  if (domainKind !== 'zone') return rulesHoldingDuringDrain
 
   // While the only node of a zone is replaced, the scheduler does not count that zone. The pod then moves to
   // another zone, unless its volume or a high enough minDomains makes it wait.
   const nodeCountsOfZones = countNodesPerZone(nodes)
   const hasZoneWithOneNode = nodeCountsOfZones.includes(1)
   const isTiedToZoneByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'
-  if (!hasZoneWithOneNode || isTiedToZoneByVolume) return drainProofRules
+  if (!hasZoneWithOneNode || isTiedToZoneByVolume) return rulesHoldingDuringDrain
   const usedZoneCount = Math.min(nodeCountsOfZones.length, replicaCount)
   const isSatisfiedByFewerZones = (rule: PlacementRule): boolean =>
     rule.kind === 'spread' && rule.domainKind === 'zone' && rule.minDomains < usedZoneCount
-  return drainProofRules.filter((rule) => !isSatisfiedByFewerZones(rule))
+  return rulesHoldingDuringDrain.filter((rule) => !isSatisfiedByFewerZones(rule))
 }
 
 /**
- * Checks whether some pods would stay Pending if the host cluster has a tainted node, which strict spread
- * constraints count as an empty node.
+ * Checks whether some pods would stay Pending if the host cluster has a tainted node. A strict spread
+ * constraint counts such a node as empty, although no pod can go there.
  */
 export function isBlockedByTaintedNodes(
   { placementRules, replicaCount, canSpreadCountTaintedNodes }: SimulatedWorkload,

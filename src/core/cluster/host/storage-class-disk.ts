@@ -37,6 +37,7 @@ export function classifyStorageClassDisk(provisioner: string, parameters: JsonOb
   const isHdd =
     hddTypePattern.test(diskType) || azureSku.startsWith('Standard_') || poolOrDiskName.includes('hdd')
   if (isHdd) return 'hdd'
+  // The speed of AWS's `gp2` depends on burst credits.
   if (diskType === 'gp2') return 'ssd-burst'
   const isSsd =
     ssdTypePattern.test(diskType) || ssdSkuPattern.test(azureSku) || ssdNamePattern.test(poolOrDiskName)

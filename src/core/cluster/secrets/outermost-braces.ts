@@ -7,8 +7,8 @@ import type { OffsetRange } from '../../text/values/positions.ts'
 const braceOrStringPattern = /[{}]|(?<=[:,{[] ?)(?:"(?:[^"\\\n]|\\.){0,2000}"|'[^'\n]{0,2000}')/g
 
 /**
- * Returns the position of each pair of braces that no other pair encloses: `{a: {b: 1}}` in
- * `got {a: {b: 1}} back`.
+ * Returns the range of each pair of braces that no other pair encloses. For `got {a: {b: 1}} back`, that is
+ * the range of `{a: {b: 1}}`.
  */
 export function findOutermostBraces(source: string): readonly OffsetRange[] {
   const pairs: OffsetRange[] = []

@@ -5,9 +5,9 @@ import { safeValuePatterns, splitOnWhitespace } from './safe-value-patterns.ts'
 import { harmlessAnnotations } from './harmless-keys.ts'
 import { doesNameSuggestSecret } from './names.ts'
 
-// Follows a path through the values, key by key, and tracks what the chart's schemas and the Kubernetes types
-// say about each place on it. Callers use that to tell which values cannot be secrets. A place is null if the
-// user could have put any text there.
+// Helps to tell which Helm values cannot be secrets. A caller starts at `getRootPlace` and descends key by
+// key. Each "place" holds what the chart's schemas and the Kubernetes types say about that part of the
+// values. A place is null if the user could have put any text there.
 
 /**
  * A place in the values that only recognised keys lead to: keys from a chart's schema or from Kubernetes, or
@@ -83,6 +83,7 @@ let rootPlaceCache: KnownPlace | undefined
 
 export function getRootPlace(): KnownPlace {
   if (!rootPlaceCache) {
+    // The keys of this table are the dotted paths of the settings of all chart versions.
     const settingPaths = Object.keys(lifetimesBySettingPath)
     rootPlaceCache = { key: '', schemaNode: buildPathTree(settingPaths.map((path) => [path, true])) }
   }
@@ -91,7 +92,8 @@ export function getRootPlace(): KnownPlace {
 
 /** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
 export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
-  if (freeTextKeys.has(key) || key === anyKey || key === listItemKey) return null
+  const isReservedKey = key === anyKey || key === listItemKey
+  if (freeTextKeys.has(key) || isReservedKey) return null
   const schemaNode = parent.schemaNode?.children.get(key)
   const typeName = findKubernetesTypeName(parent, key)
   if (schemaNode || typeName) {
@@ -102,7 +104,8 @@ export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null 
       safeValuePattern: findLabelFieldPattern(parent.key, key),
     }
   }
-  if (parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)) return { key }
+  const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)
+  if (isGatewayReferenceField) return { key }
   return findPlaceOutsideSchema(parent, key)
 }
 
@@ -140,7 +143,8 @@ function findKubernetesTypeName(parent: KnownPlace, key: string): string | undef
 }
 
 /**
- * Fields such as `key` and `value` are safe in a list such as `tolerations`, although they are not elsewhere.
+ * Returns the pattern for a safe value of a field such as `key` or `value` in a list such as `tolerations`.
+ * In other lists, such fields may hold secrets, so they have no pattern.
  */
 function findLabelFieldPattern(parentKey: string, key: string): RegExp | undefined {
   if (!labelListKeys.has(parentKey)) return undefined
@@ -151,8 +155,8 @@ function findLabelFieldPattern(parentKey: string, key: string): RegExp | undefin
 }
 
 /**
- * Recognises a key that no schema names by the map that contains it. Returns null if it does not fit that
- * map.
+ * Returns the place of a key that no schema names, if the key is typical of its parent map, such as `cpu` in
+ * `limits`. Otherwise returns null.
  */
 function findPlaceOutsideSchema(parent: KnownPlace, key: string): KnownPlace | null {
   if (resourceMapKeys.has(parent.key)) {
@@ -183,7 +187,8 @@ function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
 
 /** A `selector` can also be a structure with fixed keys, instead of a map of labels. */
 function isLabelMap(place: KnownPlace): boolean {
-  return labelMapKeys.has(place.key) && !areKeysFixedBySchema(place) && !place.kubernetesType?.fieldTypeTexts
+  const hasFixedKeys = areKeysFixedBySchema(place) || Boolean(place.kubernetesType?.fieldTypeTexts)
+  return labelMapKeys.has(place.key) && !hasFixedKeys
 }
 
 function getLabelValuePattern(labelKey: string): RegExp {

@@ -17,14 +17,14 @@ export interface EnvVariable {
 export const controlPlaneEnvPath: Path = [...valuePaths.controlPlaneStatefulSet, 'env']
 
 /**
- * As an entry of NO_PROXY, the kubelet replaces this with the address at which pods reach the API server of
- * the host cluster.
+ * An entry for NO_PROXY. The kubelet replaces it with the address at which pods reach the API server of the
+ * host cluster.
  */
 export const hostApiAddressVariable = '$(KUBERNETES_SERVICE_HOST)'
 
 /**
- * Lists the variables that the values set, in the order of the container: those of the distribution come
- * last.
+ * Lists the variables that the values set, in the order in which the container gets them: first the general
+ * variables, then those of the Kubernetes distribution.
  */
 export function listControlPlaneEnvVariables(values: JsonObject): readonly EnvVariable[] {
   const distrosPath = ['controlPlane', 'distro']
@@ -46,8 +46,8 @@ function readEnvList(values: JsonObject, listPath: Path): readonly EnvVariable[]
 }
 
 /**
- * Finds the variable that Go reads. It tries `HTTP_PROXY`, and then `http_proxy` if the first is missing or
- * empty.
+ * Finds the proxy variable that a Go program such as vCluster uses. Go tries `HTTP_PROXY`, for example, and
+ * then `http_proxy` if the first is missing or empty.
  */
 export function findProxyVariable(
   variables: readonly EnvVariable[],

@@ -19,34 +19,38 @@ export interface VolumeClaimSettings {
   readonly hasAnyClaim: boolean
 }
 
-/** Volume claims of the control plane, and of etcd if the chart renders it. */
+/** Lists the volume claim settings of the control plane, and of etcd if the chart renders its StatefulSet. */
 export function listVolumeClaimSettings(context: ValuesContext): readonly VolumeClaimSettings[] {
-  const { values, topology } = context
-  const hasCustomTemplates = read.list(values, valuePaths.volumeClaimTemplates).length > 0
-  const claims: VolumeClaimSettings[] = [
-    {
-      componentName: 'control plane',
-      volumeClaimPath: valuePaths.volumeClaim,
-      templatesPath: valuePaths.volumeClaimTemplates,
-      usesVolumeClaimSetting: topology.dataVolumeKind === 'claim' && !hasCustomTemplates,
-      hasCustomTemplates,
-      hasAnyClaim: topology.dataVolumeKind === 'claim' || hasCustomTemplates,
-    },
-  ]
-  if (topology.hasEtcdStatefulSet) {
-    const hasTemplates = read.list(values, valuePaths.etcdVolumeClaimTemplates).length > 0
-    const isRendered =
-      !hasTemplates && read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'true'
-    claims.push({
-      componentName: 'etcd',
-      volumeClaimPath: valuePaths.etcdVolumeClaim,
-      templatesPath: valuePaths.etcdVolumeClaimTemplates,
-      usesVolumeClaimSetting: isRendered,
-      hasCustomTemplates: hasTemplates,
-      hasAnyClaim: isRendered || hasTemplates,
-    })
-  }
+  const claims = [readControlPlaneClaimSettings(context)]
+  if (context.topology.hasEtcdStatefulSet) claims.push(readEtcdClaimSettings(context))
   return claims
+}
+
+function readControlPlaneClaimSettings({ values, topology }: ValuesContext): VolumeClaimSettings {
+  const hasCustomTemplates = read.list(values, valuePaths.volumeClaimTemplates).length > 0
+  const keepsDataInClaim = topology.dataVolumeKind === 'claim'
+  return {
+    componentName: 'control plane',
+    volumeClaimPath: valuePaths.volumeClaim,
+    templatesPath: valuePaths.volumeClaimTemplates,
+    usesVolumeClaimSetting: keepsDataInClaim && !hasCustomTemplates,
+    hasCustomTemplates,
+    hasAnyClaim: keepsDataInClaim || hasCustomTemplates,
+  }
+}
+
+function readEtcdClaimSettings({ values }: ValuesContext): VolumeClaimSettings {
+  const hasCustomTemplates = read.list(values, valuePaths.etcdVolumeClaimTemplates).length > 0
+  const usesVolumeClaimSetting =
+    !hasCustomTemplates && read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'true'
+  return {
+    componentName: 'etcd',
+    volumeClaimPath: valuePaths.etcdVolumeClaim,
+    templatesPath: valuePaths.etcdVolumeClaimTemplates,
+    usesVolumeClaimSetting,
+    hasCustomTemplates,
+    hasAnyClaim: usesVolumeClaimSetting || hasCustomTemplates,
+  }
 }
 
 /** The storage class of a volume claim. */
@@ -57,19 +61,24 @@ export interface StorageClassSetting {
   readonly className: string
 }
 
-/** Storage classes of all volume claims named `data` that the chart renders. */
+/** Lists the storage classes of all volume claims named `data` that the chart renders. */
 export function listStorageClassSettings(context: ValuesContext): readonly StorageClassSetting[] {
-  return listVolumeClaimSettings(context).flatMap((claim) => {
-    if (claim.usesVolumeClaimSetting) {
-      const path = [...claim.volumeClaimPath, 'storageClass']
-      return [{ claimSettings: claim, path, className: read.string(context.values, path) }]
-    }
-    const templates = read.list(context.values, claim.templatesPath)
-    const index = templates.findIndex((template) => read.string(template, ['metadata', 'name']) === 'data')
-    if (index < 0) return []
-    const path = [...claim.templatesPath, String(index), 'spec', 'storageClassName']
-    return [{ claimSettings: claim, path, className: read.string(context.values, path) }]
-  })
+  const settings: StorageClassSetting[] = []
+  for (const claimSettings of listVolumeClaimSettings(context)) {
+    const path = findStorageClassPath(context.values, claimSettings)
+    if (path) settings.push({ claimSettings, path, className: read.string(context.values, path) })
+  }
+  return settings
+}
+
+/** Returns null if neither `volumeClaim` nor a custom template provides the claim `data`. */
+function findStorageClassPath(values: JsonObject, claimSettings: VolumeClaimSettings): Path | null {
+  const { usesVolumeClaimSetting, volumeClaimPath, templatesPath } = claimSettings
+  if (usesVolumeClaimSetting) return [...volumeClaimPath, 'storageClass']
+  const templates = read.list(values, templatesPath)
+  const dataIndex = templates.findIndex((template) => read.string(template, ['metadata', 'name']) === 'data')
+  if (dataIndex < 0) return null
+  return [...templatesPath, String(dataIndex), 'spec', 'storageClassName']
 }
 
 /** Whether a volume mount of the control plane contains this file. A relative path never counts. */

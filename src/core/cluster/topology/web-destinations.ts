@@ -111,12 +111,12 @@ function toWebDestination(
   if (!endpoint) return null
   const { host, port } = endpoint
   const proxyVariable = url.startsWith('https:') ? 'HTTPS_PROXY' : 'HTTP_PROXY'
-  const neededNoProxyEntry = findEntryForClusterHost(host)
+  const neededNoProxyEntry = findNeededNoProxyEntry(host)
   const noProxyEntries = splitCommaSeparatedList(findProxyVariable(envVariables, 'NO_PROXY')?.value ?? '')
+  const isClusterInternalHost = neededNoProxyEntry !== null
+  const hasProxy = findProxyVariable(envVariables, proxyVariable) !== undefined
   const isReachedDirectly =
-    neededNoProxyEntry !== null ||
-    !findProxyVariable(envVariables, proxyVariable) ||
-    isExemptFromProxy(noProxyEntries, host, port)
+    isClusterInternalHost || !hasProxy || isExemptFromProxy(noProxyEntries, host, port)
   const egressRule = isReachedDirectly ? endpoint.requiredEgressRule : null
   return {
     kind,
@@ -130,10 +130,10 @@ function toWebDestination(
 }
 
 /**
- * Returns the NO_PROXY entry for a name that only the DNS of the host cluster resolves, so that no proxy can
- * reach it. Returns null for other hosts.
+ * A proxy cannot reach a name that only the DNS of the host cluster resolves. Returns the NO_PROXY entry that
+ * such a host needs, such as `.svc` for `minio.backup.svc`, or null for any other host.
  */
-function findEntryForClusterHost(host: string): string | null {
+function findNeededNoProxyEntry(host: string): string | null {
   const clusterSuffix = clusterDnsSuffixes.find((suffix) => host.endsWith(suffix))
   if (clusterSuffix) return clusterSuffix
   const isShortServiceName = host !== '' && !host.includes('.') && !looksLikeIpAddress(host)

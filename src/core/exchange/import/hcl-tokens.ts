@@ -8,7 +8,8 @@ const nestingTokens = new Set(['(', '[', '{', '!'])
 const maxNestingTokenCount = 100
 
 /**
- * A syntax error does not throw. It moves the position past the end, so that the parser finds no more tokens.
+ * The tokens of one expression, with a reading position. A syntax error does not throw: it moves the position
+ * past the end, so that the parser finds no more tokens.
  */
 export class HclTokenStream {
   /** The text of the whole expression. */
@@ -44,7 +45,7 @@ export class HclTokenStream {
     return this.#tokens[this.#position] ?? ''
   }
 
-  /** Returns the next token and moves on. At the end, that is a syntax error. */
+  /** Returns the next token and moves on. Taking a token when none is left counts as a syntax error. */
   take(): string {
     const token = this.peek()
     this.#position++

@@ -70,7 +70,9 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   const manifestReleases = findReleasesInTerraformManifests(text, options, file.getVariablesAndLocals)
   const releases = [...blockResults.releases, ...manifestReleases]
   if (releases.length > 0) return { ok: true, releases }
-  return blockResults.otherChartFailure ?? readBareArguments(file)
+  // A failure of another chart matters only if the file has no release at all.
+  if (blockResults.otherChartFailure) return blockResults.otherChartFailure
+  return readArgumentsWithoutBlock(file)
 }
 
 function createTerraformFile(
@@ -96,14 +98,17 @@ function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): Bloc
     const block = parseReleaseBlock(header, file)
     // An unreadable module may have nothing to do with Helm.
     if (!block && header.type === 'module') continue
-    // For invalid HCL, the failure of an earlier block takes precedence.
+    // For invalid HCL, the failure of an earlier block is reported if there is one.
     const results: readonly (FoundRelease | ImportFailure)[] = block
       ? buildBlockReleases(block, file, options)
       : [otherChartFailure ?? createInvalidHclFailure(header, file)]
     for (const result of results) {
-      if (result.ok) releases.push(result)
-      else if (mayInstallVcluster(header, file.text)) return result
-      else otherChartFailure ??= result
+      if (result.ok) {
+        releases.push(result)
+        continue
+      }
+      if (mayInstallVcluster(header, file.text)) return result
+      otherChartFailure ??= result
     }
   }
   return { ok: true, releases, otherChartFailure }
@@ -212,12 +217,13 @@ function findHelmReleaseBodies(value: Json, parentMap: JsonObject = {}): readonl
   const namesVclusterChart = chart !== null && isVclusterChart(chart)
   if (!namesVclusterChart) return Object.values(value).flatMap((child) => findHelmReleaseBodies(child, value))
   const version = value['version'] ?? value['chart_version'] ?? null
-  // In terraform-module/release/helm, the values are next to the map with the chart.
+  // The module terraform-module/release/helm has its `values` outside the map with the chart, so the
+  // attributes of the parent map count too.
   return [{ attributes: { ...parentMap, ...value, chart, version }, blocks: [] }]
 }
 
 /** Reads a text that has only the arguments of a `helm_release`, copied without the block around them. */
-function readBareArguments(file: TerraformFile): TerraformResult {
+function readArgumentsWithoutBlock(file: TerraformFile): TerraformResult {
   // The parser expects the closing brace of the block.
   const parsedBody = chartArgumentPattern.test(file.text) ? parseHclBody(`${file.text}\n}`, 0) : null
   if (parsedBody?.body.attributes['chart'] === undefined) return { ok: true, releases: [] }

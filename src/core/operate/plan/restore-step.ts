@@ -32,7 +32,7 @@ import { buildHostlessRestoreBlocks } from './without-host.ts'
 
 // Writes the step of an upgrade plan that restores the last backup after a failed upgrade. The backup is
 // usually restored in place. If the virtual cluster can no longer run its previous store or distribution, it
-// is restored into a second installation.
+// is restored into a second installation. A "block" is one paragraph, warning or command of a step.
 
 /** Returns the restore step, if any. There is none if only values change and a rollback undoes that. */
 export function buildRestoreSteps(
@@ -56,8 +56,10 @@ function listUpgradesWithBackup(
 ): readonly PlannedUpgrade[] {
   return upgrades.filter((upgrade, index) => {
     const isFirst = index === 0
-    // A chart before 0.20 is not known, so no command can return to it.
-    if (isFirst && input.hasLegacyValuesFormat) return false
+    // The chart before 0.20, which has the legacy values format, is not known, so no command can return to
+    // it.
+    const startsFromUnknownChart = isFirst && input.hasLegacyValuesFormat
+    if (startsFromUnknownChart) return false
     return needsBackupBeforeUpgrade(upgrade, { isFirst })
   })
 }
@@ -159,12 +161,13 @@ function buildDistinctDataBlocks(
 
 /** Returns the instructions that put the data from before an upgrade back into the backing store. */
 function buildDataBlocks(input: PlanInput, { from, undoMethod }: PlannedUpgrade): readonly RunbookBlock[] {
-  const hostInstallation = findRunbookContextOfState(input, from)
-  const blocks = hostInstallation
-    ? buildDataRestoreBlocks(hostInstallation)
+  const runbookContext = findRunbookContextOfState(input, from)
+  // Only a virtual cluster on a host cluster has a runbook context.
+  const blocks = runbookContext
+    ? buildDataRestoreBlocks(runbookContext)
     : buildHostlessRestoreBlocks(input, from)
-  const hasWayBack = blocks.length > 0 || undoMethod.kind === 'roll-back'
-  if (hasWayBack) return blocks
+  const canUndoUpgrade = blocks.length > 0 || undoMethod.kind === 'roll-back'
+  if (canUndoUpgrade) return blocks
   return [
     runbookBlock.warning(
       t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
@@ -183,23 +186,24 @@ function buildSecondInstallationBlocks(input: PlanInput, upgrade: PlannedUpgrade
   const previousRelease = upgrade.from
   const secondRelease = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
   const inputWithHelm = { ...input, installer: { tool: 'helm', ...secondRelease } } as const
-  const hostInstallation = findRunbookContextOfState(inputWithHelm, previousRelease, secondRelease)
-  if (!hostInstallation) return [warning]
-  const { store } = hostInstallation.topology
-  if (store === 'external-database' || store === 'external-etcd') return [warning]
+  const runbookContext = findRunbookContextOfState(inputWithHelm, previousRelease, secondRelease)
+  if (!runbookContext) return [warning]
+  const { store } = runbookContext.topology
+  const hasExternalStore = store === 'external-database' || store === 'external-etcd'
+  if (hasExternalStore) return [warning]
   // The guards make the commands stop unless kubectl points to the host cluster.
-  const dataBlocks = addWrongClusterGuards(hostInstallation, buildDataRestoreBlocks(hostInstallation))
+  const dataBlocks = addWrongClusterGuards(runbookContext, buildDataRestoreBlocks(runbookContext))
   if (dataBlocks.length === 0) return [warning]
 
-  const chartWithRegistry = toChartWithRepositoryUrl(previousRelease, previousRelease.catalog)
+  const previousChart = toChartWithRepositoryUrl(previousRelease, previousRelease.catalog)
   const installCommand = buildHelmInstallOrUpgrade(
     secondRelease,
-    chartWithRegistry,
+    previousChart,
     requiredShellVariable('VALUES'),
   )
   const installBlock = runbookBlock.titledCommand(
     t`Install a second virtual cluster`,
-    [installCommand, ...buildRolloutWaits(hostInstallation)],
+    [installCommand, ...buildRolloutWaits(runbookContext)],
     t`Replace NEW-NAMESPACE, here and below.`,
   )
   const cliBlocks = dependsOnCliVersion(dataBlocks) ? buildCliSwitchBlocks(previousRelease) : []

@@ -25,7 +25,9 @@ import { formatPlanEdit } from './upgrades.ts'
 // values) to the next. It gets steps for a licence, for new warnings and for a backup where these are needed,
 // and then the steps that make the change.
 
-/** An upgrade, and its commands for any version or file. */
+/**
+ * An upgrade with the function that builds its commands, which can take the chart version from a variable.
+ */
 export interface UpgradeWithCommands {
   readonly upgrade: PlannedUpgrade
   readonly buildCommands: UpgradeCommandBuilder
@@ -38,7 +40,10 @@ export interface MergeableStep extends PlanStep {
   readonly appliedUpgrade?: UpgradeWithCommands
 }
 
-/** The commands of an upgrade, which must be known for all upgrades before any step can be completed. */
+/**
+ * The backup and the change steps of an upgrade. The drafts of all upgrades are needed before any is
+ * completed, because together they decide whether the plan uses the vCluster CLI.
+ */
 interface UpgradeDraft {
   readonly upgrade: PlannedUpgrade
   readonly earlierUpgrades: readonly PlannedUpgrade[]
@@ -94,11 +99,11 @@ function completeDraft(
   { upgrade, earlierUpgrades, isFirst, backupBlocks, changeSteps }: UpgradeDraft,
   { isCliUsedInPlan }: { readonly isCliUsedInPlan: boolean },
 ): readonly MergeableStep[] {
-  const firstSteps = [
+  const preparationSteps = [
     ...buildLicenceSteps(input, upgrade),
     ...buildWarningSteps(input, upgrade, earlierUpgrades),
   ]
-  const steps: MergeableStep[] = firstSteps.map((step) => makeStepIdUnique(step, upgrade))
+  const steps: MergeableStep[] = preparationSteps.map((step) => makeStepIdUnique(step, upgrade))
 
   const needsCliForFirstBackup = isFirst && dependsOnCliVersion(backupBlocks ?? [])
   if (needsCliForFirstBackup) {
@@ -109,14 +114,16 @@ function completeDraft(
     })
   }
   if (backupBlocks) {
-    const idAndTitle = isFirst ? nameFirstBackup(upgrade) : nameLaterBackup(upgrade)
+    const idAndTitle = isFirst ? getFirstBackupIdAndTitle(upgrade) : getLaterBackupIdAndTitle(upgrade)
     steps.push({ ...idAndTitle, blocks: backupBlocks, isBackup: true })
   }
 
+  // The first upgrade cannot rely on the installed CLI, unless the step above has just switched it.
   const isCliVersionUnknown = isFirst && !needsCliForFirstBackup
   const changesChart = upgrade.from.catalog.chartVersion !== upgrade.to.catalog.chartVersion
   const shouldSwitchCli = isCliUsedInPlan && (changesChart || isCliVersionUnknown)
   for (const step of changeSteps) {
+    // Only the main step, which applies the chart and the values, has `buildCommands`.
     if (step.buildCommands) {
       const buildCommands = shouldSwitchCli
         ? prependCliSwitch(step.buildCommands, upgrade.to)
@@ -143,15 +150,18 @@ function getIdSuffix({ id, to }: PlannedUpgrade): string {
   return id === lastChartUpgradeId ? to.catalog.minor : id.replace(intermediateIdPrefixPattern, '')
 }
 
-/** If an effect of the upgrade asks for a snapshot, the step gets the ID that the effect names. */
-function nameFirstBackup(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+/**
+ * An effect of the upgrade may require a step `snapshot` or `snapshot-etcd`. The backup then gets that ID.
+ */
+function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
   const requiredStepNames = listRequiredStepNames(upgrade)
   const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((name) => requiredStepNames.has(name))
-  const defaultId = upgrade.from.deploymentMode ? 'snapshot' : 'back-up'
+  const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
+  const defaultId = runsWithoutHost ? 'snapshot' : 'back-up'
   return { id: requiredId ?? defaultId, title: t`Back up` }
 }
 
-function nameLaterBackup(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
   const upgradeLabel = upgrade.targetVersionLabel || t`this upgrade`
   return { id: `snapshot-${getIdSuffix(upgrade)}`, title: t`Take a fresh backup before ${upgradeLabel}` }
 }
@@ -222,8 +232,9 @@ function buildWarningSteps(
   const changesOnlyValues = upgrade.targetVersionLabel === ''
   if (changesOnlyValues) return []
   const earlierReleases = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
+  const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
   const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierReleases).filter(
-    ({ severity }) => severity === 'warning' || upgrade.kubernetesOnlyEdit !== undefined,
+    ({ severity }) => severity === 'warning' || isKubernetesOnlyUpgrade,
   )
   if (findings.length === 0) return []
   const blocks = findings.flatMap((finding) => [

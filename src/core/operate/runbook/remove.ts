@@ -31,8 +31,8 @@ export function buildRemoveSection(context: RunbookContext): RunbookSection {
   const removalBlocks = [
     ...buildUninstallBlocks(context),
     buildWaitForRemovalBlock(context),
-    ...buildNamespaceCleanup(context),
-    ...buildClaimCleanup(context),
+    ...buildNamespaceCleanupBlocks(context),
+    ...buildClaimCleanupBlocks(context),
   ]
   const guardedBlocks = addKubeContextGuards(context, removalBlocks)
   return { id: 'remove', title: t`Remove`, blocks: [...buildTenantVolumeWarning(context), ...guardedBlocks] }
@@ -83,7 +83,7 @@ function buildWaitForRemovalBlock(context: RunbookContext): RunbookBlock {
  * nothing in them. Those of multi-namespace mode are deleted. Synced namespaces may have existed before, so
  * they are only listed (loft-sh/vcluster pkg/cli/cleanup_namespaces.go@v0.36.1).
  */
-function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[] {
+function buildNamespaceCleanupBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const { name, namespace } = context.config.release
   // vCluster labels these namespaces with NAMESPACE-x-NAME of the release.
   const ownerLabel = `vcluster.loft.sh/managed-by=${joinAndShortenName(namespace, 'x', name)}`
@@ -95,8 +95,8 @@ function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[]
         listCommand,
         t`You should see the namespaces of the workloads. The next command deletes them with everything in them.`,
       ),
-      // Other deletions make sure of the right cluster by finding an object of the release. Those may all be
-      // gone by now, so this one looks for the namespaces themselves.
+      // A guard stops a deletion in the wrong cluster. It usually looks for an object of the release, but the
+      // release may be gone by now, so this guard looks for the namespaces themselves.
       runbookBlock.command(prependObjectsExistGuard(listCommand, deleteCommand)),
     ]
   }
@@ -104,9 +104,8 @@ function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[]
   if (!syncsNamespaces(context)) return []
   // The vCluster CLI deletes synced namespaces. `buildUninstallBlocks` uses it wherever Helm's commands are
   // allowed.
-  const wasRemovedByVclusterCli = getInstallerOperations(
-    getConfiguredInstaller(context.config),
-  ).allowsHelmCommands
+  const installer = getConfiguredInstaller(context.config)
+  const wasRemovedByVclusterCli = getInstallerOperations(installer).allowsHelmCommands
   if (wasRemovedByVclusterCli) return []
   return [
     runbookBlock.command(
@@ -120,7 +119,7 @@ function buildNamespaceCleanup(context: RunbookContext): readonly RunbookBlock[]
  * Returns commands that list and delete the volume claims of the control plane and etcd. Leaves out the
  * claims that are deleted with their StatefulSet, or by the installer.
  */
-function buildClaimCleanup(context: RunbookContext): readonly RunbookBlock[] {
+function buildClaimCleanupBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const workloadsWithClaims = listNamedWorkloads(context).filter(
     ({ object, claimTemplates }) => claimTemplates.length > 0 && !deletesClaimsWithStatefulSet(object),
   )

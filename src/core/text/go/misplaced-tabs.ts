@@ -27,7 +27,8 @@ const indentationPattern = /(?<=[\r\n])[ \t]+/g
 /** `events` are the result of parsing the text with js-yaml. */
 export function findMisplacedTabs(text: string, events: readonly Event[]): readonly MisplacedTab[] {
   const scanner = new TabScanner(text)
-  // These are the columns of the open maps and lists. Documents and collections in brackets have null.
+  // This stack has the start column of each open map or list, and null for a document or a collection in
+  // brackets.
   const openColumns: (number | null)[] = []
   for (const event of events) {
     if (event.type === EVENT_SCALAR) scanner.scanThroughScalar(event, getMinChildIndent(openColumns))
@@ -114,8 +115,8 @@ class TabScanner {
   private trackPunctuation(character: string): void {
     if (character === '[' || character === '{') this.bracketDepth++
     if (character === ']' || character === '}') this.bracketDepth--
-    // A colon changes nothing. After `key:`, no key can begin. But the `: value` of a `? key` starts a line,
-    // and a key can follow it.
+    // A colon leaves `canKeyBegin` as it is: false after `key:`, and true after the `:` that starts a line in
+    // YAML's explicit form `? key` / `: value`.
     if (character === ':') return
     const isLineBreak = character === '\r' || character === '\n'
     this.canKeyBegin = isLineBreak || character === '?' || character === '-'

@@ -27,7 +27,9 @@ interface MapBuilder {
 
 const standardTagPrefix = 'tag:yaml.org,2002:'
 
-/** A tag's `identify` picks the values to write with it. This schema only reads. */
+/**
+ * js-yaml calls a tag's `identify` to pick the values that it writes with the tag. This schema only reads.
+ */
 const identifyNothing = (): boolean => false
 
 /**
@@ -47,6 +49,7 @@ export const helmYamlOptions: LoadOptions = {
     ...defineFallbackTags('!'),
     ...defineFallbackTags('tag:'),
   ),
+  // With this option, the last of duplicate keys wins instead of causing an error.
   json: true,
   maxAliases: 1000,
 }
@@ -91,9 +94,12 @@ export function createJsonMapOptions(
 
 function addMapEntry(builder: MapBuilder, key: string, value: unknown): void {
   const isMergedKey = builder.announcedMergeKey === key
-  // An ordinary key ends the current merge.
-  if (isMergedKey) builder.mergedKeys?.add(key)
-  else builder.mergedKeys = null
+  if (isMergedKey) {
+    builder.mergedKeys?.add(key)
+  } else {
+    // An ordinary key ends the current merge.
+    builder.mergedKeys = null
+  }
   builder.announcedMergeKey = null
   setOwnProperty(builder.map, key, value)
 }

@@ -14,7 +14,7 @@ const addedCharacterMarker = '__MASK_'
 const addedCharacterPattern = /[ #]?__MASK_/g
 const maskPattern = /__MASK(?<actionIndex>\d+)_/g
 
-const maskedTextPattern = new RegExp(
+const textToMaskPattern = new RegExp(
   [
     // A comment of the template.
     /\{\{-? ?\/\*[^{}]*\}\}/,
@@ -44,7 +44,7 @@ export function maskTemplateActions(template: string): MaskedTemplate {
     return mask
   }
   const yaml = template
-    .replace(maskedTextPattern, replaceWithMask)
+    .replace(textToMaskPattern, replaceWithMask)
     .replaceAll(indentBeforeOnlyMasksPattern, (indent) => `${indent}#${addedCharacterMarker}`)
     .replaceAll(keyBeforeMaskPattern, (keyWithColon) => `${keyWithColon} ${addedCharacterMarker}`)
   return { yaml, actions }

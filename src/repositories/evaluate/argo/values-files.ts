@@ -52,23 +52,24 @@ export function listArgoValuesFiles(
   const canFilesBeMissing = isTracedTrue(helmSection, ['ignoreMissingValueFiles'])
   const entries = resolveEntries(helmSection, chart, repository)
   // A pattern skips the files that have an entry of their own, or that an earlier pattern has matched.
-  const claimedPaths = new Set(
+  const pathsSkippedByPatterns = new Set(
     entries.map(({ filePath }) => filePath).filter((filePath) => !isGlobPattern(filePath)),
   )
   const files: ArgoValuesFile[] = []
   for (const entry of entries) {
     const existingPaths = listExistingFiles(entry.filePath, repository)
     const pathsToMerge = isGlobPattern(entry.filePath)
-      ? existingPaths.filter((filePath) => !claimedPaths.has(filePath))
+      ? existingPaths.filter((filePath) => !pathsSkippedByPatterns.has(filePath))
       : existingPaths
     repository.chargeWorkBudget(pathsToMerge.length)
     for (const filePath of pathsToMerge) {
-      claimedPaths.add(filePath)
+      pathsSkippedByPatterns.add(filePath)
       files.push({ filePath, entryLocation: entry.entryLocation })
     }
     const isRequiredFileAbsent = existingPaths.length === 0 && !canFilesBeMissing
     if (!isRequiredFileAbsent) continue
     if (entry.isKnownToBeLocal) throw createMissingFileError(entry, repository)
+    // The file may be in another repository.
     files.push(entry)
   }
   return files
@@ -90,7 +91,7 @@ function resolveEntries(
   const entries = getTracedStringList(helmSection, ['valueFiles']).map((entry) =>
     resolveEntry(entry, chart, repository),
   )
-  // If we have one file of a source, that source must be this repository.
+  // If this repository has one file of a source, the source must be this repository.
   const localSourceRefs = new Set<string>()
   for (const { filePath, sourceRef } of entries) {
     if (sourceRef !== undefined && repository.files.has(filePath)) localSourceRefs.add(sourceRef)
@@ -124,6 +125,7 @@ function resolveEntryWithoutRef(
 ): ResolvedEntry {
   const filePath = fillArgoVariables(value.replace(helmSecretsPrefixPattern, ''), chart.fieldReaders)
   if (urlSchemePattern.test(filePath)) return { filePath, entryLocation, isKnownToBeLocal: false }
+  // A leading slash means the root of the repository.
   const startFolder = filePath.startsWith('/') ? '' : chart.folder
   if (startFolder === null) {
     // The file is inside a chart from a registry.

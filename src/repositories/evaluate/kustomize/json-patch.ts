@@ -11,8 +11,9 @@ import {
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
-// Applies the JSON patches of a kustomization. Our trees are normally immutable. But a patch may have
-// thousands of operations, so each map or list is cloned only once, and the clone is then edited in place.
+// Applies the JSON patches of a kustomization to "traced" values, which know the file and line that set them.
+// These are normally immutable. But a patch may have thousands of operations, so each map or list is cloned
+// only once, and the clone is then edited in place.
 
 /** The keys of a JSON pointer, such as `spec` and `values` for `/spec/values`. */
 type Pointer = readonly string[]
@@ -37,8 +38,8 @@ export function applyJsonPatch(
   operations: readonly TracedValue[],
   editableNodes: EditableNodeCache,
 ): TracedMap {
-  // The target and its `metadata` must stay as they are, so that the caller can still read the old name and
-  // namespace.
+  // The caller still reads the old name and namespace from the target and its `metadata`. Removing both from
+  // the cache makes this patch clone them instead of editing them.
   editableNodes.delete(target)
   const metadata = target.entries.get('metadata')
   if (metadata) editableNodes.delete(metadata)
@@ -76,6 +77,7 @@ class PatchedDocument {
   private insert(pointer: Pointer, value: TracedValue): void {
     const key = pointer.at(-1)
     const container = key === undefined ? null : this.getEditableContainer(pointer)
+    // Only a list can have a value inserted. For the root or a map, adding is the same as replacing.
     if (key === undefined || !Array.isArray(container)) {
       this.replace(pointer, value)
       return
@@ -131,8 +133,8 @@ class PatchedDocument {
   }
 
   /**
-   * Returns the entries or items among which the last key of a pointer is found. All nodes on the way there
-   * become editable.
+   * Returns the entries or items of the pointer's parent, such as those of `/spec` for `/spec/values`. The
+   * parent and its ancestors become editable.
    */
   private getEditableContainer(pointer: Pointer): EditableChildren {
     let parent = this.makeEditable(this.root, pointer)

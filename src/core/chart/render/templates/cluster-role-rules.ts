@@ -42,7 +42,7 @@ const canReadNodes = whenAny(whenVclusterPro, whenNodesSynced)
 const nodeRules: RulesByFeature = {
   nodes: buildNodeReadRules,
   nodeProxy: grantRulesWhen(
-    whenAll((context) => !nodeRuleCoversKubelets(context), whenNodesSynced, whenKubeletsProxied),
+    whenAll((context) => !doesNodeRuleCoverKubelets(context), whenNodesSynced, whenKubeletsProxied),
     buildPolicyRule(coreApiGroup, kubeletResources, ['get']),
   ),
   nodeChanges: grantRulesWhen(
@@ -210,7 +210,7 @@ export const clusterRoleRules: RulesByFeature = {
 function buildNodeReadRules(context: TemplateContext): PolicyRule[] {
   if (!canReadNodes(context)) return []
   const resources = ['pods', 'nodes', 'nodes/status']
-  if (nodeRuleCoversKubelets(context)) resources.push(...kubeletResources)
+  if (doesNodeRuleCoverKubelets(context)) resources.push(...kubeletResources)
   return [buildPolicyRule(coreApiGroup, resources, rbacVerbs.getWatchList)]
 }
 
@@ -218,7 +218,7 @@ function buildNodeReadRules(context: TemplateContext): PolicyRule[] {
  * In older chart versions, whoever may read nodes may also read their kubelet resources. Newer ones have a
  * separate, narrower rule for those.
  */
-function nodeRuleCoversKubelets(context: TemplateContext): boolean {
+function doesNodeRuleCoverKubelets(context: TemplateContext): boolean {
   return hasOldBehaviour(context, 'broad-node-proxy-rights')
 }
 

@@ -19,8 +19,8 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 // parentheses are the chart's own Helm helpers. The `emulate…` and `printAndParse…` functions return the
 // value that YAML would read from the text that the chart prints.
 //
-// Whatever differs between chart versions is called through `context.versionSpecific`. The exports of the
-// same name in this file are the variants of the newest chart.
+// Whatever differs between chart versions is called through `context.versionSpecific`. Where this file
+// exports the same name, such as `buildProbeTimings`, the export is the variant for the newest chart.
 
 type ProbeName = 'livenessProbe' | 'readinessProbe' | 'startupProbe'
 

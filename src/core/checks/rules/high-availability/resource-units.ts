@@ -29,11 +29,14 @@ interface Quantity {
 }
 
 const minPlausibleMemoryBytes = 16 * bytesPerMebibyte
-/** A whole number of CPUs from this one on probably lacks an `m`. */
+/** A whole number of at least this many CPUs probably lacks an `m`. */
 const minSuspiciousWholeCores = 64
-/** Any other form of a CPU quantity, such as `500M`, is suspicious from this number of cores on. */
+/** Any other form of a CPU quantity, such as `500M`, is suspicious if it means at least this many cores. */
 const minSuspiciousCores = 1000
-/** A bare number in this range means mebibytes. 4 probably means 4Gi, and 1000000 is a number of bytes. */
+/**
+ * A bare number of memory in this range probably means mebibytes. Outside it, we do not guess: 4 may mean
+ * 4Gi, and 1000000 bytes.
+ */
 const usualMebibytes = { min: 16, max: 65_536 }
 
 /** Matches `500 m`, `2 cores` and `1.5 CPU`. */
@@ -58,17 +61,17 @@ export const resourceUnitRules: readonly Rule[] = [
     check: (context) => listQuantities(context).filter(isInvalid).map(reportInvalidQuantity),
     examples: {
       bad: [
-        controlPlaneExample({ limits: { memory: '4096MB' } }),
-        controlPlaneExample({ requests: { cpu: '1 core' } }),
-        etcdExample({ limits: { memory: '2gi' } }),
-        controlPlaneExample({ requests: { cpu: '500 m' } }),
-        controlPlaneExample({ limits: { memory: '2 cores' } }),
-        controlPlaneExample({ requests: { cpu: -1 } }),
+        buildControlPlaneExample({ limits: { memory: '4096MB' } }),
+        buildControlPlaneExample({ requests: { cpu: '1 core' } }),
+        buildEtcdExample({ limits: { memory: '2gi' } }),
+        buildControlPlaneExample({ requests: { cpu: '500 m' } }),
+        buildControlPlaneExample({ limits: { memory: '2 cores' } }),
+        buildControlPlaneExample({ requests: { cpu: -1 } }),
       ],
       good: [
-        controlPlaneExample({ limits: { memory: '4Gi', cpu: 2 } }),
+        buildControlPlaneExample({ limits: { memory: '4Gi', cpu: 2 } }),
         {},
-        controlPlaneExample({ requests: { cpu: 0 } }),
+        buildControlPlaneExample({ requests: { cpu: 0 } }),
       ],
     },
   },
@@ -86,21 +89,21 @@ export const resourceUnitRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        controlPlaneExample({ requests: { memory: '512m' } }),
-        controlPlaneExample({ requests: { memory: 512 } }),
-        controlPlaneExample({ requests: { cpu: 500 }, limits: { cpu: 500 } }),
-        controlPlaneExample({ requests: { cpu: '500M' } }),
-        controlPlaneExample({ requests: { cpu: '2Gi' } }),
+        buildControlPlaneExample({ requests: { memory: '512m' } }),
+        buildControlPlaneExample({ requests: { memory: 512 } }),
+        buildControlPlaneExample({ requests: { cpu: 500 }, limits: { cpu: 500 } }),
+        buildControlPlaneExample({ requests: { cpu: '500M' } }),
+        buildControlPlaneExample({ requests: { cpu: '2Gi' } }),
         ...[65_536, 65_537].map((memory) =>
-          controlPlaneExample({ requests: { memory }, limits: { memory: '128Gi' } }),
+          buildControlPlaneExample({ requests: { memory }, limits: { memory: '128Gi' } }),
         ),
-        ...['16383Ki', 0, 15, 16].map((memory) => controlPlaneExample({ requests: { memory } })),
-        ...[64, '1k'].map((cpu) => controlPlaneExample({ requests: { cpu } })),
+        ...['16383Ki', 0, 15, 16].map((memory) => buildControlPlaneExample({ requests: { memory } })),
+        ...[64, '1k'].map((cpu) => buildControlPlaneExample({ requests: { cpu } })),
       ],
       good: [
-        controlPlaneExample({ requests: { memory: '512Mi', cpu: '500m' } }),
-        controlPlaneExample({ requests: { memory: '16Mi', cpu: 63 } }),
-        controlPlaneExample({ requests: { cpu: '999.5' } }),
+        buildControlPlaneExample({ requests: { memory: '512Mi', cpu: '500m' } }),
+        buildControlPlaneExample({ requests: { memory: '16Mi', cpu: 63 } }),
+        buildControlPlaneExample({ requests: { cpu: '999.5' } }),
       ],
     },
   },
@@ -112,7 +115,8 @@ function listQuantities(context: RuleContext): readonly Quantity[] {
   for (const container of listContainersWithResources(context)) {
     for (const kind of ['requests', 'limits'] as const) {
       for (const resource of Object.keys(read.object(context.values, [...container.path, kind]))) {
-        if (readResourceAmount(context, container, kind, resource).rawValue === undefined) continue
+        const { rawValue } = readResourceAmount(context, container, kind, resource)
+        if (rawValue === undefined) continue
         quantities.push(readQuantity(context, { container, kind, resource }))
       }
     }
@@ -215,10 +219,10 @@ function guessIntendedText({ resource, text }: Quantity): string | null {
   return isUsualSize ? `${digits}Mi` : null
 }
 
-function controlPlaneExample(resources: JsonObject): RuleExample {
+function buildControlPlaneExample(resources: JsonObject): RuleExample {
   return ruleExample.statefulSet({ resources })
 }
 
-function etcdExample(resources: JsonObject): RuleExample {
+function buildEtcdExample(resources: JsonObject): RuleExample {
   return ruleExample.etcdStatefulSet({ resources })
 }

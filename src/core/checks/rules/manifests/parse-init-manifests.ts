@@ -29,9 +29,9 @@ export const buildInitManifestExample = (
  */
 const placeholderPattern =
   /\$?\{\{[^{}\n]*\}\}|[$%]\{[^{}\n]*\}|\{%[^{}\n]*%\}|<%[^<>\n]*%>|\$[A-Z][A-Z0-9_]+/g
-const mask = 'FILLED_LATER'
+const placeholderMask = 'FILLED_LATER'
 /** Matches a line that starts with a placeholder, which may stand for any number of lines. */
-const maskedLinePattern = new RegExp(`^[ \\t]*${mask}.*$`, 'gm')
+const maskedLinePattern = new RegExp(`^[ \\t]*${placeholderMask}.*$`, 'gm')
 
 /** Matches a YAML alias such as ` *name`, but not a wildcard such as ` * ` or the start of a cron step. */
 const aliasPattern = /[\s[,:{]\*[^\s/]/
@@ -50,13 +50,17 @@ export interface EmbeddedYaml {
 
 /** One document of the manifests. Messages give only its line, because the text may contain secrets. */
 export interface InitManifest {
+  /** The setting whose text contains the document. */
   readonly path: Path
+  /** The line within that text, starting at 1. */
   readonly line: number
   readonly objects: readonly JsonObject[]
   /** Null if the document is valid. */
   readonly errorMessage: string | null
   readonly hasPlaceholders: boolean
-  /** Whether lines are filled in later, or the following documents may have been skipped. */
+  /**
+   * True if whole lines are filled in later, or if the limit for aliases may have skipped later documents.
+   */
   readonly mayHaveUnreadObjects: boolean
 }
 
@@ -84,13 +88,15 @@ export const listInitManifests = memoizePerObject((values: JsonObject): readonly
  */
 export function listInitObjects(values: JsonObject): readonly InitObject[] {
   const manifests = listInitManifests(values)
-  // A template's `{{ if }}` can span several documents, so one incomplete document casts doubt on all that
-  // share its `path` object.
-  const doubtfulPaths = new Set(
+  // A template's `{{ if }}` can span several documents, so one incomplete document casts doubt on all
+  // documents of the same setting. These share one `path` array, so the set can compare paths by identity.
+  const pathsWithUnreadObjects = new Set(
     manifests.filter(({ mayHaveUnreadObjects }) => mayHaveUnreadObjects).map(({ path }) => path),
   )
   const validManifests = manifests.filter(({ errorMessage }) => errorMessage === null)
-  return validManifests.flatMap((manifest) => listManifestObjects(manifest, doubtfulPaths.has(manifest.path)))
+  return validManifests.flatMap((manifest) =>
+    listManifestObjects(manifest, pathsWithUnreadObjects.has(manifest.path)),
+  )
 }
 
 function listManifestObjects(
@@ -170,10 +176,11 @@ function parseDocument(document: string, firstLine: number, path: Path): InitMan
 function describeInvalidManifest(document: string, value: Json, line: number): string | null {
   if (value === null) return null
   if (!isObject(value)) return t`The manifest at line ${line} of this text is not a map.`
-  if (Object.keys(value).length === 0 || hasMaskedLines(maskPlaceholders(document))) return null
+  const isEmpty = Object.keys(value).length === 0
+  if (isEmpty || hasMaskedLines(maskPlaceholders(document))) return null
   const missingKey = ['kind', 'apiVersion'].find((key) => read.string(value, [key]) === '')
   if (missingKey) return t`The manifest at line ${line} of this text has no ${missingKey}.`
-  const kindCount = document.split(/^kind:/m).length - 1
+  const kindCount = document.match(/^kind:/gm)?.length ?? 0
   return kindCount > 1
     ? t`The manifest at line ${line} of this text has kind twice. Without --- between objects, only the last one is applied.`
     : null
@@ -201,7 +208,7 @@ function parseWithoutMaskedLines(maskedText: string): EmbeddedYaml {
 }
 
 function maskPlaceholders(text: string): string {
-  return text.replace(placeholderPattern, mask)
+  return text.replace(placeholderPattern, placeholderMask)
 }
 
 function hasMaskedLines(maskedText: string): boolean {
@@ -210,5 +217,5 @@ function hasMaskedLines(maskedText: string): boolean {
 
 /** Checks whether a part of a parsed manifest contained a placeholder. */
 export function containsTextFilledLater(value: Json): boolean {
-  return JSON.stringify(value).includes(mask)
+  return JSON.stringify(value).includes(placeholderMask)
 }

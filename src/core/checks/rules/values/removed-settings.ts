@@ -15,7 +15,7 @@ interface RemovedSetting {
   readonly removedInMinor: number
 }
 
-/** Several moves can start at the same path. The last of them tells when it was removed. */
+/** If a path occurs several times in `movedSettings`, its last entry tells when it was removed. */
 const removalMinorsByDottedPath: ReadonlyMap<string, number> = new Map(
   movedSettings.map((move) => [move.oldPath.join('.'), move.removedInMinor]),
 )

@@ -33,8 +33,8 @@ const clusterDescriptionsByPlatform: Readonly<Partial<Record<Platform, () => str
 const resourceArgumentPattern = /^\S*\s\S*\s(?<resourceArgument>\S*)/
 
 /**
- * Returns true for a storage class without instructions to create it. The basic check lists the storage
- * classes anyway, so such a class needs no checklist row.
+ * Checks whether a host check asks for a storage class and has no instructions to create it. The basic check
+ * lists the storage classes anyway, so such a check needs no checklist row.
  */
 export const isPlainStorageClassCheck = ({ requiredObject, help }: HostCheck): boolean =>
   requiredObject.kind === 'StorageClass' && !help

@@ -71,7 +71,7 @@ export function buildTakeSnapshotBlocks(
 
 /**
  * Builds a command that fails if the snapshot to restore cannot be found. It then repeats the query with
- * `--debug`, which alone shows the reason, such as a denied access.
+ * `--debug`, because only that shows the reason, such as a denied access.
  */
 export function buildSnapshotExistsCheck(cli: SnapshotCli): PrintedCommand {
   return buildShellAssertion(

@@ -20,6 +20,7 @@ interface Decimal {
 
 /** A quotient is rounded to this many decimal places. */
 const quotientPlaces = 16
+/** A longer list of numbers is reported as unsupported. */
 const maxListLength = 10_000
 
 /** Matches `1`, `-.5` and `1.5e3`. */
@@ -108,7 +109,9 @@ function formatSequence(args: readonly number[]): string {
   const direction = sequence.last < sequence.first ? -1 : 1
   const { first, last, step = direction } = sequence
   const leadsTowardsLast = step * direction > 0
-  return leadsTowardsLast ? listRange(first, last + direction, step).join(' ') : ''
+  if (!leadsTowardsLast) return ''
+  const exclusiveStop = last + direction
+  return listRange(first, exclusiveStop, step).join(' ')
 }
 
 /** The arguments of `seq` are `last`, `first last` or `first step last`. Returns null for any other count. */
@@ -117,7 +120,8 @@ function readSequenceArguments(
 ): { first: number; last: number; step?: number } | null {
   const last = args.at(-1)
   if (last === undefined || args.length > 3) return null
-  const [first = 1, step] = args.slice(0, -1)
+  const argsBeforeLast = args.slice(0, -1)
+  const [first = 1, step] = argsBeforeLast
   return step === undefined ? { first, last } : { first, last, step }
 }
 
@@ -147,16 +151,24 @@ function roundToPlaces(value: GoValue, places: number): number {
   return (shouldRoundUp ? Math.ceil(scaledValue) : Math.floor(scaledValue)) / scale
 }
 
-function pickBestInteger(values: readonly GoValue[], isBetter: (a: bigint, b: bigint) => boolean): GoInt {
+function pickExtremeInteger(
+  values: readonly GoValue[],
+  isMoreExtreme: (a: bigint, b: bigint) => boolean,
+): GoInt {
   const integers = values.map(toInt64)
-  return createInt64(integers.reduce((best, integer) => (isBetter(integer, best) ? integer : best)))
+  return createInt64(
+    integers.reduce((extreme, integer) => (isMoreExtreme(integer, extreme) ? integer : extreme)),
+  )
 }
 
 const max = defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
-  pickBestInteger([first, ...rest], (a, b) => a > b),
+  pickExtremeInteger([first, ...rest], (a, b) => a > b),
 )
 
-/** sprig's arithmetic: 64-bit integers for any input, and decimals for names that end with `f`. */
+/**
+ * Maps the name of each template function to its argument types and its implementation. Most compute with
+ * 64-bit integers, whatever their input; those whose names end with `f` compute with fractions.
+ */
 export const numberFunctions: GoFunctionTable = {
   int: defineGoFunction(['any'], ([value]) => new GoInt(toInt64(value), 'int')),
   int64: defineGoFunction(['any'], ([value]) => createInt64(toInt64(value))),
@@ -189,7 +201,7 @@ export const numberFunctions: GoFunctionTable = {
   max,
   biggest: max,
   min: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
-    pickBestInteger([first, ...rest], (a, b) => a < b),
+    pickExtremeInteger([first, ...rest], (a, b) => a < b),
   ),
   maxf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
     Math.max(toFloat(first), ...rest.map(toFloat)),
