@@ -21,15 +21,15 @@ export async function answerBatchLines(job: BatchJob, lines: readonly string[]):
 }
 
 /**
- * Number of lines before worker threads are started. Answering these takes about as long as starting a
- * thread.
+ * Worker threads are only started for more lines than this. Answering this many takes about as long as
+ * starting a thread.
  */
 const maxLinesWithoutWorkers = 128
 
-/** Number of lines answered and written together, with about 1 MB of output. */
+/** This many lines are answered and written together. Their output has about 1 MB. */
 const linesPerChunk = 32
 
-/** Queued chunks per thread, so that it never waits. More would only use memory. */
+/** This many chunks are queued for each thread, so that it never waits. More would only use memory. */
 const chunksPerWorker = 3
 
 /**
@@ -50,8 +50,8 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
       lineCount += lines.length
       for (const version of findPatchVersions(lines)) await warnIfVersionUnverified(io, version)
       if (lineCount > maxLinesWithoutWorkers) pool ??= startPool(io, job)
-      for (let i = 0; i < lines.length; i += linesPerChunk) {
-        const chunk = lines.slice(i, i + linesPerChunk)
+      for (let chunkStart = 0; chunkStart < lines.length; chunkStart += linesPerChunk) {
+        const chunk = lines.slice(chunkStart, chunkStart + linesPerChunk)
         if (pool) await pool.add(chunk)
         else await io.out(await answerBatchLines(job, chunk))
       }

@@ -104,7 +104,10 @@ export function fillCommandTemplate(
   return parseTemplate(templateWithSelectors, (word) => fillNamePlaceholders(word, names), extraOptions)
 }
 
-/** Returns the most that a command template can change: nothing, the user's machine, or a cluster. */
+/**
+ * Returns the most that a command template can change: nothing, the user's machine, or a cluster. A command
+ * that cannot be classified counts as changing a cluster.
+ */
 export function findChangeScopeOfTemplate(template: string): CommandChangeScope {
   if (template === showLogPseudoCommand) return 'nothing'
   const commandWithPlaceholders = parseTemplate(template, (word) => word, [])
@@ -122,6 +125,7 @@ export function getDiagnosedEtcdAccess(installation: DiagnosedInstallation): Etc
 }
 
 function buildLogCommand({ deploymentMode, names }: DiagnosedInstallation): PrintedCommand {
+  // Without a host cluster, the log is not read with kubectl, but in the way of Standalone or Docker.
   const releaseName = names.VC
   const commandText = formatHostlessLogCommand(deploymentMode ?? 'standalone', releaseName)
   return wrapRawShellText(commandText, { changeScope: 'nothing' })
@@ -147,13 +151,12 @@ function buildEtcdctlCommand(template: string, installation: DiagnosedInstallati
  * such record, so its Application is read instead.
  */
 function buildHelmCommand(template: string, installation: DiagnosedInstallation): PrintedCommand {
-  const { installer, names } = installation
+  const { installer, names, kubeContext } = installation
   const recordNamespace = findHelmRecordNamespace(installer, { namespace: names.NS })
   const hasHelmRecord = recordNamespace !== null
-  if (hasHelmRecord)
-    return fillCommandTemplate(template, { ...names, NS: recordNamespace }, installation.kubeContext)
-  if (!helmRecordCommandPattern.test(template))
-    return fillCommandTemplate(template, names, installation.kubeContext)
+  if (hasHelmRecord) return fillCommandTemplate(template, { ...names, NS: recordNamespace }, kubeContext)
+  const needsHelmRecord = helmRecordCommandPattern.test(template)
+  if (!needsHelmRecord) return fillCommandTemplate(template, names, kubeContext)
   return buildShellCommand(
     'kubectl get',
     `application.argoproj.io/${installer.name}`,

@@ -84,7 +84,9 @@ function importTransfer(data: DataTransfer): void {
     .map((item) => item.webkitGetAsEntry())
     .filter((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true)
   const content = { files: [...data.files], folders, text: data.getData('text/plain') }
-  void Promise.all([import('./take-files.ts'), waitForRemainingTranslations().catch(reportLoadFailure)]).then(
+  const importCodeLoading = import('./take-files.ts')
+  const translationsLoading = waitForRemainingTranslations().catch(reportLoadFailure)
+  void Promise.all([importCodeLoading, translationsLoading]).then(
     ([{ openDroppedContent }]) => openDroppedContent(content),
     reportLoadFailure,
   )

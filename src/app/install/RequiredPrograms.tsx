@@ -22,7 +22,7 @@ import { messages, systemNames } from './messages.ts'
 const operatingSystems = Object.keys(systemNames) as readonly OperatingSystem[]
 
 interface RequiredProgramsProps {
-  /** The selected installer or export format. */
+  /** The selected download format, such as the files for Helm or for Flux. */
   readonly targetId: DownloadFormatId
   /** Whether the virtual cluster will run on the user's computer, where a host cluster may not exist yet. */
   readonly isLocal: boolean
@@ -38,11 +38,11 @@ export function RequiredPrograms({ targetId, isLocal }: RequiredProgramsProps): 
   const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effectiveValues))
   const [system, setSystem] = useState(detectOperatingSystem)
   const [isOpen, setOpen] = useState(isLocal)
-  const target = getDownloadFormat(targetId)
+  const downloadFormat = getDownloadFormat(targetId)
   // The Docker driver is local too, but needs no host cluster.
-  const needsHostCluster = !findHostlessInstaller(target)
+  const needsHostCluster = !findHostlessInstaller(downloadFormat)
   const needsKindCluster = isLocal && needsHostCluster
-  const programs = listRequiredPrograms(target, { needsKindCluster })
+  const programs = listRequiredPrograms(downloadFormat, { needsKindCluster })
   const installScript = buildShellScript(formatProgramInstallScript(system, programs, chartVersion), 'posix')
   return (
     <Fold

@@ -6,8 +6,8 @@ import { Icon } from '../../ui/Icon.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 
-// Displays a shell script with a copy button. A script has three parts: the text `before` its input, the
-// `input` itself (such as inline values), and the text `after` it.
+// Displays a shell script with a copy button. A script has three parts: its input (such as inline values),
+// and the text before and after that input.
 
 /** An input with more lines than this is collapsed. */
 const maxShownInputLines = 8

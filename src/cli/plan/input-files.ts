@@ -7,7 +7,8 @@ import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
 
 // The steps of `plan --from FILE --to FILE` are commands that the user runs. This file decides which of the
-// user's own files and folders those commands can name.
+// user's own files and folders those commands can name. The "running side" is the release as `--from`
+// describes it, and the "new side" as `--to` does.
 
 export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
   const { options, runningSide, installer } = change
@@ -40,11 +41,16 @@ export function findWrapperChartFolder({ runningSide, newSideAsWritten }: Loaded
 function findSecretValuesFile({ options, installer }: LoadedChange): string | undefined {
   if (options.to?.length !== 2) return undefined
   const [, secondInput] = options.to
-  if (typeof secondInput !== 'string' || !isInSecretsFolder(secondInput.replaceAll('\\', '/')))
-    return undefined
+  if (typeof secondInput !== 'string') return undefined
+  const pathWithSlashes = secondInput.replaceAll('\\', '/')
+  if (!isInSecretsFolder(pathWithSlashes)) return undefined
   return getInstallerOperations(installer).takesValuesFile ? secondInput : undefined
 }
 
+/**
+ * Returns the `--to` file that the commands can name. If a second file has the secrets, this is the first
+ * file.
+ */
 function findNewSideFile(change: LoadedChange, secretValuesFile: string | undefined): string | undefined {
   const { options, newSideAsWritten, newSideWithSetFlags, installer } = change
   // If `--set` changes the values, the `--to` file is incomplete, and the commands cannot use it.
@@ -81,7 +87,7 @@ function isValuesFileForHelm(side: PlanSide): boolean {
   return hasOnlyValues && side.convertedFromDistro === null && side.syntaxDefects.length === 0
 }
 
-/** The other inputs are standard input and files in memory. */
+/** An input that is not on disk is standard input (`-`), or a text in memory. */
 function isFileOnDisk(input: PathOrText | undefined): input is string {
   return typeof input === 'string' && input !== '-'
 }

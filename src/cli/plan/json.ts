@@ -35,12 +35,12 @@ export function toPlanJson(details: ChangeDetails): PlanJson {
     to: details.to.catalog.chartVersion,
     ...(hasVersionsFromComments && { headerVersions: versionsFromComments }),
     support: details.newChartSupport,
-    // These two list the values that a file only refers to, and the facts that we had to assume about the
-    // release.
+    // `missing` lists the values that a file only refers to.
     missing: details.unreadableValuesNotes,
+    // `assumed` lists the facts about the release that we had to assume.
     assumed: details.assumed,
-    // This lists changes of the name or namespace. A plan with any is converted by `toReplacementJson`
-    // instead.
+    // `identity` lists changes of the name or namespace. A plan with such a change is converted by
+    // `toReplacementJson` instead.
     identity: [],
     warnings: details.warnings,
     isUnknown: installerReport.changes.some((fieldChange) => fieldChange.isUnknown),

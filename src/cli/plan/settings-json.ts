@@ -29,8 +29,9 @@ interface SettingsJson {
 }
 
 /**
- * A cluster from an evaluated repository has `tracedCluster`, in which each value knows the file and line
- * that set it. A cluster from a single file does not.
+ * Returns the values of a virtual cluster, and the lines that set them. A cluster from an evaluated
+ * repository has `tracedCluster`, in which each value knows its file and line. A cluster from a single file
+ * does not.
  */
 export function toSettingsJson({
   importedRelease,
@@ -60,11 +61,8 @@ function findLinesInRepository(cluster: TracedCluster): FileLinesByPath {
     `${cluster.getFile(fileId).name}:${line}`
   const fileLines: FileLinesByPath = {}
   const { name, namespace, version, versionRange } = cluster
-  for (const [fieldName, tracedValue] of Object.entries({
-    name,
-    namespace,
-    version: version ?? versionRange,
-  })) {
+  const releaseFields = { name, namespace, version: version ?? versionRange }
+  for (const [fieldName, tracedValue] of Object.entries(releaseFields)) {
     if (tracedValue) fileLines[fieldName] = formatFileLine(tracedValue.location)
   }
   for (const [printedPath, tracedValue] of walkTracedLeaves(cluster.values)) {
@@ -89,7 +87,8 @@ function findLinesInSingleFile(
       }
       return
     }
-    // If the value itself is not in the file, this finds its nearest parent, which is less deep.
+    // If the value itself is not in the file, this finds its nearest parent, and `foundKeyCount` is then less
+    // than the length of the path.
     const location = locateValue(path)
     const isWrittenInFile = path.length > 0 && location?.foundKeyCount === path.length
     if (isWrittenInFile) fileLines[printedPath] = `${location.file ?? fileName}:${location.startLine}`

@@ -92,7 +92,7 @@ function planNextStep(
   fixableFindings: readonly Finding[],
   batchableRuleId: string | null,
 ): FixStep | null {
-  // `apply` returns the same object if a patch changes nothing.
+  // `applyPatch` returns the same object if a patch changes nothing.
   const changesConfig = ({ fix }: Finding): boolean =>
     fix !== undefined && applyPatch(config, fix.patch) !== config
   const nextFinding = fixableFindings.find(changesConfig)

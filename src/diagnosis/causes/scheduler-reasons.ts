@@ -33,8 +33,9 @@ const brokenNodePattern = /\{node\.kubernetes\.io\/(?:unreachable|disk-pressure)
 const lackOfRoomPattern = /Insufficient |Too many pods|free ports/
 
 /**
- * Turns the example above into "0/5 nodes are available: 4 Insufficient cpu", and removes the part about
- * preemption. Other lines stay as they are.
+ * Keeps only the decisive reasons, and removes the part about preemption. "0/5 nodes are available: 1 node(s)
+ * had untolerated taint, 4 Insufficient cpu" becomes "0/5 nodes are available: 4 Insufficient cpu". Other
+ * lines stay as they are.
  */
 export function shortenSchedulerMessage(line: string): string {
   const introductionIndex = line.indexOf(reasonsIntroduction)
@@ -46,7 +47,9 @@ export function shortenSchedulerMessage(line: string): string {
   return textBeforeReasons + selectDecisiveReasons(reasonsText.split(reasonSeparatorPattern)).join(', ')
 }
 
-/** Keeps the reasons of the latest filter, and all unknown reasons. */
+/**
+ * Keeps the reasons of the latest filter and all unknown reasons. Reasons about broken nodes may be kept too.
+ */
 function selectDecisiveReasons(reasons: readonly string[]): readonly string[] {
   const latestFilterIndex = reasons.reduce(
     (latestIndex, reason) => Math.max(latestIndex, findFilterIndex(reason)),
@@ -65,6 +68,7 @@ function selectDecisiveReasons(reasons: readonly string[]): readonly string[] {
   })
 }
 
+/** Returns the position of a reason's filter in the scheduler's order, or -1 for an unknown reason. */
 function findFilterIndex(reason: string): number {
   return reasonPatternsInFilterOrder.findIndex((pattern) => pattern.test(reason))
 }

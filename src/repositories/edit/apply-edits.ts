@@ -18,8 +18,8 @@ import { parseBlockContent, type ValuesPlace } from './values-places.ts'
 
 /**
  * Sets the value at `path`, or removes it if `value` is undefined. The inherited fields say where: in which
- * `file`, in which `block` of it, and below which `valuesPath` that block has the Helm values, such as
- * `spec.values`.
+ * `file`, in which `block` of it, and below which keys that block has the Helm values (`keysAboveValues`,
+ * such as `spec.values`).
  */
 export interface KeyEdit extends ValuesPlace {
   readonly path: Path
@@ -27,6 +27,8 @@ export interface KeyEdit extends ValuesPlace {
 }
 
 export type FileEdit = KeyEdit | LineEdit
+
+type YamlBlockOfEdit = KeyEdit['block']
 
 /**
  * Returns the text of a file after its edits. Comments, key order, line ends and all other lines are
@@ -47,21 +49,35 @@ export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): str
   return editBlocks(file, textWithEditedLiterals, documentEdits)
 }
 
-/**
- * Applies edits to `currentText`. They refer to blocks of `originalFile`, which earlier edits may have moved,
- * so the Nth block of the original stands for the Nth block of the current text.
- */
+/** Applies edits to the blocks of `currentText`, which is the text of `originalFile` after earlier edits. */
 function editBlocks(originalFile: NamedFile, currentText: string, edits: readonly KeyEdit[]): string {
   if (edits.length === 0) return currentText
-  // The blocks are cached for each file object. So the edits refer to these very objects, and an unchanged
-  // file is not parsed again.
+  const newTextByBlock = new Map<YamlBlockOfEdit, string>()
+  for (const [block, blockEdits] of groupEditsByCurrentBlock(originalFile, currentText, edits)) {
+    const newContent = blockEdits.reduce(applyKeyEdit, parseBlockContent(block) ?? {})
+    newTextByBlock.set(block, patchValuesText(block.text, newContent))
+  }
+  return replaceBlocks(currentText, newTextByBlock)
+}
+
+/**
+ * The edits refer to blocks of `originalFile`, which earlier edits may have moved. So an edit for the Nth
+ * block of the original is assigned to the Nth block of `currentText`.
+ */
+function groupEditsByCurrentBlock(
+  originalFile: NamedFile,
+  currentText: string,
+  edits: readonly KeyEdit[],
+): ReadonlyMap<YamlBlockOfEdit, readonly KeyEdit[]> {
+  // `listYamlBlocks` caches its result for each file object. So it returns the same block objects as the
+  // edits have, and an unchanged file is not parsed again.
   const originalBlocks = listYamlBlocks(originalFile)
   const currentFile = currentText === originalFile.text ? originalFile : { text: currentText }
   const currentBlocks = listYamlBlocks(currentFile)
-  const indexByOriginalBlock = new Map<KeyEdit['block'], number>(
+  const indexByOriginalBlock = new Map<YamlBlockOfEdit, number>(
     originalBlocks.map((block, index) => [block, index]),
   )
-  const editsByCurrentBlock = new Map<KeyEdit['block'], KeyEdit[]>()
+  const editsByCurrentBlock = new Map<YamlBlockOfEdit, KeyEdit[]>()
   for (const edit of edits) {
     const blockIndex = indexByOriginalBlock.get(edit.block)
     const currentBlock = blockIndex === undefined ? undefined : currentBlocks[blockIndex]
@@ -70,24 +86,19 @@ function editBlocks(originalFile: NamedFile, currentText: string, edits: readonl
     blockEdits.push(edit)
     editsByCurrentBlock.set(currentBlock, blockEdits)
   }
-  const newTextByBlock = new Map<KeyEdit['block'], string>()
-  for (const [block, blockEdits] of editsByCurrentBlock) {
-    const newContent = blockEdits.reduce(applyKeyEdit, parseBlockContent(block) ?? {})
-    newTextByBlock.set(block, patchValuesText(block.text, newContent))
-  }
-  return replaceBlocks(currentText, newTextByBlock)
+  return editsByCurrentBlock
 }
 
 /**
  * A YAML document starts in the first column, whereas the text of a literal string is indented below its key.
  */
-function isLiteralBlock(block: KeyEdit['block']): boolean {
+function isLiteralBlock(block: YamlBlockOfEdit): boolean {
   return block.indent > 0
 }
 
 /**
- * Returns a document with one edit applied. The key at `valuesPath`, such as `values`, stays even if it
- * becomes empty, because a template may need it.
+ * Returns a document with one edit applied. The key that holds the Helm values, such as `values`, stays even
+ * if it becomes empty, because a template may need it.
  */
 function applyKeyEdit(document: JsonObject, { keysAboveValues, path, value }: KeyEdit): JsonObject {
   const values = applyEditToValues(

@@ -52,8 +52,8 @@ interface EditRequest {
   /** Tells which other virtual clusters read a place. */
   readonly sharing: FileSharing
   /**
-   * How often the caller has tried a choice for this cluster, and found that the edited files gave wrong
-   * values.
+   * How often the caller has already applied the chosen edits for this cluster, and found that the edited
+   * files gave wrong values.
    */
   readonly failedAttemptCount: number
 }
@@ -86,7 +86,7 @@ export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditOb
 
   // An existing value that is in no block of YAML may be a parameter such as `--set`.
   if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
-  const isWrittenLiterally = isSameJson(readValue(currentPlace, change.path), change.before)
+  const isWrittenLiterally = isSameJson(readValueInPlace(currentPlace, change.path), change.before)
   if (!isWrittenLiterally) return editTransformedValue(cluster, currentPlace, change) ?? 'indirect'
   return chooseKeyEdit(request, currentPlace)
 }
@@ -100,7 +100,8 @@ function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): 
   const { path, after } = change
   const candidatePlaces = listCandidatePlaces(cluster, change)
   const safePlaces = rankPlaces(listSafePlaces(candidatePlaces, change, sharing), request)
-  if (failedAttemptCount === 0 && currentPlace) {
+  const isFirstAttempt = failedAttemptCount === 0
+  if (isFirstAttempt && currentPlace) {
     const samePlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
     if (samePlace) return { ...samePlace, path, value: after }
   }
@@ -134,32 +135,32 @@ function pickNewPlace(
   return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
 }
 
-const readValue = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
+const readValueInPlace = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
   getAtPath(parseBlockContent(block) ?? {}, [...keysAboveValues, ...path])
 
 /**
- * Edits a value that reaches Helm in another form than the file has. Usually the file has a variable, which
- * an edit would overwrite, and the result is null. There are two exceptions.
+ * Edits a value that reaches Helm in another form than the file has. Only two such values can be edited: a
+ * boolean word, and the script of the backup job. Otherwise the file has a variable, which an edit would
+ * overwrite, and the result is null.
  */
 function editTransformedValue(
   cluster: TracedClusterWithFiles,
   place: ValuesPlace,
   change: PathChange,
 ): FileEdit | null {
-  const valueInFile = readValue(place, change.path)
+  const valueInFile = readValueInPlace(place, change.path)
   // The file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes it to
   // Helm as a string.
   const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
   if (isBooleanWord) return createTextToBooleanEdit(cluster, change)
-  // The value may be the script of a Job, whose shell variables Flux has substituted. Otherwise, this gives
-  // null.
-  const repairedText = restoreVariablesInBackupJob(valueInFile, change)
-  if (repairedText === null || !isWritableFile(place.file)) return null
-  return { ...place, path: change.path, value: repairedText }
+  // Flux may have substituted the shell variables in the script of the backup job.
+  const repairedJobText = restoreVariablesInBackupJob(valueInFile, change)
+  if (repairedJobText === null || !isWritableFile(place.file)) return null
+  return { ...place, path: change.path, value: repairedJobText }
 }
 
 /**
- * Lists the places from which a setting would reach vCluster. A secret must go into the private folder, which
+ * Lists the places from which a setting would reach vCluster. A secret must go into the secrets folder, which
  * is kept out of Git, if the cluster has a place there.
  */
 function listCandidatePlaces(
@@ -171,10 +172,11 @@ function listCandidatePlaces(
   const places = listWritablePlaces(cluster).filter(
     (place) => isGlobalSetting || passesAllSettingsToVcluster(cluster, place),
   )
-  const privatePlaces = places.filter(({ file }) => isInSecretsFolder(file.name))
-  if (privatePlaces.length === 0 || after === undefined) return places
+  const placesForSecrets = places.filter(({ file }) => isInSecretsFolder(file.name))
+  const isRemoval = after === undefined
+  if (placesForSecrets.length === 0 || isRemoval) return places
   const isSecret = listSecrets(setAtPath({}, path, after)).length > 0
-  return isSecret ? privatePlaces : places
+  return isSecret ? placesForSecrets : places
 }
 
 /** Keeps the places in which a change affects no installed virtual cluster that should not get it. */
@@ -187,12 +189,12 @@ function listSafePlaces(
     (place) => sharing.predictEditEffect(place, change).sideEffect === 'none',
   )
   return places.filter((place) => {
-    const reach = sharing.predictEditEffect(place, change)
-    if (reach.sideEffect === 'none') return true
-    if (reach.sideEffect === 'forbidden') return false
-    // The change would also affect releases that have no installer, such as drafts. That is accepted if one
-    // edit serves several clusters, or if there is no better place.
-    const servesSeveralClusters = reach.intendedClusterCount > 1
+    const effect = sharing.predictEditEffect(place, change)
+    if (effect.sideEffect === 'none') return true
+    if (effect.sideEffect === 'forbidden') return false
+    // The side effect is `tolerable`: it reaches only releases that have no installer, such as drafts. That
+    // is accepted if one edit serves several clusters, or if there is no better place.
+    const servesSeveralClusters = effect.intendedClusterCount > 1
     return servesSeveralClusters || !canAvoidSideEffects
   })
 }
@@ -239,7 +241,7 @@ function sortByPreferences(
 
 /** Counts the leading keys of `path` that already exist in a place: 2 for `a.b.c` if the place has `a.b`. */
 const countExistingKeys = (place: ValuesPlace, path: Path): number =>
-  path.filter((_, index) => readValue(place, path.slice(0, index + 1)) !== undefined).length
+  path.filter((_, index) => readValueInPlace(place, path.slice(0, index + 1)) !== undefined).length
 
 function isInGit({ file }: ValuesPlace): boolean {
   return !isInSecretsFolder(file.name)

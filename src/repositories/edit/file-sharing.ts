@@ -25,13 +25,16 @@ export interface SharedEditEffect {
   /** How many of them are meant to get this change. */
   readonly intendedClusterCount: number
   /**
-   * Whether others would get it too. That is `tolerable` if they all come from
-   * `listUneditedClustersWithoutInstaller`.
+   * Whether clusters that should not get the change would get it too. That is `tolerable` if we found no
+   * installer for any of those clusters, because they then probably do not run.
    */
   readonly sideEffect: 'none' | 'tolerable' | 'forbidden'
 }
 
-/** The lookup tables behind `FileSharing`. They contain only clusters whose values we can trace to files. */
+/**
+ * The lookup tables behind `FileSharing`. They are only asked about clusters whose values we can trace to
+ * files; any other cluster is stored as null.
+ */
 interface SharingIndex {
   readonly taskByCluster: ReadonlyMap<TracedClusterWithFiles | null, ClusterEditTask>
   readonly clustersWithoutInstaller: ReadonlySet<TracedClusterWithFiles | null>
@@ -79,7 +82,7 @@ export function listUneditedClustersWithoutInstaller(
   return importedClusters.filter((cluster) => lacksInstaller(cluster) && !editedClusters.has(cluster))
 }
 
-/** `isInstallerFound` is null if we cannot tell, which does not count. */
+/** `isInstallerFound` is null if we cannot tell. Such a cluster does not count as lacking an installer. */
 function lacksInstaller(cluster: ImportedCluster): boolean {
   return cluster.isInstallerFound === false
 }

@@ -67,8 +67,7 @@ export async function findRunningClusterInFiles(
 ): Promise<ImportedCluster | null> {
   const runningRelease = config.cluster.previous
   if (!runningRelease) return null
-  const notSecretMarks = config.notSecret
-  const redactSecrets = (values: JsonObject): JsonObject => redact(values, notSecretMarks).values
+  const redactSecrets = (values: JsonObject): JsonObject => redact(values, config.notSecret).values
   const runningValues = redactSecrets(runningRelease.values)
 
   const clusters = await listClustersInFiles(files)
@@ -80,6 +79,8 @@ export async function findRunningClusterInFiles(
       !commandOutputKinds.includes(importedRelease.kind) &&
       isSameJson(redactSecrets(importedRelease.values), runningValues),
   )
+  // Several clusters can match. The one that the user picked for the import wins; otherwise only a single
+  // match is certain.
   const clusterWithSameLabel = matchingClusters.find(
     ({ uniqueLabel }) => uniqueLabel === runningRelease.label,
   )

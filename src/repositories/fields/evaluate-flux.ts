@@ -25,8 +25,8 @@ import {
 } from './installer-report.ts'
 
 // Reports the fields of Flux that make an ordinary change dangerous, such as one that uninstalls the release
-// when the chart is renamed. The `definition` of each side of a change holds its Flux objects, the
-// HelmRelease first.
+// when the chart is renamed. A change has two sides, `before` and `after`. The `definition` of each side is
+// its installer: the Flux objects, with the HelmRelease first.
 //
 // Sources: fluxcd/helm-controller 1.6, internal/action/verify.go and upgrade.go, and
 // internal/reconcile/atomic_release.go; kustomize-controller 1.9.
@@ -122,7 +122,7 @@ function findChartField({ objects }: InstallerDefinition): ChartField | null {
 
 /**
  * The chart is named by the HelmRelease itself, or by the HelmChart or OCIRepository that the HelmRelease
- * refers to.
+ * refers to. `pairingKey` tells the role of an object.
  */
 function findPathOfChartAddress({ pairingKey, kind }: InstallerObject): Path | null {
   if (pairingKey === 'HelmRelease') return ['spec', 'chart', 'spec', 'chart']
@@ -152,7 +152,8 @@ function uninstallsAfterFailure(installer: InstallerDefinition): boolean {
   if (readRemediation('strategy') !== 'uninstall') return false
   const upgradeStrategy = readHelmReleaseField(installer, ['spec', 'upgrade', 'strategy', 'name'])
   if (upgradeStrategy === 'RetryOnFailure') return false
-  // Flux remediates only if it has retries left, or is told to remediate the last failure.
+  // Flux remediates only if it has retries left, or is told to remediate the last failure. A field that is
+  // not set reads as an empty string.
   const hasRetries = !['', '0'].includes(readRemediation('retries'))
   const remediatesLastFailure = !['', 'false'].includes(readRemediation('remediateLastFailure'))
   return hasRetries || remediatesLastFailure

@@ -32,9 +32,10 @@ interface DeclarationContext {
 }
 
 /**
- * Without an evaluated folder, values are traced to the names of the opened files, which need no conversion.
+ * The fields of an `InstallerDefinition` for files that were read one by one, and not evaluated as a folder.
+ * Each value then already knows the name of its opened file, so `getFileName` has nothing to convert.
  */
-const withoutFolderEvaluation = {
+const defaultFileFacts = {
   isWholeFolderEvaluated: false,
   getFileName: (fileName: string): string => fileName,
 }
@@ -101,8 +102,8 @@ function findInstallerInEvaluatedFolder(
   { tracedOwnerObjects = [], installingBlock, getFile }: TracedClusterWithFiles,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  // Only Terraform and Helmfile have an installing block. For Flux and Argo CD, the evaluation has already
-  // collected the objects.
+  // `installingBlock` is the Terraform block or Helmfile entry that installs the release. Flux and Argo CD
+  // have none, and the evaluation has already collected their objects.
   if (!installingBlock) {
     return createGitOpsInstaller(convertReleaseObjectAndOwners(tracedOwnerObjects), {
       isWholeFolderEvaluated: true,
@@ -110,11 +111,12 @@ function findInstallerInEvaluatedFolder(
     })
   }
   const { call } = installingBlock
+  const moduleCall = call && { ...call, file: getFile(call.file) }
   const installer = readInstaller(installingBlock.definition, {
     declaringFile: getFile(installingBlock.file),
     allFiles,
     fluxSourceFiles: [],
-    moduleCall: call && { ...call, file: getFile(call.file) },
+    moduleCall,
   })
   return installer && { ...installer, isWholeFolderEvaluated: true }
 }
@@ -130,7 +132,7 @@ function readInstaller(
   const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = context
   if (declaration.format === 'hcl') {
     const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
-    return { ...blocks, tool: 'Terraform', ...withoutFolderEvaluation }
+    return { ...blocks, tool: 'Terraform', ...defaultFileFacts }
   }
 
   const [document] = parseDocumentAsMaps(declaration.source, declaringFile.name)
@@ -139,8 +141,9 @@ function readInstaller(
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
   if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
 
-  const objects = convertObjectInDocument(document, releasePath, fluxSourceFiles.flatMap(parseFileAsMaps))
-  return createGitOpsInstaller(objects, withoutFolderEvaluation)
+  const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
+  const objects = convertObjectInDocument(document, releasePath, possibleFluxSources)
+  return createGitOpsInstaller(objects, defaultFileFacts)
 }
 
 function readHelmfileInstaller(
@@ -155,7 +158,7 @@ function readHelmfileInstaller(
   }
   const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections], ...withoutFolderEvaluation }
+  return { tool: 'Helmfile', objects: [release, ...otherSections], ...defaultFileFacts }
 }
 
 /**

@@ -25,6 +25,9 @@ export interface SettingOrManifest {
   readonly value: Json | undefined
 }
 
+const leadingDocumentMarkerPattern = /^---\n/
+const optionalFinalLineBreakPattern = /\n?$/
+
 /** Ends the kind in `Kind/name`. The kind is also cut at a line break, so that a title has one line. */
 const kindEndPattern = /[/\n]/
 
@@ -99,7 +102,9 @@ function splitIntoManifests({ path, value }: SettingOrManifest): readonly Settin
   const manifests = splitSettingIntoItems(path.join('.'), value)
   const areKeysUnique = new Set(manifests.map(({ key }) => key)).size === manifests.length
   // Joined manifests have no leading `---`, and end in a line break.
-  const normalisedText = value.replace(/^---\n/, '').replace(/\n?$/, '\n')
+  const normalisedText = value
+    .replace(leadingDocumentMarkerPattern, '')
+    .replace(optionalFinalLineBreakPattern, '\n')
   if (!areKeysUnique || joinItems(path.join('.'), manifests) !== normalisedText) return []
   return manifests.map(({ key, elements: [manifestText] }) => ({
     path,

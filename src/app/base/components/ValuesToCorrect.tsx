@@ -21,6 +21,9 @@ function formatFieldTitle({ stepId, title }: ReportedInvalidInput): string {
   return step ? `${translate(step.title)}: ${title}` : title
 }
 
+/**
+ * Lists the buttons of a warning: one that applies the suggested text, if any, and one that opens the field.
+ */
 function listFixes(input: ReportedInvalidInput, onLeave: (() => void) | undefined) {
   const { fieldName, suggestion } = input
   const openFieldOfInput = (): void => {
@@ -75,7 +78,8 @@ export const InvalidInputWarnings = ({
 
 /** Lists the fields with invalid text on steps other than the current one. */
 export function InvalidInputsOnOtherSteps(): React.JSX.Element | null {
-  // A card above its own field would move that field while the user corrects it.
+  // The current step is left out, because a warning above its own field would move that field while the user
+  // corrects it.
   const currentStepId = readCurrentRoute()
   const inputs = useReportedInvalidInputs().filter(({ stepId }) => stepId !== currentStepId)
   const count = inputs.length

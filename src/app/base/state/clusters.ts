@@ -39,17 +39,17 @@ export async function showClusters(folderOrZipName: string, files: readonly Name
   useClusters.setState({ ...noClusters, folderOrZipName, files })
   navigate('clusters')
   const { assessClusters } = await import('../../../repositories/upgrades/assess-clusters.ts')
+  const areFilesStillOpen = (): boolean => useClusters.getState().files === files
   await assessClusters(files, {
     today: getTodayIsoDate(),
-    // Returns whether to go on reading.
+    // The result says whether to go on reading. It is false if the user has opened other files since.
     onProgress: async (assessment, readFileCount) => {
-      // Other files may have been opened since.
-      if (useClusters.getState().files !== files) return false
+      if (!areFilesStillOpen()) return false
       useClusters.setState({ assessment, readFileCount })
       await yieldToEventLoop()
       return true
     },
   })
   // The progress is an estimate, which may end below the total.
-  if (useClusters.getState().files === files) useClusters.setState({ readFileCount: files.length })
+  if (areFilesStillOpen()) useClusters.setState({ readFileCount: files.length })
 }

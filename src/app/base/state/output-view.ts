@@ -15,7 +15,10 @@ const useOutputSelection = create<OutputSelection>()(() => ({ tab: 'values', cha
 /** Tabs of earlier versions whose content is now on the Install step. */
 const retiredTabs = ['install', 'export', 'upgrade']
 
-/** Selects an output tab. Links may name tabs of other versions of the wizard. */
+/**
+ * Selects an output tab. A link from another version of the wizard may name a tab that is now a page of its
+ * own, which the URL's hash opens.
+ */
 export function openOutputTab(tab: string): void {
   if (tab === 'runbook') location.hash = 'runbook'
   else if (retiredTabs.includes(tab)) location.hash = 'install'
@@ -59,12 +62,14 @@ function subscribeToWidth(listener: () => void): () => void {
  * Whether the screen is narrow, updated when it changes. With `isEnabled: false` the result is always false,
  * which spares phones a second render while the caller does not need it.
  */
-export const useIsNarrowScreen = ({ isEnabled = true } = {}): boolean =>
-  useSyncExternalStore(
+export function useIsNarrowScreen({ isEnabled = true } = {}): boolean {
+  return useSyncExternalStore(
     subscribeToWidth,
     () => isEnabled && isNarrowScreen(),
+    // The prerendered page assumes a wide screen.
     () => false,
   )
+}
 
 /** Whether the output pane is beside the form or maximised, and how wide it is. */
 export interface OutputPaneLayout {

@@ -46,12 +46,16 @@ export interface WizardState extends UndoHistory {
    */
   readonly viewBeforeEdit: DerivedView | null
   /**
-   * The last fully derived state. Set only for one frame after an edit in a field, while `view` combines the
-   * new values file with the findings and manifests of that state.
+   * An edit in a field is shown in two stages: the values file at once, and the findings and manifests one
+   * frame later. In between, this is the last fully derived state, whose findings and manifests `view` still
+   * has. At any other time, it is null.
    */
   readonly stateBeforePendingEdit: WizardState | null
 }
 
+/**
+ * The store with the newest state, which may have a pending edit. It holds null until the page has started.
+ */
 export const wizardStore = create<WizardState | null>()(() => null)
 
 /** The store that components read. It has the last state whose findings and manifests match its config. */
@@ -118,8 +122,8 @@ export const buildPageEnvironment = (): DeriveOptions => ({
 })
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
-export function setTeam(teamCheck: TeamPolicy | undefined): void {
-  team = teamCheck
+export function setTeam(teamPolicy: TeamPolicy | undefined): void {
+  team = teamPolicy
   deriveViewAgain()
 }
 
@@ -140,7 +144,7 @@ export function deriveConfigView(config: Config, catalog = getWizardState().cata
   )
 }
 
-/** Empty until the templates of that chart are loaded. */
+/** Renders the manifests of a config. The list is empty until the templates of its chart are loaded. */
 export function renderConfigManifests(config: Config, chart = engine?.chart): DerivedView['manifests'] {
   if (!engine || chart?.catalog.minor !== config.chart) return []
   return engine.deriveManifests(config, chart)
@@ -224,7 +228,7 @@ type SwitchToChart = () => Catalog
  */
 export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null {
   const isCurrentChart = config.chart === getWizardState().catalog.minor
-  if (isCurrentChart && !lacksRunningChart(config)) return null
+  if (isCurrentChart && !mustLoadRunningChart(config)) return null
   return loadEngine(config).then((loadedEngine) => {
     const switchToChart: SwitchToChart = () => {
       engine = loadedEngine
@@ -234,10 +238,11 @@ export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null 
   })
 }
 
-function lacksRunningChart(config: Config): boolean {
+/** Checks whether the running release has another chart than the config, and the engine lacks that chart. */
+function mustLoadRunningChart(config: Config): boolean {
   const runningMinor = config.cluster.previous?.chart ?? config.chart
   if (runningMinor === config.chart) return false
-  // The first engine is yet to come, and is loaded with the running chart.
+  // No engine is loaded yet. The first one will be loaded together with the running chart.
   if (!engine) return false
   return engine.chart.runningChart?.catalog.minor !== runningMinor
 }

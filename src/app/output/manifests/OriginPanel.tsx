@@ -61,14 +61,16 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const [selection, setSelection] = useState({ line, originIndex: 0 })
   const origins = listOriginsToShow(props)
   // When the user moves to another line, its first origin is shown.
-  const originIndex = selection.line === line ? selection.originIndex % origins.length : 0
+  const isSelectionForThisLine = selection.line === line
+  const originIndex = isSelectionForThisLine ? selection.originIndex % origins.length : 0
   const origin = origins[originIndex]
   if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // The first origin is the requested setting or a part of it. The user then steps through the lines of the
-  // whole requested setting.
+  // `NextLineRunButton` jumps between the lines that one setting decides. The first origin may be only a part
+  // of the requested setting, such as one of its keys, but the button then covers the whole requested
+  // setting.
   const isRequestedOrigin = originIndex === 0 && requestedSettingPath !== undefined
-  const steppedSettingPath = isRequestedOrigin ? requestedSettingPath : origin.settingPath
+  const settingPathForJumps = isRequestedOrigin ? requestedSettingPath : origin.settingPath
   return (
     <>
       <SettingHeadline settingPath={origin.settingPath} />
@@ -76,7 +78,7 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
         <code className={styles['path']} title={formatPath(origin.settingPath)}>
           <bdi>{formatPath(origin.settingPath)}</bdi>
         </code>
-        <NextLineRunButton {...props} settingPath={steppedSettingPath} />
+        <NextLineRunButton {...props} settingPath={settingPathForJumps} />
       </p>
       <p className={styles['remark']}>
         <span>{finding ? <FindingTitle finding={finding} /> : describeOriginRole(line, origin)}</span>
@@ -102,16 +104,16 @@ function listOriginsToShow({
   const isRequested = (origin: SettingTrace): boolean =>
     requestedSettingPath !== undefined && isPathPrefix(requestedSettingPath, origin.settingPath)
   if (requestedSettingPath && !line.origins.some(isRequested)) {
-    // The requested setting does not decide this line. Make up an origin which says that another value would
-    // add lines here.
+    // The requested setting does not decide this line. Make up an origin with the role `absence`, which says
+    // that another value would add lines here.
     return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence', source: 'unset' }]
   }
   if (line.origins.length > 0) {
     return [...line.origins.filter(isRequested), ...line.origins.filter((origin) => !isRequested(origin))]
   }
-  return explanation.traces.filter(
-    ({ role, manifestPath }) => role === 'extension' && isSameJson(manifestPath, line.path),
-  )
+  const addsToBlockOfLine = ({ role, manifestPath }: SettingTrace): boolean =>
+    role === 'extension' && isSameJson(manifestPath, line.path)
+  return explanation.traces.filter(addsToBlockOfLine)
 }
 
 /** Names the template of a line that no single setting decides. */
@@ -155,7 +157,7 @@ function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React
   )
 }
 
-/** If a setting decides lines in several parts of the manifests, this button jumps to the next part. */
+/** If a setting decides several runs of consecutive lines, this button jumps to the next run. */
 function NextLineRunButton({
   explanation,
   line,
@@ -182,10 +184,10 @@ export function FindingTitle({ finding }: { readonly finding: Finding }): React.
  * or map around it, followed by its own key: `Labels › team`.
  */
 export function formatOriginTitle(settingPath: Path): string {
-  for (let length = settingPath.length; length > 0; length--) {
-    const title = findTranslatedSettingTitle(settingPath.slice(0, length))
+  for (let prefixLength = settingPath.length; prefixLength > 0; prefixLength--) {
+    const title = findTranslatedSettingTitle(settingPath.slice(0, prefixLength))
     if (title === undefined) continue
-    const keysBelowTitle = settingPath.slice(length)
+    const keysBelowTitle = settingPath.slice(prefixLength)
     const innerKey = keysBelowTitle.findLast((key) => !uninformativeKeyPattern.test(key))
     return withComponentPrefix([title, innerKey].filter(Boolean).join(' › '), settingPath)
   }

@@ -8,7 +8,7 @@ import styles from './SharedSummary.module.css'
 // Shows what the sender of a share link wrote: the note, and the comments in the values file. They come from
 // a stranger, so they are displayed as plain text.
 
-/** A link may contain thousands of comments. The values file has the rest. */
+/** A link may contain thousands of comments. The user can read the rest in the values file. */
 const maxShownComments = 100
 
 /** With more comments than this, the list starts collapsed. */
@@ -24,11 +24,12 @@ const sameLineExplanation = ', .*'
 const wrappedExplanation = String.raw`,(?:\r?\n *# {3}\w[^:\r\n]*$)+`
 
 /**
- * Matches such a comment for the connection string of a database, after the link has replaced its text as a
- * secret.
+ * Matches the wizard's comment for a missing database connection string. The link has taken its text for a
+ * secret, and replaced it with `REPLACE-ME`.
  */
 const redactedDataSourceComment = '^ *# dataSource: REPLACE-ME$'
 
+/** Matches any comment that the wizard writes for a missing value, with its explanation, if any. */
 const wizardCommentPattern = new RegExp(
   `${toFillInStart}(?:${wrappedExplanation}|${sameLineExplanation}|$)|${redactedDataSourceComment}`,
   'gm',

@@ -108,7 +108,7 @@ spec:
   tolerations: {{ toJson $etcd.scheduling.tolerations }}
   securityContext: {runAsNonRoot: true, ${userFields}seccompProfile: {type: RuntimeDefault}}
   initContainers:
-  ${indentNextLines(2, shellContainer)}
+  ${indentNextLines(2, shellInstallerContainer)}
   ${indentNextLines(2, formatSnapshotContainer())}
   containers:
   ${indentNextLines(2, formatSavingContainer(job))}
@@ -124,7 +124,7 @@ const rcloneImage = '{{ $mirror | default "docker.io" }}/rclone/rclone:1.73.3'
  * volume. It also defines the YAML anchors `scratch`, `restricted` and `resources`, which the other
  * containers reuse.
  */
-const shellContainer = `- name: shell
+const shellInstallerContainer = `- name: shell
   image: ${busyboxImage}
   command: [sh, -ec, mkdir /scratch/bin; cp /bin/busybox /scratch/bin; /scratch/bin/busybox --install -s /scratch/bin]
   volumeMounts: [&scratch {name: scratch, mountPath: /scratch}]
@@ -216,6 +216,7 @@ export function formatSecretEnvSources(secretName: string): string {
   return secretName ? `[{secretRef: {name: ${JSON.stringify(secretName)}}}]` : '[]'
 }
 
+/** Returns rclone's name for the provider. Without an endpoint, the storage is Amazon's. */
 export function chooseS3Provider(endpoint: string): string {
   return endpoint ? 'Other' : 'AWS'
 }

@@ -7,6 +7,9 @@ import { readValues } from '../../text/values/yaml.ts'
 /** Matches the line that starts a block scalar in a list: `- |` or `- |-`. */
 const listBlockScalarPattern = /^(?: *- )+\|[-+\d]*$/
 
+/** Stands for the line of a field that cannot be located. */
+const unknownLineNumber = 0
+
 /**
  * Returns the path of each line of a YAML document, which is empty before the first key. The lines of a
  * multi-line string are numbered like list items: the line below `script: |` has the path `script.0`.
@@ -15,24 +18,22 @@ export function listYamlLinePaths(text: string): readonly Path[] {
   const pathsByStartLine = mapStartLinesToPaths(text)
   const lineCount = text.split('\n').length - 1 // The text ends with a line break.
   const linePaths: Path[] = []
-  let currentField: { path: Path; nextIndex: number } | undefined
+  let currentField: { path: Path; nextInnerLineIndex: number } | undefined
   for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
     const startingPath = pathsByStartLine.get(lineNumber)
     if (startingPath) {
-      currentField = { path: startingPath, nextIndex: 0 }
+      currentField = { path: startingPath, nextInnerLineIndex: 0 }
       linePaths.push(startingPath)
     } else if (currentField) {
-      linePaths.push([...currentField.path, String(currentField.nextIndex)])
-      currentField.nextIndex++
+      linePaths.push([...currentField.path, String(currentField.nextInnerLineIndex)])
+      currentField.nextInnerLineIndex++
     } else {
+      // No field has begun yet. If a field could not be located, these leading lines count as its lines.
       linePaths.push(pathsByStartLine.get(unknownLineNumber) ?? [])
     }
   }
   return linePaths
 }
-
-/** Stands for the line of a field that cannot be located. */
-const unknownLineNumber = 0
 
 /** Returns a function that finds the number of the line on which a field begins. */
 export function createStartLineFinder(text: string): (path: Path) => number {
@@ -49,7 +50,8 @@ export function createStartLineFinder(text: string): (path: Path) => number {
 
 function isFirstLineOfListScalar(line: string, lineAbove: string): boolean {
   if (!listBlockScalarPattern.test(lineAbove)) return false
-  // The line above could also be the last line of a string. The field after that string is indented less.
+  // The line above may only look like `- |`, and really be the last line of a string. Then `line` is the next
+  // field, which is indented less than the content of a block scalar would be.
   const indentation = line.search(/\S/)
   return line === '' || indentation > lineAbove.indexOf('-')
 }

@@ -6,7 +6,7 @@ import type { RuleExample, Rule } from './rule.ts'
 // Each rule has examples of what it does and does not report. This file expands such an example into a
 // complete config.
 
-/** The facts that are read from the output of kubectl, if nothing is known about the host cluster. */
+/** The host facts if nothing is known about the host cluster. */
 export const emptyHostFacts: HostFacts = {
   platform: null,
   isVirtual: false,

@@ -12,6 +12,7 @@ import { explainValueIsRequired } from './reasons.ts'
 // ConfigMap's `binaryData` are still in base64 here.
 
 const maxDataMebibytes = 1
+const bytesPerMebibyte = 1024 ** 2
 const serviceAccountAnnotationKey = 'kubernetes.io/service-account.name'
 
 /** Matches the characters of base64 that hold no data: line breaks and padding. */
@@ -34,10 +35,8 @@ function validateSecretData(
   }
   // An entry of `stringData` replaces the entry of `data` that has the same key.
   const remainingEntries = Object.entries(data).filter(([key]) => !Object.hasOwn(stringData, key))
-  validateDataSize(
-    countBase64Bytes(Object.fromEntries(remainingEntries)) + countTextBytes(stringData),
-    reporter,
-  )
+  const totalBytes = countBase64Bytes(Object.fromEntries(remainingEntries)) + countTextBytes(stringData)
+  validateDataSize(totalBytes, reporter)
 }
 
 /** Some types of Secrets require certain keys or annotations. */
@@ -116,8 +115,9 @@ function validateConfigMap(
 }
 
 function validateDataSize(totalBytes: number, reporter: FaultReporter): void {
-  if (totalBytes > maxDataMebibytes * 1024 ** 2)
+  if (totalBytes > maxDataMebibytes * bytesPerMebibyte) {
     reporter.reject(t`it can have at most ${maxDataMebibytes} MiB`)
+  }
 }
 
 function countTextBytes(textsByKey: StringMap): number {

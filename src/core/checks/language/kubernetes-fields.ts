@@ -7,11 +7,13 @@
  */
 type TypesByPath = Readonly<Record<string, string>>
 
+/** Puts a prefix before each path: `a` and `{ b: 'X' }` give `{ 'a.b': 'X' }`. */
 const addPrefix = (prefix: string, group: TypesByPath): TypesByPath =>
   Object.fromEntries(Object.entries(group).map(([path, type]) => [`${prefix}.${path}`, type]))
 const repeatUnderPrefixes = (prefixes: readonly string[], group: TypesByPath): TypesByPath =>
   Object.fromEntries(prefixes.flatMap((prefix) => Object.entries(addPrefix(prefix, group))))
 
+// These groups of settings recur in several sections of the values. Their paths start within such a section.
 const resources: TypesByPath = { 'resources.limits': '{}quantity', 'resources.requests': '{}quantity' }
 const security: TypesByPath = {
   containerSecurityContext: 'SecurityContext',

@@ -27,10 +27,10 @@ interface StrictSetting {
 const maxInt32 = 2 ** 31 - 1
 const minInt32 = -(2 ** 31)
 
-const webhookPatterns = ['validatingWebhooks', 'mutatingWebhooks'].map(
+const webhookPathPatterns = ['validatingWebhooks', 'mutatingWebhooks'].map(
   (kind) => `policies.centralAdmission.${kind}.[].webhooks.[]`,
 )
-const policyRulePatterns = ['controlPlane', 'workload'].flatMap((part) => [
+const policyRulePathPatterns = ['controlPlane', 'workload'].flatMap((part) => [
   `policies.networkPolicy.${part}.ingress.[]`,
   `policies.networkPolicy.${part}.egress.[]`,
 ])
@@ -53,13 +53,13 @@ const strictSettings: readonly StrictSetting[] = [
   },
   { pathPattern: 'external.*', lastChartMinor: 31, checkValue: checkMap },
   { pathPattern: 'controlPlane.statefulSet.highAvailability.replicas', checkValue: checkInt32 },
-  ...webhookPatterns.flatMap((webhook): StrictSetting[] => [
-    { pathPattern: `${webhook}.clientConfig.caBundle`, checkValue: checkCaBundle },
-    { pathPattern: `${webhook}.clientConfig.service.port`, checkValue: checkInt32 },
-    { pathPattern: `${webhook}.timeoutSeconds`, checkValue: checkInt32 },
+  ...webhookPathPatterns.flatMap((webhookPath): StrictSetting[] => [
+    { pathPattern: `${webhookPath}.clientConfig.caBundle`, checkValue: checkCaBundle },
+    { pathPattern: `${webhookPath}.clientConfig.service.port`, checkValue: checkInt32 },
+    { pathPattern: `${webhookPath}.timeoutSeconds`, checkValue: checkInt32 },
   ]),
-  ...policyRulePatterns.map((rule): StrictSetting => ({
-    pathPattern: `${rule}.ports.[].endPort`,
+  ...policyRulePathPatterns.map((rulePath): StrictSetting => ({
+    pathPattern: `${rulePath}.ports.[].endPort`,
     firstChartMinor: 31,
     checkValue: checkInt32,
   })),

@@ -15,7 +15,7 @@ export function getFleetIfSupported({
 }: StatedClusterFacts): Fleet | null {
   const isSingleCluster = !fleet || fleet.kind === 'one'
   if (isSingleCluster) return null
-  const isNewInstallation = previous === null
+  const isNewInstallation = previous === null // `previous` is the release that runs now.
   const supportsFleets = installerTraitsById[installerId].hasFleet
   return isNewInstallation && supportsFleets ? fleet : null
 }

@@ -18,7 +18,7 @@ interface ImageTags {
   readonly after: string
 }
 
-/** Returns null if one of the releases has no such image. */
+/** Returns null if one of the releases has no such image, which an empty tag stands for. */
 const pairTags = (before: string, after: string): ImageTags | null =>
   before === '' || after === '' ? null : { before, after }
 
@@ -26,8 +26,8 @@ const pairTags = (before: string, after: string): ImageTags | null =>
 function readKubernetesTags(runningRelease: RenderedRelease, newRelease: RenderedRelease): ImageTags | null {
   const before = readKubernetesTag(runningRelease)
   const after = readKubernetesTag(newRelease)
-  // Some releases take their Kubernetes minor version from the host cluster. If we only guess that one, we
-  // cannot tell how the patch version changes within it.
+  // Some releases take their Kubernetes minor version from the host cluster. If we only guess the host
+  // cluster's version, we cannot tell how the patch version changes within a minor version.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
   const isPatchVersionGuessed = isKubernetesVersionGuessed(runningRelease) && isSameMinor
   if (isPatchVersionGuessed) return null

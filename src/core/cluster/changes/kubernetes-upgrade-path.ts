@@ -59,8 +59,9 @@ export function planUpgradesOfUntestedKubernetes(
 }
 
 /**
- * Returns the edit that gives the release of an intermediate chart the right Kubernetes version. Returns null
- * if it already has that version, or if the version is unknown or cannot be set there.
+ * An upgrade may have to pass through an intermediate chart on its way to the target. Returns the edit that
+ * gives that intermediate release the right Kubernetes version. Returns null if it already has that version,
+ * or if the version is unknown or cannot be set there.
  */
 export function buildIntermediateKubernetesEdit(
   runningRelease: RenderedRelease,
@@ -126,7 +127,8 @@ function listMinorUpgrades(
   const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningKubeMinor + 1; minorNumber <= targetKubeMinor; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)
-    // Each edit applies to the running values, so the last one carries the target's tag over to those.
+    // The last upgrade sets the exact tag of the target, in the form that the running release's values take,
+    // because every edit applies to those values.
     const isLastUpgrade = minorNumber === targetKubeMinor
     const tag = isLastUpgrade
       ? getKubernetesTagToCarryOver(targetRelease, runningRelease)

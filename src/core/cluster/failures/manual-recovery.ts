@@ -38,7 +38,7 @@ export function listRecoverySteps(
   failure: Failure,
   { name = 'NAME', namespace = 'NAMESPACE' }: Partial<Release>,
 ): readonly FailureRecoveryStep[] {
-  // The only key of a failure tells what fails.
+  // A failure is an object with one key, which tells what fails.
   if ('host' in failure) return [{ text: t`Wait until the host API server responds again.` }]
   if ('store' in failure) {
     return [{ text: t`Bring the store back. The control plane then recovers within about 5 minutes.` }]
@@ -74,8 +74,8 @@ function listNodeOrPodFailureSteps(
 }
 
 /**
- * Builds the step for a leader that hangs on etcd. With vCluster 0.36.1, syncing resumed after 84 seconds.
- * The out-of-service taint did not help.
+ * Builds the step for the leading control-plane pod, if it hangs on its connection to etcd. In a test with
+ * vCluster 0.36.1, syncing resumed after 84 seconds. The out-of-service taint did not help.
  */
 function buildReplaceLeaderStep(namespace: string): FailureRecoveryStep {
   return {
@@ -118,7 +118,10 @@ function buildStopControlPlaneStep(
   }
 }
 
-/** Pods whose eviction is blocked do not count, because they keep running. */
+/**
+ * Lists the pods of the control plane and etcd that do not recover automatically. Pods whose eviction is
+ * blocked do not count, because they keep running.
+ */
 function listStuckPods(installation: InstallationModel, failure: Failure): readonly StuckPod[] {
   const { back: recoveriesByPodName, refused: blockedEvictions } = predictFailureOutcome(
     installation,
@@ -148,10 +151,13 @@ function listLostNodeSteps(
   const isApiUp = isApiUpWithoutNodes(installation, failedNodeNames)
   const sentences: string[] = []
   const isWaitingEnough = isApiUp && isWholeZoneLost(installation, nodeLoss)
-  if (isWaitingEnough) sentences.push(t`Wait until zone ${nodeLoss.commonZone ?? ''} is back.`)
-  else if (failedNodeNames.length > 1)
+  if (isWaitingEnough) {
+    sentences.push(t`Wait until zone ${nodeLoss.commonZone ?? ''} is back.`)
+  } else if (failedNodeNames.length > 1) {
     sentences.push(...adviseOnSeveralNodes(installation, failedNodeNames, { isApiUp }))
-  else sentences.push(...adviseOnOneNode(installation, failedNodeNames, { isApiUp }))
+  } else {
+    sentences.push(...adviseOnOneNode(installation, failedNodeNames, { isApiUp }))
+  }
   if (isApiUp && canOneMoreNodeStopApi(installation, failedNodeNames)) {
     sentences.push(t`Until then, a second failure stops the API.`)
   }

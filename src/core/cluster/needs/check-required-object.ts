@@ -9,7 +9,7 @@ import { checkNodeLabels } from './node-labels.ts'
 type ObjectNames = readonly string[] | undefined | null
 
 /** For each cluster-scoped kind, this lists the names of its objects in the host cluster's facts. */
-const nameReaders: Readonly<Record<string, (host: HostFacts) => ObjectNames>> = {
+const nameListersByKind: Readonly<Record<string, (host: HostFacts) => ObjectNames>> = {
   CSIDriver: ({ csiDrivers }) => csiDrivers,
   IngressClass: ({ ingressClasses }) => ingressClasses,
   Namespace: ({ namespaces }) => namespaces?.map(({ name }) => name),
@@ -61,14 +61,18 @@ function checkAnyObjectExists(
     return hasObject ? null : false
   }
   if (hasObject) return true
+  // GKE has an ingress controller that works without an IngressClass.
   const hasIngressControllerWithoutClass = kind === 'IngressClass' && host.platform === 'gke'
   return hasIngressControllerWithoutClass ? null : false
 }
 
-/** Checks whether enough nodes, or all nodes, have the required labels. */
+/**
+ * Checks whether enough nodes, or all nodes, have the required labels. With `isByZone`, their zones are
+ * counted instead of the nodes.
+ */
 function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null
-  const { labels: alternativeSelectors = [], isForAll, count: minNodeCount = 1, isByZone } = requiredNodes
+  const { labels: alternativeSelectors = [], isForAll, count: minCount = 1, isByZone } = requiredNodes
   const matchingNodes: HostNode[] = []
   const possiblyMatchingNodes: HostNode[] = []
   for (const node of nodes) {
@@ -81,10 +85,10 @@ function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): bo
     // The check only fails if no node can match. A mix of matching and other nodes is left undecided.
     return possiblyMatchingNodes.length === 0 ? false : null
   }
-  const count = (countedNodes: readonly HostNode[]): number =>
+  const countNodesOrZones = (countedNodes: readonly HostNode[]): number =>
     isByZone ? countZones(countedNodes) : countedNodes.length
-  if (count(matchingNodes) >= minNodeCount) return true
-  return count(possiblyMatchingNodes) >= minNodeCount ? null : false
+  if (countNodesOrZones(matchingNodes) >= minCount) return true
+  return countNodesOrZones(possiblyMatchingNodes) >= minCount ? null : false
 }
 
 function checkAnySelectorMatches(
@@ -108,5 +112,5 @@ function countZones(nodes: readonly HostNode[]): number {
 }
 
 function listObjectNames(host: HostFacts, kind: string): ObjectNames {
-  return Object.hasOwn(nameReaders, kind) ? nameReaders[kind]?.(host) : null
+  return Object.hasOwn(nameListersByKind, kind) ? nameListersByKind[kind]?.(host) : null
 }

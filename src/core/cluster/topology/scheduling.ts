@@ -31,22 +31,22 @@ export const listWorkloadsWithPaths = memoizePerObject(buildWorkloadsWithPaths)
 function buildWorkloadsWithPaths(context: ValuesContext): readonly WorkloadWithPaths[] {
   const { release, chartMinor, renderedChart } = context
   const { controlPlane, etcd, coredns } = findClusterComponents(context, renderedChart?.manifests ?? [])
-  return [
-    ...attachSettings(controlPlane, {
+  const workloads = [
+    attachSettings(controlPlane, {
       name: 'control plane',
       podsDisplayName: t`control-plane pods`,
       schedulingPath: [...valuePaths.controlPlaneStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster', release: release.name },
       replicasPath: valuePaths.controlPlaneReplicas,
     }),
-    ...attachSettings(etcd, {
+    attachSettings(etcd, {
       name: 'etcd',
       podsDisplayName: t`etcd members`,
       schedulingPath: [...valuePaths.etcdStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster-etcd', release: release.name },
       replicasPath: valuePaths.etcdReplicas,
     }),
-    ...attachSettings(coredns, {
+    attachSettings(coredns, {
       name: 'CoreDNS',
       podsDisplayName: t`CoreDNS pods`,
       schedulingPath: [...valuePaths.coredns, 'deployment'],
@@ -54,18 +54,21 @@ function buildWorkloadsWithPaths(context: ValuesContext): readonly WorkloadWithP
       replicasPath: valuePaths.corednsReplicas,
     }),
   ]
+  return workloads.filter((workload) => workload !== null)
 }
 
-const attachSettings = (
+/** Returns null if the workload does not exist. */
+function attachSettings(
   workload: Workload | null,
   settings: Pick<
     WorkloadWithPaths,
     'name' | 'podsDisplayName' | 'schedulingPath' | 'chartPodLabels' | 'replicasPath'
   >,
-): readonly WorkloadWithPaths[] =>
-  workload
-    ? [{ ...workload, ...settings, podLabels: { ...settings.chartPodLabels, ...workload.podLabels } }]
-    : []
+): WorkloadWithPaths | null {
+  if (!workload) return null
+  const podLabels = { ...settings.chartPodLabels, ...workload.podLabels }
+  return { ...workload, ...settings, podLabels }
+}
 
 /** A pod affinity or anti-affinity term of a workload. */
 export interface AffinityTerm {
@@ -93,16 +96,16 @@ function listWorkloadTerms(context: ValuesContext, workload: WorkloadWithPaths):
     for (const listKey of [affinityListKeys.required, affinityListKeys.preferred]) {
       const listPath = [...workload.schedulingPath, 'affinity', kind, listKey]
       const isRequired = listKey === affinityListKeys.required
-      for (const [index, item] of read.list(context.values, listPath).entries()) {
-        const term = isRequired ? item : read.object(item, ['podAffinityTerm'])
-        const topologyKey = read.string(term, ['topologyKey'])
+      for (const [index, listEntry] of read.list(context.values, listPath).entries()) {
+        const podAffinityTerm = isRequired ? listEntry : read.object(listEntry, ['podAffinityTerm'])
+        const topologyKey = read.string(podAffinityTerm, ['topologyKey'])
         terms.push({
           workload,
           kind,
           isRequired,
           path: [...listPath, String(index)],
-          listEntry: item,
-          podAffinityTerm: term,
+          listEntry,
+          podAffinityTerm,
           topologyKey,
         })
       }
@@ -124,12 +127,12 @@ export interface SpreadConstraint {
 export function listSpreadConstraints(context: ValuesContext): readonly SpreadConstraint[] {
   return listWorkloadsWithPaths(context).flatMap((workload) => {
     const listPath = [...workload.schedulingPath, 'topologySpreadConstraints']
-    return read.list(context.values, listPath).map((item, index) => ({
+    return read.list(context.values, listPath).map((listEntry, index) => ({
       workload,
       path: [...listPath, String(index)],
-      rawConstraint: item,
-      topologyKey: read.string(item, ['topologyKey']),
-      whenUnsatisfiable: read.string(item, ['whenUnsatisfiable']),
+      rawConstraint: listEntry,
+      topologyKey: read.string(listEntry, ['topologyKey']),
+      whenUnsatisfiable: read.string(listEntry, ['whenUnsatisfiable']),
     }))
   })
 }

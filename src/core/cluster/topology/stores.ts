@@ -36,5 +36,5 @@ export const storeEnabledPaths: Readonly<Record<Store, Path>> = {
   'external-database': valuePaths.externalDatabaseEnabled,
 }
 
-/** How many etcd members must run. */
-export const computeQuorum = (members: number): number => Math.floor(members / 2) + 1
+/** Returns how many members of an etcd cluster must run: 2 of 3, or 3 of 5. */
+export const computeQuorum = (memberCount: number): number => Math.floor(memberCount / 2) + 1

@@ -4,8 +4,8 @@ import { read } from '../../text/values/tree.ts'
 import { valuePaths } from './paths.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'
 
-// Reads the workloads of a virtual cluster itself (control plane, etcd and CoreDNS) from the rendered
-// manifests into one common shape, `Workload`.
+// Reads the workloads of a virtual cluster itself (control plane, etcd and CoreDNS) into one common shape,
+// `Workload`, and looks up their images and volumes.
 
 export type Labels = Readonly<Record<string, string>>
 
@@ -14,13 +14,12 @@ export interface Workload {
   readonly kind: string
   readonly name: string
   readonly replicas: number
-  /** The rendered object. CoreDNS has none. */
+  /** The rendered object. It is empty for CoreDNS, which the chart does not render. */
   readonly object: JsonObject
   /** Labels that select its pods. */
   readonly matchLabels: JsonObject
   /** Labels of its pods. */
   readonly podLabels: Labels
-  /** The pod spec. */
   readonly podSpec: JsonObject
   readonly initContainers: readonly JsonObject[]
   readonly containers: readonly JsonObject[]
@@ -32,11 +31,13 @@ export interface Workload {
 export const readAsWorkload = memoizePerObject(readWorkload)
 
 function readWorkload(object: JsonObject): Workload {
-  const isPod = object['kind'] === 'Pod'
-  const templateHolder = object['kind'] === 'CronJob' ? read.object(object, ['spec', 'jobTemplate']) : object
+  const { kind } = object
+  const isPod = kind === 'Pod'
+  // A CronJob wraps a Job, which in turn has the pod template.
+  const templateHolder = kind === 'CronJob' ? read.object(object, ['spec', 'jobTemplate']) : object
   const podTemplate = isPod ? object : read.object(templateHolder, ['spec', 'template'])
-  const pod = read.object(podTemplate, ['spec'])
-  const countKey = object['kind'] === 'Job' || object['kind'] === 'CronJob' ? 'parallelism' : 'replicas'
+  const podSpec = read.object(podTemplate, ['spec'])
+  const countKey = kind === 'Job' || kind === 'CronJob' ? 'parallelism' : 'replicas'
   return {
     kind: read.string(object, ['kind']),
     // A name that the chart does not quote can be a number.
@@ -46,9 +47,9 @@ function readWorkload(object: JsonObject): Workload {
     object,
     matchLabels: read.object(object, ['spec', 'selector', 'matchLabels']),
     podLabels: pickStringLabels(read.object(podTemplate, ['metadata', 'labels'])),
-    podSpec: pod,
-    initContainers: read.objectList(pod, ['initContainers']),
-    containers: read.objectList(pod, ['containers']),
+    podSpec,
+    initContainers: read.objectList(podSpec, ['initContainers']),
+    containers: read.objectList(podSpec, ['containers']),
     claimTemplates: read.objectList(object, ['spec', 'volumeClaimTemplates']),
   }
 }
@@ -93,17 +94,17 @@ export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none'
   return hasSeparateCorednsPods(values) ? 'pods' : 'embedded'
 }
 
-/** The label of the CoreDNS pods, which changed in 0.22. */
-export const getCorednsLabels = (minor: number): Labels => ({
-  'k8s-app': minor < 22 ? 'kube-dns' : 'vcluster-kube-dns',
+/** Returns the label of the CoreDNS pods, which changed in chart 0.22. For that chart, `chartMinor` is 22. */
+export const getCorednsLabels = (chartMinor: number): Labels => ({
+  'k8s-app': chartMinor < 22 ? 'kube-dns' : 'vcluster-kube-dns',
 })
 
 /**
- * CoreDNS on the host cluster; null if it has no pods there. Without a minor version, it has the labels of
- * the newest one.
+ * Returns CoreDNS as the host cluster gets it, or null if it has no pods there. Without `chartMinor`, it has
+ * the labels of the newest chart.
  */
-export const findCorednsSyncedToHost = (values: JsonObject, minor = Infinity): Workload | null =>
-  getDnsLocation(values) === 'pods' ? buildSyncedCoredns(values, minor) : null
+export const findCorednsSyncedToHost = (values: JsonObject, chartMinor = Infinity): Workload | null =>
+  getDnsLocation(values) === 'pods' ? buildSyncedCoredns(values, chartMinor) : null
 
 /** The node selector that vCluster adds to every pod that it syncs to the host cluster. */
 export const tenantNodeSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 'labels']
@@ -123,11 +124,11 @@ function parseEnforcedToleration(entry: Json): JsonObject {
  * any pod of a tenant: it gets the tenants' tolerations, and their node selector wins over its own
  * (loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1).
  */
-export function buildSyncedCoredns(values: JsonObject, minor: number): Workload {
+export function buildSyncedCoredns(values: JsonObject, chartMinor: number): Workload {
   const settings = read.object(values, [...valuePaths.coredns, 'deployment'])
   const enforcedTolerations = read.list(values, ['sync', 'toHost', 'pods', 'enforceTolerations'])
   // The settings use the keys of a pod spec for scheduling, such as `affinity`, so they can stand in for one.
-  const pod = {
+  const podSpec = {
     ...settings,
     nodeSelector: {
       ...read.object(settings, ['nodeSelector']),
@@ -143,9 +144,12 @@ export function buildSyncedCoredns(values: JsonObject, minor: number): Workload 
     name: 'coredns',
     replicas: read.number(settings, ['replicas']) ?? 1,
     object: {},
-    matchLabels: getCorednsLabels(minor),
-    podLabels: { ...pickStringLabels(read.object(settings, ['pods', 'labels'])), ...getCorednsLabels(minor) },
-    podSpec: pod,
+    matchLabels: getCorednsLabels(chartMinor),
+    podLabels: {
+      ...pickStringLabels(read.object(settings, ['pods', 'labels'])),
+      ...getCorednsLabels(chartMinor),
+    },
+    podSpec,
     initContainers: [],
     containers: [{ name: 'coredns', resources: read.object(settings, ['resources']) }],
     claimTemplates: [],
@@ -195,8 +199,8 @@ export function findVolumeStorage({ claimTemplates, podSpec }: Workload, name: s
   const volume = read.objectList(podSpec, ['volumes']).find((podVolume) => podVolume['name'] === name)
   if (!volume) return null
   if (isEphemeralVolume(volume)) return { kind: 'emptyDir' }
-  const claim = read.scalarAsString(volume, ['persistentVolumeClaim', 'claimName'])
-  return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim }
+  const claimName = read.scalarAsString(volume, ['persistentVolumeClaim', 'claimName'])
+  return claimName === '' ? { kind: 'other', volume } : { kind: 'claim', name: claimName }
 }
 
 /** Whether Kubernetes deletes the StatefulSet's volume claims when the StatefulSet is deleted. */

@@ -103,11 +103,12 @@ export class HclScanner {
   }
 
   /**
-   * Returns the source of any expression in one line, without line comments. Outside of brackets, the
-   * expression ends at a comma, a comment, the end of its line or the end of its parent.
+   * Reads any expression, and returns its source joined into one line, without line comments. Outside of
+   * brackets, the expression ends at a comma, a comment, the end of its line or the end of its parent.
    */
   readExpressionSource(): string {
     let source = ''
+    // The text is copied to `source` in pieces, between the comments. The next piece starts here.
     let uncopiedOffset = this.offset
     let bracketDepth = 0
     while (this.offset < this.text.length) {

@@ -32,6 +32,7 @@ interface ParsedHclBody {
 /** Limits the recursion. No real file is nested this deeply. */
 const maxDepth = 50
 
+// The patterns with the flag `y` match only at the scanner's current offset.
 const identifierPattern = /[A-Za-z_][\w-]*/y
 const blockLabelPattern = /\s*"[^"\n]*"/y
 /** Matches a number such as `-1.5e3`. */
@@ -43,12 +44,13 @@ const computedKeyPattern = /\((?<expression>[\w.-]+)\)/y
  * comment.
  */
 const expressionEndPattern = /^[ \t]*(?:[\r\n,\]})#]|\/\/|\/\*|$)/
+/** `expressionEndPattern` is tested on at most this many characters. */
 const maxLookAheadLength = 80
-/** Matches the first "item" of `[for a in b : c]`. */
+/** Matches `${for a in b : c}`, which is what `readExpression` makes of the content of `[for a in b : c]`. */
 const forExpressionPattern = /^\$\{for\b/
 /**
- * Matches a block comment at the start of a line. One that is never closed extends to the end of the text,
- * where no character follows.
+ * Matches a block comment at the start of a line. If it is never closed, it extends to the end of the text,
+ * which `$(?![\s\S])` matches.
  */
 const leadingBlockCommentPattern = /^[ \t]*\/\*[\s\S]*?(?:\*\/|$(?![\s\S]))/gm
 

@@ -73,7 +73,7 @@ export function readHelmOutput(
   if (matches.length === 0) return explainOutputWithoutValues(releaseFacts)
 
   const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
-  const results = matches.flatMap((match) => buildCandidateReleases(match, releaseFacts, loggedVersion))
+  const results = matches.flatMap((match) => buildReleasesForValues(match, releaseFacts, loggedVersion))
   return chooseResult(results, knownSettings, options)
 }
 
@@ -113,10 +113,11 @@ function hasValuesBelowCommand({ printedValues, sections }: HelmOutputs, lines: 
   const hasCommand = sections.some(
     ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
-  const hasRequestedValues = printedValues.some(
+  // A release name or `includesChartDefaults` shows that a command of Helm has printed the values.
+  const hasValuesFromHelm = printedValues.some(
     ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
   )
-  return hasCommand && hasRequestedValues
+  return hasCommand && hasValuesFromHelm
 }
 
 function explainOutputWithoutValues(releaseFacts: readonly HelmFacts[]): ImportFailure {
@@ -133,9 +134,10 @@ function explainOutputWithoutValues(releaseFacts: readonly HelmFacts[]): ImportF
 }
 
 /**
- * Returns a release for each candidate, or one without the facts of other commands if there is no candidate.
+ * Builds one release for each set of facts that may belong to the printed values (`candidateFacts`). If there
+ * is no such set, it builds one release from what was printed with the values themselves.
  */
-function buildCandidateReleases(
+function buildReleasesForValues(
   { printedValues, candidateFacts }: MatchedValues,
   releaseFacts: readonly HelmFacts[],
   loggedVersion: string | null,
@@ -147,8 +149,11 @@ function buildCandidateReleases(
     return candidateFacts.map((facts) => addFacts(result, { ...valuesFacts, ...facts }, loggedVersion))
   }
   const release = addFacts(result, valuesFacts, loggedVersion)
-  const needsExplanation = releaseFacts.length > 0 && valuesFacts.version === undefined
-  return needsExplanation ? [{ ...release, notes: [createUnusedFactsNote(releaseFacts)] }] : [release]
+  const hasUnusedFacts = releaseFacts.length > 0
+  const isVersionUnknown = valuesFacts.version === undefined
+  if (hasUnusedFacts && isVersionUnknown)
+    return [{ ...release, notes: [createUnusedFactsNote(releaseFacts)] }]
+  return [release]
 }
 
 function parsePrintedValues(printedValues: PrintedValues): FoundRelease | ImportFailure {

@@ -15,7 +15,7 @@ interface SettingRow {
   readonly effectOfChange: string
 }
 
-/** Stands for vCluster 0.24, like the `minor` of the runbook context. */
+// These are minor versions of the chart, like `minor` in the runbook context: 24 stands for vCluster 0.24.
 const firstMinorWithEtcdMigration = 24
 const firstMinorWithNamespaceSync = 26
 const firstMinorWithVpn = 30

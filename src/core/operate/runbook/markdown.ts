@@ -12,7 +12,10 @@ const invisibleCharactersPattern = /[\s\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2
  */
 const linkTriggerPattern = /[@#](?=\w)|:(?=\/\/)|(?<=\bwww)\./
 const markdownSyntaxPattern = /[\\`*_{}<>[\]#|!~&]/
-/** Both are replaced in one pass, so that neither replacement is escaped again. */
+/**
+ * Matches a link trigger, which it captures, or Markdown syntax. Both are replaced in one pass, so that
+ * neither replacement is escaped again.
+ */
 const specialCharacterPattern = new RegExp(
   `(${linkTriggerPattern.source})|${markdownSyntaxPattern.source}`,
   'gi',
@@ -22,6 +25,9 @@ const specialCharacterPattern = new RegExp(
 const leadingMarkerPattern = /^[-+=]/
 /** Matches the number in a leading `1. ` or `1) `, which would begin a numbered list. */
 const listNumberPattern = /^(?<number>\d+)(?=[.)](?: |$))/
+
+const backtickRunPattern = /`+/g
+const minFenceLength = 3
 
 /**
  * Returns the runbook as Markdown, ending with a newline. The sections are one heading level below the title.
@@ -34,7 +40,10 @@ export function formatRunbookMarkdown({ title, sections }: Runbook, headingLevel
   return `${paragraphs.join('\n\n')}\n`
 }
 
-/** Puts text on one line, and escapes everything that Markdown would interpret. */
+/**
+ * Puts text on one line, and escapes everything that Markdown would interpret: `- a*b` becomes `\- a\*b`, and
+ * `1. a` becomes `1\. a`.
+ */
 export function escapeMarkdownText(text: string): string {
   return text
     .replaceAll(invisibleCharactersPattern, ' ')
@@ -53,8 +62,9 @@ function escapeCharacter(character: string, linkTrigger: string | undefined): st
 
 /** Returns a fenced code block. The fence is longer than any run of backticks in the text. */
 export function formatCodeBlock(text: string, language: string): string {
-  const longestBacktickRun = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length))
-  const fence = '`'.repeat(Math.max(3, longestBacktickRun + 1))
+  const backtickRuns = text.match(backtickRunPattern) ?? []
+  const longestRunLength = Math.max(0, ...backtickRuns.map((run) => run.length))
+  const fence = '`'.repeat(Math.max(minFenceLength, longestRunLength + 1))
   return `${fence}${language}\n${text}\n${fence}`
 }
 
@@ -72,6 +82,7 @@ function formatBlock(block: RunbookBlock): string {
   if (block.kind === 'warning') return `> **${t`Warning`}:** ${escapeMarkdownText(block.text)}`
   if (block.kind === 'list') return block.items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')
   if (block.kind === 'command') return formatCommandBlock(block)
+  // The only remaining kind is a table.
   const separatorRow = `|${'---|'.repeat(block.head.length)}`
   const rows = [formatMarkdownTableRow(block.head), separatorRow, ...block.rows.map(formatMarkdownTableRow)]
   return rows.join('\n')

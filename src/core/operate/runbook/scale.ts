@@ -77,6 +77,9 @@ function buildVolumeExpansionBlocks(
   ]
 }
 
+/**
+ * Builds the commands that set the size of each claim to the shell variable `SIZE`, which the user fills in.
+ */
 function buildResizeClaimsBlock(context: RunbookContext, claimRefs: readonly string[]): RunbookBlock {
   const sizePatch = toJsonWordWithVariables(
     { spec: { resources: { requests: { storage: jsonVariableSlot } } } },

@@ -25,10 +25,10 @@ function requireMap(value: Json | undefined): JsonObject {
 function mergeInto(target: JsonObject, source: JsonObject): JsonObject {
   const entries = new Map(Object.entries(target))
   for (const [key, value] of Object.entries(source)) {
-    const current = entries.get(key)
+    const targetValue = entries.get(key)
     if (value === null) continue
-    if (isObject(current) && isObject(value)) entries.set(key, mergeInto(current, value))
-    else if (!isTruthyInGo(current)) entries.set(key, value)
+    if (isObject(targetValue) && isObject(value)) entries.set(key, mergeInto(targetValue, value))
+    else if (!isTruthyInGo(targetValue)) entries.set(key, value)
   }
   return Object.fromEntries(entries)
 }

@@ -310,7 +310,7 @@ function readFlowItem(reader: EventReader, minOffset: number): ChildResult {
 }
 
 function createItem(start: number, afterIndicatorOffset: number, value: YamlNode): YamlChild {
-  // `hasColon` is true, because an edit adds a colon where it is false, and an item needs none.
+  // A list item has no colon. `hasColon` is true all the same, because an edit would otherwise add one.
   return {
     key: '',
     keyAsWritten: '',

@@ -2,11 +2,13 @@ import { type Json, type JsonObject, type Path, quantityToNumber } from '../../.
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 
 // A LimitRange applies to the whole namespace. Without limits of their own, the control plane and etcd would
-// get its default limits, which are meant for workloads. This file computes the limits that prevent that.
+// get its default limits, which are meant for the tenants' pods. This file computes the limits that prevent
+// that.
 
-/** A limit that the containers of a workload need. */
+/** A limit that the containers of a StatefulSet need. */
 interface NeededLimit {
-  readonly workloadPath: string
+  /** The dotted path of the StatefulSet's section in the values. */
+  readonly statefulSetPath: string
   readonly resource: 'cpu' | 'memory'
   readonly minimum: string
 }
@@ -14,12 +16,12 @@ interface NeededLimit {
 const deployedEtcdPath = 'controlPlane.backingStore.etcd.deploy'
 
 const controlPlaneLimits: readonly NeededLimit[] = [
-  { workloadPath: 'controlPlane.statefulSet', resource: 'cpu', minimum: '1' },
+  { statefulSetPath: 'controlPlane.statefulSet', resource: 'cpu', minimum: '1' },
 ]
 
 const etcdLimits: readonly NeededLimit[] = [
-  { workloadPath: `${deployedEtcdPath}.statefulSet`, resource: 'cpu', minimum: '1' },
-  { workloadPath: `${deployedEtcdPath}.statefulSet`, resource: 'memory', minimum: '2Gi' },
+  { statefulSetPath: `${deployedEtcdPath}.statefulSet`, resource: 'cpu', minimum: '1' },
+  { statefulSetPath: `${deployedEtcdPath}.statefulSet`, resource: 'memory', minimum: '2Gi' },
 ]
 
 /**
@@ -34,7 +36,7 @@ export function buildControlPlaneLimits(
   const neededLimits = hasDeployedEtcd ? [...controlPlaneLimits, ...etcdLimits] : controlPlaneLimits
   let limitValues: JsonObject = {}
   for (const neededLimit of neededLimits) {
-    const path = `${neededLimit.workloadPath}.resources.limits.${neededLimit.resource}`
+    const path = `${neededLimit.statefulSetPath}.resources.limits.${neededLimit.resource}`
     const limit = computeLimit(values, neededLimit)
     const currentLimit = getDottedValue(values, path)
     const isMissing = currentLimit === undefined
@@ -45,8 +47,8 @@ export function buildControlPlaneLimits(
 }
 
 /** Returns the minimum, or the request if that is higher, because a limit must not be below the request. */
-function computeLimit(values: JsonObject, { workloadPath, resource, minimum }: NeededLimit): Json {
-  const request = getDottedValue(values, `${workloadPath}.resources.requests.${resource}`) ?? minimum
+function computeLimit(values: JsonObject, { statefulSetPath, resource, minimum }: NeededLimit): Json {
+  const request = getDottedValue(values, `${statefulSetPath}.resources.requests.${resource}`) ?? minimum
   const isRequestHigher = (quantityToNumber(request) ?? 0) > (quantityToNumber(minimum) ?? 0)
   return isRequestHigher ? request : minimum
 }

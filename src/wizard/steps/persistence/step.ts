@@ -50,7 +50,8 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
   ],
 })
 
-const describeVolumeCount =
+/** Creates the function for the note of a group, which says how many volumes the component claims. */
+const createVolumeCountNote =
   (component: 'etcd' | 'controlPlane', claimsVolumes: ConfigCondition): NonNullable<FieldGroup['note']> =>
   (config, view) => {
     if (!claimsVolumes(config, view)) return t`no new volume`
@@ -61,8 +62,8 @@ const describeVolumeCount =
 const claimsEtcdVolumes: ConfigCondition = (_, { effectiveValues }) =>
   getDottedValue(effectiveValues, `${etcdPersistencePath}.volumeClaim.enabled`) !== false
 
-const hasExistingClaim = (effective: JsonObject): boolean =>
-  asList(getDottedValue(effective, dataVolumePath)).some(
+const hasExistingClaim = (effectiveValues: JsonObject): boolean =>
+  asList(getDottedValue(effectiveValues, dataVolumePath)).some(
     (item) => isObject(item) && item['name'] === 'data' && 'persistentVolumeClaim' in item,
   )
 
@@ -70,9 +71,9 @@ const hasExistingClaim = (effective: JsonObject): boolean =>
  * Returns the answer to "Persistent volume", or null if `volumeClaim.enabled` has a value that no answer
  * writes.
  */
-function readVolumeAnswer(effective: JsonObject): string | null {
-  const value = getDottedValue(effective, claimEnabledPath)
-  if (value === false) return hasExistingClaim(effective) ? 'existing' : 'none'
+function readVolumeAnswer(effectiveValues: JsonObject): string | null {
+  const value = getDottedValue(effectiveValues, claimEnabledPath)
+  if (value === false) return hasExistingClaim(effectiveValues) ? 'existing' : 'none'
   if (value === true) return 'new'
   return value === 'auto' ? 'auto' : null
 }
@@ -105,12 +106,13 @@ function buildClaimEnabledEdit(answer: string): Edit {
 }
 
 /** The answer `existing` adds the volume for an existing claim, and any other answer removes it. */
-function buildDataVolumeEdits(effective: JsonObject, answer: string): readonly Edit[] {
+function buildDataVolumeEdits(effectiveValues: JsonObject, answer: string): readonly Edit[] {
   if (answer !== 'existing')
-    return hasExistingClaim(effective) ? [buildSetOrUnsetEdit(dataVolumePath, undefined)] : []
-  const volumes = getDottedValue(effective, dataVolumePath)
+    return hasExistingClaim(effectiveValues) ? [buildSetOrUnsetEdit(dataVolumePath, undefined)] : []
+  const volumes = getDottedValue(effectiveValues, dataVolumePath)
   const claimName = existingClaimLens.read(volumes)
-  // This adds the volume even if the name is still undefined. The page then asks for the name.
+  // The lens edits only the claim's name within the list of volumes. Writing adds the volume even if the name
+  // is still undefined, and the page then asks for the name.
   const volumesWithClaim = existingClaimLens.write(volumes, claimName)
   return [buildSetOrUnsetEdit(dataVolumePath, volumesWithClaim)]
 }
@@ -147,9 +149,9 @@ const volumeRow: FormRow = {
 }
 
 /** The properties in which a field for etcd differs from the same field for the control plane. */
-type ComponentTexts = Pick<FieldEntry, 'title' | 'help' | 'when'>
+type ComponentProperties = Pick<FieldEntry, 'title' | 'help' | 'when'>
 
-const defineAccessModesField = (persistencePath: string, properties: ComponentTexts): FieldEntry => ({
+const defineAccessModesField = (persistencePath: string, properties: ComponentProperties): FieldEntry => ({
   path: `${persistencePath}.volumeClaim.accessModes`,
   ...properties,
   options: ['ReadWriteOnce', 'ReadWriteOncePod', 'ReadWriteMany'],
@@ -158,7 +160,7 @@ const defineAccessModesField = (persistencePath: string, properties: ComponentTe
 
 const defineClaimTemplatesField = (
   persistencePath: string,
-  properties: Omit<ComponentTexts, 'help'>,
+  properties: Omit<ComponentProperties, 'help'>,
 ): FieldEntry => ({
   path: `${persistencePath}.volumeClaimTemplates`,
   ...properties,
@@ -202,7 +204,7 @@ export const persistenceStep: Step = {
     {
       title: 'etcd',
       when: hasEtcdPods,
-      note: describeVolumeCount('etcd', claimsEtcdVolumes),
+      note: createVolumeCountNote('etcd', claimsEtcdVolumes),
       rows: [
         toRow({
           path: `${etcdPersistencePath}.volumeClaim.enabled`,
@@ -214,7 +216,7 @@ export const persistenceStep: Step = {
     },
     {
       title: 'Control plane',
-      note: describeVolumeCount('controlPlane', claimsDataVolumes),
+      note: createVolumeCountNote('controlPlane', claimsDataVolumes),
       rows: [volumeRow, defineClaimRow(controlPlanePersistencePath, claimsDataVolumes)],
     },
     backupsGroup,

@@ -21,8 +21,8 @@ const defaultServicePorts = [{ name: 'https', port: 443 }]
 
 /** The Services whose spec the user can set, each with the workload behind it. */
 const services = [
-  { path: serviceSpecPath, workload: 'control plane' },
-  { path: [...valuePaths.coredns, 'service', 'spec'], workload: 'CoreDNS' },
+  { specPath: serviceSpecPath, workloadName: 'control plane' },
+  { specPath: [...valuePaths.coredns, 'service', 'spec'], workloadName: 'CoreDNS' },
 ] as const
 
 export const customRoutingRules: readonly Rule[] = [
@@ -119,13 +119,13 @@ export const customRoutingRules: readonly Rule[] = [
 
 function checkSelector(
   context: RuleContext,
-  { path, workload }: (typeof services)[number],
+  { specPath, workloadName }: (typeof services)[number],
 ): readonly RawFinding[] {
-  const selectorPath = [...path, 'selector']
+  const selectorPath = [...specPath, 'selector']
   const selector = read.object(context.values, selectorPath)
-  if (Object.keys(selector).length === 0 || selectsWorkload(context, selector, workload)) return []
+  if (Object.keys(selector).length === 0 || selectsWorkload(context, selector, workloadName)) return []
   const message =
-    workload === 'CoreDNS'
+    workloadName === 'CoreDNS'
       ? t`The selector of the Service matches no CoreDNS pod, so it has no endpoints.`
       : t`The selector of the Service matches no control-plane pod, so it has no endpoints.`
   return [
@@ -141,8 +141,8 @@ function checkSelector(
  * Checks whether a selector matches the pods of a workload. If the release name is unknown, any value of the
  * `release` label matches.
  */
-function selectsWorkload(context: RuleContext, selector: JsonObject, workload: string): boolean {
-  const podLabels = listWorkloadsWithPaths(context).find(({ name }) => name === workload)?.podLabels
+function selectsWorkload(context: RuleContext, selector: JsonObject, workloadName: string): boolean {
+  const podLabels = listWorkloadsWithPaths(context).find(({ name }) => name === workloadName)?.podLabels
   // Without the workload, there are no labels to compare, so the selector is accepted.
   if (podLabels === undefined) return true
   return Object.entries(selector).every(([key, value]) => {

@@ -106,17 +106,18 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'A MySQL address is not a URL: without tcp(...), host:port is read as a network name, and the control plane exits.',
     docs: [mysqlDriverSource],
     check(context) {
-      const parts = parseDataSource(readExternalDataSource(context))
-      if (parts.scheme !== 'mysql' || parts.isWellFormed) return []
+      const parsedDataSource = parseDataSource(readExternalDataSource(context))
+      if (parsedDataSource.scheme !== 'mysql' || parsedDataSource.isWellFormed) return []
       const message = t`MySQL needs the form mysql://user:password@tcp(host:port)/database.`
-      if (parts.correctedDataSource === null) return [{ paths: [valuePaths.externalDataSource], message }]
+      if (parsedDataSource.correctedDataSource === null)
+        return [{ paths: [valuePaths.externalDataSource], message }]
       return [
         {
           paths: [valuePaths.externalDataSource],
           message,
           fix: fix.safe(
             t`Use tcp(host:port)`,
-            editValue.set(valuePaths.externalDataSource, parts.correctedDataSource),
+            editValue.set(valuePaths.externalDataSource, parsedDataSource.correctedDataSource),
           ),
         },
       ]
@@ -141,15 +142,15 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'For PostgreSQL, kine converts database names to lowercase, so it may use a different database.',
     docs: [postgresDriverSource],
     check(context) {
-      const parts = parseDataSource(readExternalDataSource(context))
-      if (!parts.scheme.startsWith('postgres') || !parts.isWellFormed) return []
-      const lowercaseName = parts.database.toLowerCase()
-      if (parts.database === lowercaseName) return []
+      const parsedDataSource = parseDataSource(readExternalDataSource(context))
+      if (!parsedDataSource.scheme.startsWith('postgres') || !parsedDataSource.isWellFormed) return []
+      const lowercaseName = parsedDataSource.database.toLowerCase()
+      if (parsedDataSource.database === lowercaseName) return []
       const lowercaseEdit = editValue.set(
         valuePaths.externalDataSource,
-        parts.formatWithDatabaseName(lowercaseName),
+        parsedDataSource.formatWithDatabaseName(lowercaseName),
       )
-      const message = t`kine changes the database name "${parts.database}" to "${lowercaseName}".`
+      const message = t`kine changes the database name "${parsedDataSource.database}" to "${lowercaseName}".`
       return [
         { paths: [valuePaths.externalDataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) },
       ]
@@ -167,8 +168,13 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'All virtual clusters without a database name share the database "kubernetes".',
     docs: [mysqlDriverSource, postgresDriverSource],
     check(context) {
-      const parts = parseDataSource(readExternalDataSource(context))
-      if (!parts.isWellFormed || parts.scheme === 'sqlite' || parts.database !== '') return []
+      const parsedDataSource = parseDataSource(readExternalDataSource(context))
+      if (
+        !parsedDataSource.isWellFormed ||
+        parsedDataSource.scheme === 'sqlite' ||
+        parsedDataSource.database !== ''
+      )
+        return []
       const suggestedName = context.release.name.replaceAll('-', '_')
       const message = t`The data source has no database name, so "kubernetes" is used.`
       return [
@@ -177,7 +183,10 @@ export const externalDatabaseRules: readonly Rule[] = [
           message,
           fix: fix.safe(
             t`Use the database ${suggestedName}`,
-            editValue.set(valuePaths.externalDataSource, parts.formatWithDatabaseName(suggestedName)),
+            editValue.set(
+              valuePaths.externalDataSource,
+              parsedDataSource.formatWithDatabaseName(suggestedName),
+            ),
           ),
         },
       ]
@@ -200,11 +209,12 @@ export const externalDatabaseRules: readonly Rule[] = [
     why: 'The data source must be a valid URL, or the control plane exits. Percent-encode /, ?, #, % and spaces in user name and password.',
     docs: [postgresDriverSource],
     check(context) {
-      const parts = parseDataSource(readExternalDataSource(context))
-      if (!parts.scheme.startsWith('postgres') || parts.isWellFormed) return []
+      const parsedDataSource = parseDataSource(readExternalDataSource(context))
+      if (!parsedDataSource.scheme.startsWith('postgres') || parsedDataSource.isWellFormed) return []
       const message = t`The PostgreSQL data source is not a valid URL: percent-encode special characters in user name and password.`
-      if (parts.correctedDataSource === null) return [{ paths: [valuePaths.externalDataSource], message }]
-      const encodeEdit = editValue.set(valuePaths.externalDataSource, parts.correctedDataSource)
+      if (parsedDataSource.correctedDataSource === null)
+        return [{ paths: [valuePaths.externalDataSource], message }]
+      const encodeEdit = editValue.set(valuePaths.externalDataSource, parsedDataSource.correctedDataSource)
       return [
         {
           paths: [valuePaths.externalDataSource],

@@ -313,11 +313,11 @@ function buildUseVersionFix(context: RuleContext, tag: string): Fix {
 }
 
 function buildUseAdvisedChartFix({ today }: RuleContext): Fix {
-  const advisedVersion = adviseVersion({ today: today ?? supportFactsDate }).minor
-  return { kind: 'confirm', title: t`Use vCluster ${advisedVersion}`, patch: { chart: advisedVersion } }
+  const advisedChartMinor = adviseVersion({ today: today ?? supportFactsDate }).minor
+  return { kind: 'confirm', title: t`Use vCluster ${advisedChartMinor}`, patch: { chart: advisedChartMinor } }
 }
 
-/** Describes the running release of an example. `chart` is the version without its patch number. */
+/** Describes the running release of an example. For the version `0.36.0`, its `chart` is `0.36`. */
 function buildPreviousRelease(
   chartVersion: string,
   values: RunningReleaseState['values'] = {},

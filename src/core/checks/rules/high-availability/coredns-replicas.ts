@@ -116,7 +116,8 @@ function findCorednsWorkload(context: RuleContext): WorkloadWithPaths | undefine
 }
 
 /**
- * Builds a fix that keeps the CoreDNS pods apart, or that keeps only one pod if all runs on a single node.
+ * Builds a fix that keeps the CoreDNS pods apart. If there is only one node and one control-plane replica,
+ * the fix reduces CoreDNS to one pod instead.
  */
 function buildSharedNodeFix(context: RuleContext, coredns: WorkloadWithPaths): Fix {
   const isSingleNodeSetup = context.cluster.nodes === 1 && context.topology.controlPlaneReplicas <= 1

@@ -88,7 +88,7 @@ function wouldFitWithoutSelector({ host }: RuleContext, workload: WorkloadWithPa
  */
 export function runsOnHost({ values }: RuleContext, { name }: WorkloadWithPaths): boolean {
   if (name !== 'CoreDNS') return true
-  // With private nodes, the location in the host cluster is `none`.
+  // With private nodes, `getDnsLocation` returns `none`, because the host cluster has no CoreDNS pods.
   return getDnsLocation(values) === 'pods'
 }
 
@@ -118,9 +118,12 @@ export function listFittingZones(
   for (const { zone } of fit.fitting) {
     const wasZoneRead = zone !== undefined
     if (!wasZoneRead) return null
-    if (zone !== null) zones.add(zone)
-    // AKS labels a node without a zone as being in the zone `0`.
-    else if (context.host?.platform === 'aks') zones.add('0')
+    if (zone !== null) {
+      zones.add(zone)
+    } else if (context.host?.platform === 'aks') {
+      // AKS labels a node without a zone as being in the zone `0`.
+      zones.add('0')
+    }
   }
   return [...zones].toSorted()
 }

@@ -28,9 +28,9 @@ const addressSettingPattern =
   /^(?:exportKubeConfig|controlPlane\.(?:ingress|tlsRoute|service|proxy|endpoint|backingStore))\b/
 
 /**
- * Matches the database of a data source: `kine` in `postgres://host/kine?sslmode=require`. It follows a
- * single slash, and only a query may follow it. With an `@` in that query, it would be a part of the password
- * instead.
+ * Matches the database of a data source: `kine` in `postgres://host/kine?sslmode=require`. The name follows a
+ * single slash, and only a query may follow the name. If that query had an `@`, the supposed name would
+ * really be a part of the password.
  */
 const databaseNamePattern = /(?<=[^/]\/)[-\w]+(?=(?:\?[^@]*)?$)/
 
@@ -104,10 +104,11 @@ function findSharedAddressPaths(values: JsonObject): readonly Path[] {
 /** Lists the settings that can hold the address of the virtual cluster's API. */
 function listApiAddressPaths(values: JsonObject): readonly Path[] {
   const addressPaths: Path[] = []
-  for (const sectionPath of [
+  const exposureSectionPaths = [
     ['controlPlane', 'ingress'],
     ['controlPlane', 'tlsRoute'],
-  ]) {
+  ]
+  for (const sectionPath of exposureSectionPaths) {
     const isEnabled = read.isTrue(values, [...sectionPath, 'enabled'])
     if (isEnabled && !isEnabledWithExampleHostname(values, sectionPath))
       addressPaths.push([...sectionPath, 'host'])

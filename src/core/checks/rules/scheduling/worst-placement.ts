@@ -42,6 +42,7 @@ export function findWorstPlacement(
  */
 export function survivesNodeFailure(context: RuleContext, workload: WorkloadWithPaths): boolean {
   if (workload.replicas <= 1) return true
+  // These pods share one node whose failure would leave too few others.
   const podsOnCriticalNode = findWorstPlacement(context, workload).crowdedPodOrdinals
   return podsOnCriticalNode.length === 0
 }
@@ -100,6 +101,7 @@ export function countFittingZones(context: RuleContext, workload: WorkloadWithPa
   return nodeCount === null ? zoneCount : Math.min(zoneCount, nodeCount)
 }
 
+/** Lists the nodes of the simulated host cluster that can run a workload. */
 const listSimulatedFittingNodes = cachePerWorkload((context, workload): readonly SchedulableNode[] => {
   const clusterFacts = { cluster: context.cluster, host: context.host ?? null }
   // The workload may be a copy with more replicas, and the size of the simulated cluster depends on those.

@@ -10,10 +10,10 @@ export type OperatingSystem = 'macos' | 'linux' | 'windows'
 
 interface Program {
   readonly title: string
-  readonly brew: string
-  readonly winget: string
-  /** Commands for Linux, in which `$arch` is `amd64` or `arm64`. */
-  readonly linux: (chartVersion: string) => readonly string[]
+  readonly homebrewFormula: string
+  readonly wingetId: string
+  /** In these commands, the shell variable `$arch` is `amd64` or `arm64`. */
+  readonly listLinuxCommands: (chartVersion: string) => readonly string[]
 }
 
 /** Returns commands that download a single binary and install it in /usr/local/bin. */
@@ -32,9 +32,9 @@ const githubUrl = 'https://github.com'
 const programs = {
   kind: {
     title: 'kind',
-    brew: 'kind',
-    winget: 'Kubernetes.kind',
-    linux: () =>
+    homebrewFormula: 'kind',
+    wingetId: 'Kubernetes.kind',
+    listLinuxCommands: () =>
       listBinaryInstallCommands(
         'kind',
         `${githubUrl}/kubernetes-sigs/kind/releases/latest/download/kind-linux-$arch`,
@@ -42,9 +42,9 @@ const programs = {
   },
   kubectl: {
     title: 'kubectl',
-    brew: 'kubectl',
-    winget: 'Kubernetes.kubectl',
-    linux: () =>
+    homebrewFormula: 'kubectl',
+    wingetId: 'Kubernetes.kubectl',
+    listLinuxCommands: () =>
       listBinaryInstallCommands(
         'kubectl',
         'https://dl.k8s.io/release/$(curl -fL https://dl.k8s.io/release/stable.txt)/bin/linux/$arch/kubectl',
@@ -52,9 +52,9 @@ const programs = {
   },
   helm: {
     title: 'Helm',
-    brew: 'helm',
-    winget: 'Helm.Helm',
-    linux: () => [
+    homebrewFormula: 'helm',
+    wingetId: 'Helm.Helm',
+    listLinuxCommands: () => [
       formatCommandText('curl', {
         shellText: '-fL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
       }),
@@ -62,9 +62,9 @@ const programs = {
   },
   vcluster: {
     title: 'vCluster CLI',
-    brew: 'loft-sh/tap/vcluster',
-    winget: 'loft-sh.vcluster',
-    linux: (version) =>
+    homebrewFormula: 'loft-sh/tap/vcluster',
+    wingetId: 'loft-sh.vcluster',
+    listLinuxCommands: (version) =>
       listBinaryInstallCommands(
         'vcluster',
         `${githubUrl}/loft-sh/vcluster/releases/download/v${version}/vcluster-linux-$arch`,
@@ -96,13 +96,18 @@ export function formatProgramInstallScript(
   chartVersion: string,
 ): string {
   const selectedPrograms: readonly Program[] = ids.map((id) => programs[id])
-  if (system === 'macos')
-    return formatCommandText('brew install', ...selectedPrograms.map(({ brew }) => brew))
-  if (system === 'windows')
-    return selectedPrograms.map(({ winget }) => formatCommandText('winget install', winget)).join('\n')
+  if (system === 'macos') {
+    return formatCommandText(
+      'brew install',
+      ...selectedPrograms.map(({ homebrewFormula }) => homebrewFormula),
+    )
+  }
+  if (system === 'windows') {
+    return selectedPrograms.map(({ wingetId }) => formatCommandText('winget install', wingetId)).join('\n')
+  }
   return [
     "arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')",
-    ...selectedPrograms.flatMap(({ linux }) => linux(chartVersion)),
+    ...selectedPrograms.flatMap(({ listLinuxCommands }) => listLinuxCommands(chartVersion)),
   ].join('\n')
 }
 

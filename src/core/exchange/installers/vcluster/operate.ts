@@ -13,9 +13,9 @@ import { type InstallerOperations, createValuesFileOperations } from '../shared/
 // The commands that upgrade and remove a release which the user manages with the vCluster CLI.
 
 /**
- * Builds the vCluster CLI command that creates or upgrades the virtual cluster with values files (later ones
- * win). The options are the same in 0.20 to 0.36 (loft-sh/vcluster pkg/cli/flags/create/create.go at these
- * tags); the CLI creates the namespace automatically.
+ * Builds the vCluster CLI command that creates or upgrades the virtual cluster with values files, of which
+ * later ones win. The CLI creates the namespace automatically. The options are the same in 0.20 to 0.36
+ * (loft-sh/vcluster pkg/cli/flags/create/create.go at these tags).
  */
 export const buildVclusterCreateWithValuesFiles = (
   release: Release,

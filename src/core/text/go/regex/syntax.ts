@@ -61,6 +61,12 @@ const newlineCode = 10
 const repeatBoundsPattern = /^\{(?<minText>\d+)(?:,(?<maxText>\d*))?\}/
 /** Matches what follows `(?` in `(?i)` and `(?i-s:…)`. */
 const flagGroupPattern = /^(?<enabledFlags>[imsU]*)(?:-(?<disabledFlags>[imsU]+))?(?<terminator>[:)])/
+const hexCodePattern = /^[0-9a-fA-F]{1,6}$/
+const octalDigitPattern = /^[0-7]$/
+const maxOctalDigitCount = 3
+const letterOrDigitPattern = /^[A-Za-z0-9]$/
+/** Matches the start of an escape that stands for a class of characters, such as `\d` or `\p`. */
+const classEscapePattern = /^\\[dswDSWpP]$/
 
 const controlCodesByLetter: Readonly<Record<string, number>> = { a: 7, f: 12, t: 9, n: 10, r: 13, v: 11 }
 const assertionsByLetter: Readonly<Record<string, RegexAssertion>> = {
@@ -73,6 +79,7 @@ const assertionsByLetter: Readonly<Record<string, RegexAssertion>> = {
 /** @throws HelmError if Go rejects the pattern */
 export const parseGoRegex = (source: string): ParsedRegex => new RegexParser(source).parse()
 
+/** A recursive-descent parser. Each `parse…` method consumes the characters of what it returns. */
 class RegexParser {
   private readonly source: string
   private readonly characters: readonly string[]
@@ -92,7 +99,10 @@ class RegexParser {
     return { root, groupNames: this.groupNames }
   }
 
-  /** Parses sequences that are separated by `|`. A change of flags within them ends with the last one. */
+  /**
+   * Parses sequences that are separated by `|`. If they change the flags, that change lasts until the end of
+   * the last sequence.
+   */
   private parseChoice(): RegexNode {
     this.depth++
     if (this.depth > maxNestingDepth) throw this.createError('expression nests too deeply')
@@ -106,7 +116,7 @@ class RegexParser {
 
   private parseSequence(): RegexNode {
     const parts: RegexNode[] = []
-    while (!['', '|', ')'].includes(this.peek())) {
+    while (!this.isAtSequenceEnd()) {
       if (this.tryConsume('\\Q')) {
         for (const character of this.takeQuotedText()) parts.push(this.createLiteralNode(character))
         continue
@@ -115,6 +125,11 @@ class RegexParser {
       if (atom) parts.push(this.parseRepetition(atom))
     }
     return { type: 'sequence', parts }
+  }
+
+  private isAtSequenceEnd(): boolean {
+    const nextCharacter = this.peek()
+    return nextCharacter === '' || nextCharacter === '|' || nextCharacter === ')'
   }
 
   /** Takes the literal text of `\Q…\E`, which runs to the end if the pattern has no `\E`. */
@@ -240,15 +255,15 @@ class RegexParser {
     if (controlCode !== undefined) return controlCode
     if (escapedCharacter === 'x') {
       const digits = this.tryConsume('{') ? this.takeUntil('}') : this.take() + this.take()
-      if (!/^[0-9a-fA-F]{1,6}$/.test(digits)) throw this.createError('invalid escape sequence')
+      if (!hexCodePattern.test(digits)) throw this.createError('invalid escape sequence')
       return Number.parseInt(digits, 16)
     }
-    if (/^[0-7]$/.test(escapedCharacter)) {
+    if (octalDigitPattern.test(escapedCharacter)) {
       let digits = escapedCharacter
-      while (digits.length < 3 && /^[0-7]$/.test(this.peek())) digits += this.take()
+      while (digits.length < maxOctalDigitCount && octalDigitPattern.test(this.peek())) digits += this.take()
       return Number.parseInt(digits, 8)
     }
-    const isUnknownEscape = escapedCharacter === '' || /^[A-Za-z0-9]$/.test(escapedCharacter)
+    const isUnknownEscape = escapedCharacter === '' || letterOrDigitPattern.test(escapedCharacter)
     if (isUnknownEscape) throw this.createError('invalid escape sequence')
     return escapedCharacter.codePointAt(0) ?? 0
   }
@@ -265,19 +280,22 @@ class RegexParser {
     return isNegated ? negateCodePointTest(matchesAny) : matchesAny
   }
 
+  /**
+   * Parses one member of a bracket class: `[:alpha:]`, `\d`, a range such as `a-z`, or a single character.
+   */
   private parseClassMember(): CodePointTest {
     if (this.tryConsume('[:')) return this.parsePosixClass()
-    const isEscapedClass = /^\\[dswDSWpP]$/.test(this.peekText(2))
+    const isEscapedClass = classEscapePattern.test(this.peekText(2))
     if (isEscapedClass) {
       this.tryConsume('\\')
       return this.parseEscapedClass(this.take())
     }
-    const first = this.parseClassCharacter()
+    const firstCodePoint = this.parseClassCharacter()
     // A hyphen before the closing bracket is an ordinary character.
     const isRange = this.peekText(2) !== '-]' && this.tryConsume('-')
-    const last = isRange ? this.parseClassCharacter() : first
-    if (last < first) throw this.createError('invalid character class range')
-    return (codePoint) => first <= codePoint && codePoint <= last
+    const lastCodePoint = isRange ? this.parseClassCharacter() : firstCodePoint
+    if (lastCodePoint < firstCodePoint) throw this.createError('invalid character class range')
+    return (codePoint) => firstCodePoint <= codePoint && codePoint <= lastCodePoint
   }
 
   private parsePosixClass(): CodePointTest {

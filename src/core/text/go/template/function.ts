@@ -28,14 +28,16 @@ export function convertArgument(value: GoValue, type: ParameterType): GoValue | 
   if (type === 'any') return value ?? null
   if (type === 'string') return typeof value === 'string' ? value : throwTypeMismatch(value, type)
   if (type === 'map') {
-    // A pipeline without a result counts as an empty map, but an explicit nil (`null`) is rejected.
+    // A pipeline without a result (`undefined`) counts as an empty map, but an explicit nil (`null`) is
+    // rejected.
     if (value === undefined) return {}
     return isGoMap(value) ? value : throwTypeMismatch(value, 'map[string]interface {}')
   }
-  if (type === 'int')
-    return value instanceof GoInt && value.kind === 'int'
-      ? Number(value.value)
-      : throwTypeMismatch(value, 'int')
+  if (type === 'int') {
+    const isPlainInt = value instanceof GoInt && value.kind === 'int'
+    return isPlainInt ? Number(value.value) : throwTypeMismatch(value, 'int')
+  }
+  // The only remaining type is `bool`.
   return getGoKind(value) === type ? value : throwTypeMismatch(value, type)
 }
 

@@ -26,7 +26,7 @@ function formatTime(time: Date, layout: string): string {
   const hours = time.getUTCHours()
   const day = time.getUTCDate()
   const month = time.getUTCMonth()
-  const parts: Readonly<Record<string, string>> = {
+  const textsByLayoutPart: Readonly<Record<string, string>> = {
     '2006': String(time.getUTCFullYear()),
     '06': padTwoDigits(time.getUTCFullYear() % 100),
     January: monthNames[month] ?? '',
@@ -51,28 +51,30 @@ function formatTime(time: Date, layout: string): string {
     '-07:00': '+00:00',
     '-0700': '+0000',
   }
-  return layout.replace(layoutPartPattern, (part) => parts[part] ?? part)
+  return layout.replace(layoutPartPattern, (part) => textsByLayoutPart[part] ?? part)
 }
 
+/** Remembers the time, in milliseconds since 1970, that each object of `createTimeObject` stands for. */
 const millisecondsByObject = new WeakMap<GoObject, number>()
 
+/** Creates the counterpart of Go's `time.Time`, with the methods that templates can call. */
 function createTimeObject(milliseconds: number): GoObject {
   const time = new Date(milliseconds)
   const seconds = new GoInt(Math.floor(milliseconds / 1000), 'int64')
   // A time has no data for fields, only methods and the text that it prints as.
-  const object = new GoObject({
+  const timeObject = new GoObject({
     type: 'time.Time',
     data: null,
     methods: {
       Format: defineGoFunction(['string'], ([layout]) => formatTime(time, layout)),
       Unix: defineGoFunction([], () => seconds),
       Year: defineGoFunction([], () => new GoInt(time.getUTCFullYear(), 'int')),
-      UTC: defineGoFunction([], () => object),
+      UTC: defineGoFunction([], () => timeObject),
     },
     printedText: formatTime(time, '2006-01-02 15:04:05 -0700 MST'),
   })
-  millisecondsByObject.set(object, milliseconds)
-  return object
+  millisecondsByObject.set(timeObject, milliseconds)
+  return timeObject
 }
 
 /**
@@ -88,18 +90,19 @@ const millisecondsPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, 
 
 /** Matches `-1h30m` and `1.5s`. */
 const durationPattern = /^[-+]?(\d+(\.\d+)?(ms|s|m|h))+$/
+/** Matches one part of a duration, such as the `30m` of `1h30m`. */
 const durationPartPattern = /(?<count>\d+(?:\.\d+)?)(?<unit>ms|s|m|h)/g
 
 function addDuration(duration: string, value: GoValue, engine: TemplateEngineServices): GoObject {
-  const start = toDate(value, engine).getTime()
+  const startMs = toDate(value, engine).getTime()
   // An invalid duration leaves the time unchanged.
-  if (!durationPattern.test(duration)) return createTimeObject(start)
+  if (!durationPattern.test(duration)) return createTimeObject(startMs)
   let milliseconds = 0
   for (const match of duration.matchAll(durationPartPattern)) {
     const { count, unit = '' } = match.groups ?? {}
     milliseconds += Number(count) * (millisecondsPerUnit[unit] ?? 0)
   }
-  return createTimeObject(start + (duration.startsWith('-') ? -milliseconds : milliseconds))
+  return createTimeObject(startMs + (duration.startsWith('-') ? -milliseconds : milliseconds))
 }
 
 const date = defineGoFunction(['string', 'any'], ([layout, value], engine) =>
