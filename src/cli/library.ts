@@ -53,7 +53,7 @@ export const whatif: typeof Api.whatif = (values, options) =>
     const { whatifOptions } = await import('./whatif/options.ts')
     const input = { ...toOptionsWithTeamFile(whatifOptions, options), file: toValuesFiles(values) }
     const result = await simulateFailure(input, { secrets })
-    // The test of `kind` only narrows the type: that kind of result needs a call without a values file.
+    // The kind `running` occurs only without a values file, so never here. Testing for it narrows the type.
     if (!result.ok || result.kind === 'running') return toRejection(result, secrets)
     return { ok: true, ...copyWithoutSecrets(result.report, secrets) }
   })

@@ -6,10 +6,10 @@ import styles from './Menu.module.css'
 export interface MenuItem {
   readonly title: string
   readonly icon?: IconName
-  /** Marks the active option. */
+  /** Is set for the items of a single choice, and true for the selected one. */
   readonly checked?: boolean
   readonly disabled?: boolean
-  /** A line separates it from the item before. */
+  /** Whether a line separates this item from the previous one. */
   readonly startsGroup?: boolean
   readonly onSelect: () => void
 }
@@ -23,7 +23,7 @@ interface MenuProps extends Omit<ButtonProps, 'onClick' | 'children' | 'title'> 
 /** A button that opens a menu. Arrow keys move the selection; Escape and Tab close the menu. */
 export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Element {
   const [isOpen, setOpen] = useState(false)
-  const id = useId()
+  const menuId = useId()
   const rootRef = useRef<HTMLSpanElement>(null)
   useEffect(() => {
     if (!isOpen) return undefined
@@ -38,12 +38,14 @@ export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Ele
     setOpen(false)
     rootRef.current?.querySelector('button')?.focus()
   }
-  const moveFocus = (step: number): void => {
+  /** Moves the focus to the next (1) or previous (-1) enabled item, and wraps around at both ends. */
+  const moveFocus = (step: 1 | -1): void => {
     const enabledItems = [
       ...(rootRef.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]:not(:disabled)') ?? []),
     ]
     const focusedIndex = enabledItems.findIndex((item) => item === document.activeElement)
-    enabledItems[(focusedIndex + step + enabledItems.length) % enabledItems.length]?.focus()
+    const nextIndex = (focusedIndex + step + enabledItems.length) % enabledItems.length
+    enabledItems[nextIndex]?.focus()
   }
   const onKeyDown = (event: React.KeyboardEvent): void => {
     if (event.key === 'Tab') setOpen(false)
@@ -59,13 +61,13 @@ export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Ele
         {...buttonProps}
         aria-haspopup="menu"
         aria-expanded={isOpen}
-        aria-controls={id}
+        aria-controls={menuId}
         aria-label={label}
         onClick={() => setOpen(!isOpen)}
       />
       {isOpen && (
         <div
-          id={id}
+          id={menuId}
           role="menu"
           aria-label={label}
           tabIndex={-1}
@@ -75,26 +77,37 @@ export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Ele
           {items().map((item, index) => (
             <Fragment key={item.title}>
               {index > 0 && item.startsGroup && <hr />}
-              <button
-                type="button"
-                role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
-                aria-checked={item.checked}
-                disabled={item.disabled}
-                tabIndex={-1}
-                className={styles['item']}
-                onClick={() => {
-                  closeAndRestoreFocus()
-                  item.onSelect()
-                }}
-              >
-                <span className={styles['sign']}>{item.icon && <Icon name={item.icon} />}</span>
-                {item.title}
-                {item.checked && <Icon name="check" />}
-              </button>
+              <MenuItemButton item={item} closeMenu={closeAndRestoreFocus} />
             </Fragment>
           ))}
         </div>
       )}
     </span>
+  )
+}
+
+interface MenuItemButtonProps {
+  readonly item: MenuItem
+  readonly closeMenu: () => void
+}
+
+function MenuItemButton({ item, closeMenu }: MenuItemButtonProps): React.JSX.Element {
+  return (
+    <button
+      type="button"
+      role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+      aria-checked={item.checked}
+      disabled={item.disabled}
+      tabIndex={-1}
+      className={styles['item']}
+      onClick={() => {
+        closeMenu()
+        item.onSelect()
+      }}
+    >
+      <span className={styles['sign']}>{item.icon && <Icon name={item.icon} />}</span>
+      {item.title}
+      {item.checked && <Icon name="check" />}
+    </button>
   )
 }

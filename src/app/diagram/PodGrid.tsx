@@ -61,7 +61,7 @@ const componentsByExternalStore: Partial<Record<BackingStore, GridRow['component
   'external-etcd': 'etcd',
 }
 
-/** Empty nodes beside a crowded one show that there would be room. */
+/** At least this many nodes are shown, so that the user sees the empty nodes beside a crowded one. */
 const minShownNodes = 3
 
 export function PodGrid(props: PodGridProps): React.JSX.Element {
@@ -126,7 +126,8 @@ function chooseShownNodes(
 
   const usedNodes = new Set(pods.map(({ node }) => node).filter((node) => node !== null))
   const wantedCount = Math.max(usedNodes.size, minShownNodes)
-  const shownCount = Math.min(freeColumnCount - 1, wantedCount)
+  const maxShownCount = freeColumnCount - 1 // One column stands for the hidden nodes.
+  const shownCount = Math.min(maxShownCount, wantedCount)
   const usedNodesFirst = [
     ...nodes.filter((node) => usedNodes.has(node)),
     ...nodes.filter((node) => !usedNodes.has(node)),
@@ -221,10 +222,11 @@ function describeRecovery(pods: readonly Pod[], installation: InstallationModel,
   const labels = messages.podAfterFailure
   if ('disks' in failure) return labels.volumeLost()
   if ('restart' in failure) return labels.restarts()
-  const recoveriesByPodName = predictFailureOutcome(installation, failure).back
+  const { back: recoveriesByPodName } = predictFailureOutcome(installation, failure)
   const recoveries = pods.map(({ name }) =>
     Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name] : undefined,
   )
+  // `until` says how a pod comes back: by `itself`, or after a step by `hand`.
   const recoversAutomatically = recoveries.every((recovery) => recovery?.until === 'itself')
   if (recoversAutomatically) return labels.moves()
   const needsManualStep = recoveries.some((recovery) => recovery?.until === 'hand')

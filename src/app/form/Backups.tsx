@@ -17,8 +17,8 @@ const messages = {
 }
 
 /**
- * The ID by which links find this section. The form puts such IDs into `data-path`, even if they are no
- * paths.
+ * The ID by which links find this section. It goes into `data-path`, the attribute that otherwise holds the
+ * path of a setting.
  */
 const sectionAnchor = 'backups'
 
@@ -50,8 +50,6 @@ export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.El
 
 /** Only a row with a multiple-choice question shows the tag that says that a licence is needed. */
 function shouldHideLicenceTags({ entries }: FormRow): boolean {
-  return entries.every((entry) => {
-    const isPlainField = 'path' in entry
-    return isPlainField
-  })
+  // A field has a `path`, and a question has none.
+  return entries.every((entry) => 'path' in entry)
 }

@@ -61,8 +61,8 @@ function convertValueToRows(shape: RowShape, value: Json | undefined, chartDefau
 }
 
 /**
- * An entry of the default that the user has not overridden gets an empty value cell, behind which
- * `defaultText` is shown.
+ * An entry of the default that the user has not overridden gets an empty value cell. The form shows the
+ * default value, `defaultText`, in that cell as a placeholder.
  */
 function convertMapToRows(overrides: JsonObject, defaults: JsonObject): Rows {
   const rows: EditableRow[] = []
@@ -149,7 +149,7 @@ function convertRowToItem(shape: RowShape, row: EditableRow): Json {
   const { given: original } = row
   if (original && isRowUntouched(row)) return original.value
   const isListOfObjects = Boolean(shape.columns[0]?.property)
-  if (!isListOfObjects) return convertCellToValue(shape, row, 0)
+  if (!isListOfObjects) return convertCellToValue(shape, row, /* columnIndex */ 0)
 
   const originalItem = asMap(original?.value)
   const flatItem: Record<string, Json> = {}
@@ -157,8 +157,8 @@ function convertRowToItem(shape: RowShape, row: EditableRow): Json {
     const value = convertCellToValue(shape, row, columnIndex, originalItem[property])
     if (value !== '') flatItem[property] = value
   }
-  // Some shapes nest the properties again. Others add those that follow from the columns, such as the
-  // `operator` of a toleration.
+  // The columns edit flat properties. `itemConverter` turns them back into the real item, and
+  // `derivedProperties` adds properties that follow from the columns, such as the `operator` of a toleration.
   if (shape.itemConverter) return shape.itemConverter.write(flatItem)
   if (shape.derivedProperties) return shape.derivedProperties.add(flatItem)
   return flatItem

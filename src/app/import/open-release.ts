@@ -65,7 +65,8 @@ export function openRunningRelease(
     chart: parsedImport.chartMinor,
     release,
     cluster: { previous: runningRelease, confirmed: confirmedFactIds },
-    // The marker is no check. It is kept in this list because the list outlasts edits of the values.
+    // `confirmedChecks` normally lists checks of the host cluster. The marker for incomplete values is stored
+    // there too, because that list survives edits of the values.
     confirmedChecks: hasSettingsInSecondFile(imported) ? [incompletePreviousValuesMarker] : [],
   })
   setUserFiles(parsedImport.files ?? [])
@@ -77,8 +78,8 @@ export function openAsNewCluster(
   chartMinor: string,
   enteredDetails: EnteredReleaseDetails,
 ): void {
-  // A release that the text names exists already. The form then does not ask for a name, so the default is
-  // used.
+  // If the imported text names a release, that name is taken. The form asks for no other name in this case,
+  // so the new virtual cluster gets the default name.
   const isExistingRelease = imported.release.name !== undefined
   const release = isExistingRelease
     ? defaultConfig.release

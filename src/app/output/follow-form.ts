@@ -37,19 +37,20 @@ interface FollowerState {
   hasSubscribed: boolean
   /** The step or other view that was open when the current highlight was set. */
   highlightViewId: string | null
+  /** Whether the next change of the config comes from typing in the editor. */
   isNextChangeTyped: boolean
   /**
-   * Each link to a line is followed only once. Otherwise the editor would take the focus whenever its tab is
-   * selected.
+   * The last request to scroll to a linked line. Each request is followed only once; otherwise the editor
+   * would take the focus whenever its tab is selected.
    */
-  lastRevealRequest: unknown
+  lastScrollRequest: unknown
 }
 
 const follower: FollowerState = {
   hasSubscribed: false,
   highlightViewId: null,
   isNextChangeTyped: false,
-  lastRevealRequest: null,
+  lastScrollRequest: null,
 }
 
 const useHighlightStore = create<EditorHighlight>()(() => emptyEditorHighlight)
@@ -60,17 +61,17 @@ const stepIds = wizardStepOutlines.map(({ id }) => id)
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const revealRequest = useValuesFileScrollRequest()
+  const scrollRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
     if (areRulesLoaded) followOpenedView(viewId)
   }, [viewId, areRulesLoaded])
   useEffect(() => {
-    if (!revealRequest || revealRequest === follower.lastRevealRequest) return
-    follower.lastRevealRequest = revealRequest
-    const highlight = buildFocusHighlight(revealRequest.target)
+    if (!scrollRequest || scrollRequest === follower.lastScrollRequest) return
+    follower.lastScrollRequest = scrollRequest
+    const highlight = buildFocusHighlight(scrollRequest.target)
     if (highlight) setHighlight(highlight)
-  }, [revealRequest])
+  }, [scrollRequest])
   // React calls the returned function when the editor is unmounted.
   useEffect(() => preventRepeatedFocus, [])
   return useHighlightStore()
@@ -133,15 +134,15 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
   if (wasRenamed) return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
-  const difference = compareValuesTexts(oldText, newText, listChangePriorityTests())
+  const difference = compareValuesTexts(oldText, newText, listPriorityPredicates())
   return buildChangeHighlight(difference, newText, useHighlightStore.getState())
 }
 
 /**
- * Among several changed settings, the user looks first for those of the focused field, and then for those of
- * the current step.
+ * Lists tests that rank the changed settings: those of the focused field matter most to the user, and then
+ * those of the current step.
  */
-function listChangePriorityTests(): readonly PathPredicate[] {
+function listPriorityPredicates(): readonly PathPredicate[] {
   const fieldPath = findFocusedFieldPath() ?? []
   const viewId = readValidView(stepIds)
   const belongsToFocusedField: PathPredicate = (path) =>
@@ -190,8 +191,8 @@ function repeatScrollRequest(): void {
 }
 
 /**
- * The editor handles the last line request again when it is mounted again. An alignment makes that request
- * scroll without taking the focus.
+ * When the editor is mounted again, it repeats the last line request. With `scrollOnlyAlignment` set, that
+ * request only scrolls, and does not take the focus.
  */
 function preventRepeatedFocus(): void {
   const { lineRequest } = useHighlightStore.getState()

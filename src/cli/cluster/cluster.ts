@@ -65,7 +65,7 @@ export const clusterCommand = defineCommand({
   details,
   allowPositionals: true,
   run: async (options, io, kubectlOutputFiles) => {
-    assertOptionsFit(options, kubectlOutputFiles)
+    assertCompatibleOptions(options, kubectlOutputFiles)
     if (options.run) return inspectLiveCluster(io, options)
     if (kubectlOutputFiles.length === 0) {
       await io.out(`${commandsToRunByHand}\n`)
@@ -77,7 +77,7 @@ export const clusterCommand = defineCommand({
 })
 
 /** @throws UsageError if the options do not go with each other or with the files */
-function assertOptionsFit(options: ClusterOptions, kubectlOutputFiles: readonly string[]): void {
+function assertCompatibleOptions(options: ClusterOptions, kubectlOutputFiles: readonly string[]): void {
   const { run: shouldRunKubectl, file: valuesFiles } = options
   const hasKubectlOutput = kubectlOutputFiles.length > 0
   if (shouldRunKubectl) {

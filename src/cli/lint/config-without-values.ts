@@ -23,7 +23,8 @@ export type ConfigWithoutValues = Pick<Config, 'chart' | 'release' | 'cluster'> 
 type HostAndUpgradeOptions = HostOptionValues & { readonly upgrade?: boolean | undefined }
 
 /**
- * What the options do not say about the host cluster is taken from the host facts.
+ * Builds these parts from the options. The host facts fill in what the options do not say about the host
+ * cluster.
  * @throws UsageError if the Kubernetes version is not valid
  */
 export function buildConfigWithoutValues(

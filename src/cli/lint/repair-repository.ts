@@ -27,7 +27,7 @@ export interface ClusterFixes {
   readonly label: string
   /** The configuration before any fix, with the merged values of all its files. */
   readonly config: Config
-  /** Their fixes are applied in this order. */
+  /** The findings whose fixes are applied, in this order. */
   readonly fixableFindings: readonly Finding[]
 }
 
@@ -165,7 +165,7 @@ function explainSkippedFix(finding: Finding, clusterLabel: string, attempt: Edit
     : 'the value cannot be replaced where it is set, or other virtual clusters use it'
 }
 
-/** Names the files that stayed as they were, of each virtual cluster that was blocked in either attempt. */
+/** Reports the unchanged files of each virtual cluster whose fixes were blocked in either attempt. */
 function describeUnchangedFiles(plan: FixPlan): readonly string[] {
   const changedFileNames = getChangedFileNames(plan)
   const blockedEdits = [...plan.firstAttempt.blockedClusterEdits, ...plan.finalAttempt.blockedClusterEdits]

@@ -35,8 +35,8 @@ export async function listCompletionsInDocument(
 ): Promise<readonly Completion[]> {
   const values = await loadValuesAtCursor(text, position, chartMinor)
   if (!values) return []
-  const { valuesText, cursorOffset, settingsReference, indent } = values
-  return listCompletions(valuesText, cursorOffset, settingsReference).map((completion) => ({
+  const { valuesText, cursorOffset, settingsReference: chartData, indent } = values
+  return listCompletions(valuesText, cursorOffset, chartData).map((completion) => ({
     ...completion,
     range: indentRange(completion.range, indent),
     insert: completion.insert.replaceAll('\n', `\n${' '.repeat(indent)}`),
@@ -63,26 +63,26 @@ async function loadValuesAtCursor(
 ): Promise<ValuesAtCursor | null> {
   const block = findValuesBlock(text, cursor.line)
   if (!block) return null
-  const settingsReference = await loadSettingsReference(chartMinor)
-  if (!settingsReference) return null
+  const chartData = await loadEditorChartData(chartMinor)
+  if (!chartData) return null
 
   // The lines outside the block are blanked, not removed, so the cursor has the same line number in it.
   const earlierLines = block.text.split('\n').slice(0, cursor.line)
   const lineStartOffset = earlierLines.reduce((sum, line) => sum + line.length + 1, 0)
   const column = Math.max(0, cursor.character - block.indent)
   const cursorOffset = Math.min(lineStartOffset + column, block.text.length)
-  return { valuesText: block.text, cursorOffset, indent: block.indent, settingsReference }
+  return { valuesText: block.text, cursorOffset, indent: block.indent, settingsReference: chartData }
 }
 
 /**
  * Loads the settings of a chart version, their help texts, and the chart versions in which each setting
  * exists.
  */
-async function loadSettingsReference(chartMinor: string): Promise<EditorChartData | null> {
+async function loadEditorChartData(chartMinor: string): Promise<EditorChartData | null> {
   const chart = await loadBuiltInChart(chartMinor)
   if (!chart) return null
-  const [lifetimes, settings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
-  return { catalog: chart.catalog, findLifetime: lifetimes, knownSettings: settings, findHelpText }
+  const [findLifetime, knownSettings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
+  return { catalog: chart.catalog, findLifetime, knownSettings, findHelpText }
 }
 
 function indentRange<Range extends Completion['range']>(range: Range, indent: number): Range {

@@ -67,17 +67,19 @@ export const formatGitPatch = (files: readonly ChangedFile[]): string =>
     .join('')
 
 /**
- * Returns hunks with so much context that each fits only one place, forwards and in reverse. Otherwise, if
- * the lines at its place have changed, Git applies a hunk wherever else it fits, such as to the production
- * release in the same file.
+ * Returns hunks with so much context that each matches only one place in the file, both for applying and for
+ * reverting it. Git moves a hunk to any other matching place if the intended lines have changed, so an
+ * ambiguous hunk could hit the production release in the same file.
  */
 function findUniqueHunks(before: string, after: string): readonly Hunk[] {
   const isUnique = ({ lines }: Hunk): boolean =>
     occursOnce(before, lines, '-') && occursOnce(after, lines, '+')
-  // A file has fewer lines than characters, so the last round has the whole file as context.
-  for (let contextLines = minContextLineCount; ; contextLines *= 2) {
-    const hunks = computeHunks(before, after, contextLines)
-    if (contextLines > before.length || hunks.every(isUnique)) return hunks
+  // The context doubles in each round. A file has no more lines than characters, so beyond `before.length`
+  // the context is the whole file.
+  for (let contextLineCount = minContextLineCount; ; contextLineCount *= 2) {
+    const hunks = computeHunks(before, after, contextLineCount)
+    const isWholeFileContext = contextLineCount > before.length
+    if (isWholeFileContext || hunks.every(isUnique)) return hunks
   }
 }
 
@@ -161,8 +163,9 @@ function formatVersionInstruction(
 ): string {
   const instruction = t`Set the chart version to ${version}.`
   const versionFilePath = (cluster.tracedCluster && findVersionLine(cluster.tracedCluster)?.file) ?? ''
-  if (versionFilePath.endsWith('.lock'))
+  if (versionFilePath.endsWith('.lock')) {
     return `${instruction} ${t`Change Chart.yaml, and run helm dependency update.`}`
+  }
   const isDependency = dependencyFilePattern.test(versionFilePath)
   const text = addLocationAndReason(instruction, findVersionLocation(cluster), obstacle)
   return isDependency ? `${text} ${t`Then run helm dependency update.`}` : text

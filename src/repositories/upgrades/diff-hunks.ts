@@ -69,7 +69,8 @@ function splitLines(text: string): readonly string[] {
   return text.match(/[^\n]*\n|[^\n]+/g) ?? []
 }
 
-function toDiffLines(sign: string, lines: readonly string[]): string[] {
+/** Puts the sign before each line and removes its line break. A missing line break is marked as in Git. */
+function toDiffLines(sign: '+' | '-' | ' ', lines: readonly string[]): string[] {
   return lines.flatMap((line) =>
     line.endsWith('\n') ? [sign + line.slice(0, -1)] : [sign + line, '\\ No newline at end of file'],
   )

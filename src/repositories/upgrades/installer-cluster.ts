@@ -33,7 +33,8 @@ export function traceInstallation(
   const { parsedInstallation, span, moduleCallSpan } = installation
   const cluster = createCluster(installation, mergedValues, findWord)
   const computedVersionLocation = findComputedVersionLine(moduleCallSpan ?? span, getLines)
-  // Unknown inputs mean that our own Helm command cannot replace the user's. Terraform needs no such command.
+  // With unknown inputs, a Helm command that we print cannot replace the user's own. A Terraform release
+  // needs no Helm command.
   const hasUnknownInputs =
     parsedInstallation.kind !== 'terraform' &&
     !usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
@@ -50,29 +51,30 @@ function createCluster(
   const { release, chart, installer, unmergedInputs } = parsedInstallation
   // The installation of a Terraform module starts at the block that calls the module.
   const outermostSpan = moduleCallSpan ?? span
-  const start = getSpanStart(outermostSpan)
-  const traceWord = (word: string | null | undefined): TracedString | null => {
+  const startLocation = getSpanStart(outermostSpan)
+  const traceToSource = (word: string | null | undefined): TracedString | null => {
     if (!word || hasExternalPlaceholder(word)) return null
-    const location = findWord(word, [outermostSpan, span], variableFilePaths) ?? start
+    const location = findWord(word, [outermostSpan, span], variableFilePaths) ?? startLocation
     return { kind: 'scalar', value: word, location }
   }
-  const name = traceWord(release.name)
-  // A release without a name is later named after its file, and its last values file gives the better name.
+  const name = traceToSource(release.name)
+  // A release without a name is later named after the field `file`. Its last values file gives a better name
+  // than the file that installs it.
   const isNamedAfterValuesFile = !name && !moduleCallSpan
-  const lastValuesFilePath = valuesFiles.at(-1)?.filePath ?? start.file
+  const lastValuesFilePath = valuesFiles.at(-1)?.filePath ?? startLocation.file
   return {
     tool: unmergedInputs.tool,
     ...(installer?.isProtected && { installerObject: { isProtected: true } }),
-    name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, start),
-    namespace: traceWord(release.namespace),
-    ...toVersionOrRangeFields(traceWord(chart.version)),
+    name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, startLocation),
+    namespace: traceToSource(release.namespace),
+    ...toVersionOrRangeFields(traceToSource(chart.version)),
     values: traceValues(values, valuesFiles, parsedInstallation, getSpanStart(span)),
     commandValuesFiles: valuesFiles.map(({ filePath }) => filePath),
     installingBlock: getInstallingBlock(installation),
     unreadableValues: [],
     importNotes: notes,
-    file: isNamedAfterValuesFile ? lastValuesFilePath : start.file,
-    comparisonKey: start.file,
+    file: isNamedAfterValuesFile ? lastValuesFilePath : startLocation.file,
+    comparisonKey: startLocation.file,
   }
 }
 

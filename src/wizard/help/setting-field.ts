@@ -9,9 +9,10 @@ import { findTranslatedSettingTitle } from './setting-title.ts'
 // fallback that is built from the setting's help and type.
 
 /**
- * The accepted values of strings that no step covers, by the end of their path. `[]` stands for any list
- * item. Sources: the Kubernetes API reference (containers, taints, label selectors, network policies,
- * admission webhooks, Ingress), the Pod Security Standards, and the sections of snapshots.auto.storage.
+ * The accepted values of string settings that no wizard step has a field for, by the end of their path. `[]`
+ * stands for any list item. Sources: the Kubernetes API reference (containers, taints, label selectors,
+ * network policies, admission webhooks, Ingress), the Pod Security Standards, and the sections of
+ * snapshots.auto.storage.
  */
 const optionsByPathEnd: Readonly<Record<string, readonly string[]>> = {
   imagePullPolicy: ['', 'IfNotPresent', 'Always', 'Never'],

@@ -49,8 +49,8 @@ import {
 // has its own React component, unlike the questions that are entries of a step's form.
 //
 // In a declaration, `behaviour` reads and writes the answer, and the other properties say how it is shown.
-// `paths` are the settings that stand for the answer, so it is empty if there are no particular ones.
-// `dependsOnPaths` are other settings that writing an answer reads.
+// `paths` lists the settings that hold the answer; it is empty if no particular settings do. `dependsOnPaths`
+// lists other settings that are read when an answer is applied.
 
 /** A possible answer, with its title in English. */
 interface AnswerRow {
@@ -78,7 +78,7 @@ const deploymentModeQuestion = defineQuestion({
     id: 'mode',
     read: ({ config }) => resolveHostlessMode(config) ?? '',
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    // Switching the mode also answers the question about the starting point, so a click calls it directly.
+    // Switching the mode also answers the question about the starting point, so it is a combined answer.
     applyCombinedAnswer: switchDeploymentMode,
   },
   step: 'start',
@@ -175,7 +175,7 @@ const storeQuestion = defineQuestion({
   behaviour: backingStoreQuestion,
   step: 'backing-store',
   title: 'Backing store',
-  paths: backingStores.map(({ enabledPath: switchPath }) => switchPath),
+  paths: backingStores.map(({ enabledPath }) => enabledPath),
   dependsOnPaths: [podComponentPaths.controlPlane, backingStorePath],
   answers: (state) => listAvailableAnswers(backingStores, state),
   describe: describeBackingStore,
@@ -241,7 +241,7 @@ const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveVal
   findAccessMethod(effectiveValues)?.id === 'load-balancer' && canChooseLoadBalancerScheme(cluster.platform)
 
 /**
- * Asks whether the load balancer is public or internal. It is not in the list above, because it can be
+ * Asks whether the load balancer is public or internal. It is not in `mainQuestions`, because it can be
  * answered only after the access method.
  */
 export const loadBalancerSchemeQuestion = defineEntryQuestion({

@@ -15,8 +15,8 @@ interface WhatIfState {
   /** The ID of the step or view to which closing the simulation returns. */
   readonly returnViewId: string
   /**
-   * The document title to restore on closing. With a title, the focus returns to the button that opened the
-   * simulation. If it is empty, the focus goes to the heading of the view.
+   * The document title to restore on closing. It also decides where the focus goes on closing: to the button
+   * that opened the simulation, or, if the title is empty, to the heading of the view.
    */
   readonly returnTitle: string
 }

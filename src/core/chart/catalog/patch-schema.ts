@@ -19,9 +19,9 @@ interface AddedSetting {
 const registryPath = 'privateNodes.joinNode.containerd.registry'
 
 /**
- * This table covers only the patch versions whose chart we have read. For later ones, a rule reports the new
- * settings instead of the schema.
- * Source: chart/values.schema.json at every tag of loft-sh/vcluster from v0.20.0 to v0.36.1.
+ * This table covers only the patch versions whose chart we have read. Settings of later patch versions are
+ * reported by a lint rule, and not by the schema. Source: chart/values.schema.json at every tag of
+ * loft-sh/vcluster from v0.20.0 to v0.36.1.
  */
 const addedSettings: readonly AddedSetting[] = [
   // These three rows also affect `controlPlane.standalone.joinNode`, which shares their part of the schema.
@@ -85,6 +85,7 @@ function locateDefinition(schema: JsonObject, dottedPath: string): Path {
   let schemaPath: Path = []
   for (const segment of dottedPath.split('.')) {
     const reference = getAtPath(schema, [...schemaPath, '$ref'])
+    // The reference `#/$defs/2` leads to the path `['$defs', '2']`.
     const parentPath: Path = typeof reference === 'string' ? reference.split('/').slice(1) : schemaPath
     const wildcardKeyword = schemaKeywordsByWildcard[segment]
     schemaPath = wildcardKeyword ? [...parentPath, wildcardKeyword] : [...parentPath, 'properties', segment]

@@ -9,7 +9,8 @@ import { isPatternSafeInJavaScript, matchesGoPattern } from './schema-patterns.t
 type EditableSchema = Record<string, Json>
 
 /**
- * A subschema whose `patternProperties` JavaScript must not match. They are replaced before each validation.
+ * A subschema with patterns in `patternProperties` that are not safe for JavaScript's engine. The validator
+ * replaces these patterns before each validation.
  */
 export interface KeyPatternSubschema {
   readonly subschema: EditableSchema
@@ -25,7 +26,7 @@ interface PreparedSchema {
 }
 
 /** The state while a schema is copied. */
-interface Preparation {
+interface CopyState {
   readonly rootSchema: JsonObject
   readonly shouldCheckFormats: boolean
   readonly keyPatternSubschemas: KeyPatternSubschema[]
@@ -48,40 +49,44 @@ const keywordsWithData = new Set(['const', 'enum', 'default', 'examples'])
 /** Matches `#/$defs/Name`, which is the only kind of reference that the charts of vCluster use. */
 const localReferencePattern = /^#\/(?:\$defs|definitions)\/[\w.-]+$/
 
-/** Without `shouldCheckFormats`, the formats that the schema itself declares are removed. */
+/**
+ * Returns a copy of the schema for the library. Unless `shouldCheckFormats` is set, the formats that the
+ * schema itself declares are removed.
+ */
 export function prepareSchemaForLibrary(
   rootSchema: JsonObject,
   { shouldCheckFormats }: { readonly shouldCheckFormats: boolean },
 ): PreparedSchema {
-  const preparation: Preparation = {
+  const copyState: CopyState = {
     rootSchema,
     shouldCheckFormats,
     keyPatternSubschemas: [],
     hasOnlyLocalReferences: true,
   }
-  const schema = copySchema(rootSchema, preparation) as JsonObject
-  const { keyPatternSubschemas, hasOnlyLocalReferences } = preparation
+  const schema = copySchema(rootSchema, copyState) as JsonObject
+  const { keyPatternSubschemas, hasOnlyLocalReferences } = copyState
   return { schema, keyPatternSubschemas, hasOnlyLocalReferences }
 }
 
-/** Copies a schema or a list of schemas, and records in `preparation` what it finds on the way. */
-function copySchema(schema: Json, preparation: Preparation): Json {
-  if (Array.isArray(schema)) return schema.map((item: Json) => copySchema(item, preparation))
+/** Copies a schema or a list of schemas, and records unsafe key patterns and references in `copyState`. */
+function copySchema(schema: Json, copyState: CopyState): Json {
+  if (Array.isArray(schema)) return schema.map((item: Json) => copySchema(item, copyState))
   if (!isObject(schema)) return schema
-  if (needsReferenceResolution(schema, preparation.rootSchema)) preparation.hasOnlyLocalReferences = false
+  if (needsReferenceResolution(schema, copyState.rootSchema)) copyState.hasOnlyLocalReferences = false
 
   const { pattern, format, ...otherKeywords } = schema
   const copy: EditableSchema = Object.fromEntries(
     Object.entries(otherKeywords).map(([keyword, value]) => [
       keyword,
-      copyKeywordValue(keyword, value, preparation),
+      copyKeywordValue(keyword, value, copyState),
     ]),
   )
-  recordUnsafeKeyPatterns(copy, preparation)
-  if (format !== undefined && preparation.shouldCheckFormats) copy['format'] = format
+  recordUnsafeKeyPatterns(copy, copyState)
+  if (format !== undefined && copyState.shouldCheckFormats) copy['format'] = format
   return typeof pattern === 'string' ? addPatternAsFormat(copy, pattern) : copy
 }
 
+/** Checks whether a subschema has an ID of its own, or a reference other than a simple `#/$defs/Name`. */
 function needsReferenceResolution(schema: JsonObject, rootSchema: JsonObject): boolean {
   const { $ref: reference } = schema
   const isSubschemaWithId = schema !== rootSchema && ('$id' in schema || 'id' in schema)
@@ -89,22 +94,22 @@ function needsReferenceResolution(schema: JsonObject, rootSchema: JsonObject): b
   return isSubschemaWithId || hasOtherKindOfReference || '$recursiveRef' in schema
 }
 
-function copyKeywordValue(keyword: string, value: Json, preparation: Preparation): Json {
+function copyKeywordValue(keyword: string, value: Json, copyState: CopyState): Json {
   if (keywordsWithData.has(keyword)) return value
   if (keywordsWithNamedSubschemas.has(keyword) && isObject(value)) {
     return Object.fromEntries(
-      Object.entries(value).map(([name, subschema]) => [name, copySchema(subschema, preparation)]),
+      Object.entries(value).map(([name, subschema]) => [name, copySchema(subschema, copyState)]),
     )
   }
-  return copySchema(value, preparation)
+  return copySchema(value, copyState)
 }
 
-function recordUnsafeKeyPatterns(subschema: EditableSchema, preparation: Preparation): void {
+function recordUnsafeKeyPatterns(subschema: EditableSchema, copyState: CopyState): void {
   const schemasByPattern = subschema['patternProperties']
   if (!isObject(schemasByPattern)) return
   const areAllPatternsSafe = Object.keys(schemasByPattern).every(isPatternSafeInJavaScript)
   if (areAllPatternsSafe) return
-  preparation.keyPatternSubschemas.push({ subschema, originalSchemasByPattern: schemasByPattern })
+  copyState.keyPatternSubschemas.push({ subschema, originalSchemasByPattern: schemasByPattern })
 }
 
 /**

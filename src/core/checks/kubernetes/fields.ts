@@ -30,8 +30,9 @@ import {
 import { explainMaxLength, type Reason } from './reasons.ts'
 
 // Maps fields of Kubernetes types, written as `Type.field`, to the check of their format. A check returns the
-// reason why a value is invalid, or '' if it is valid. It is not called for a missing value, and for '' or 0
-// only if the field is a pointer in Go.
+// reason why a value is invalid, or '' if it is valid. Missing values are not checked. The values '' and 0
+// are checked only if the field is a pointer in Go, because Go otherwise cannot tell them from a missing
+// value.
 
 /** The value is declared as `never` so that one table can hold checks of strings, numbers and lists. */
 type AnyFormatCheck = FormatCheck<never>

@@ -11,7 +11,8 @@ import {
   type TypedSetting,
 } from './typed-setting.ts'
 
-// Words the type, the default and the availability of a setting for an editor's completions and hover texts.
+// Describes the type, the default and the availability of a setting for an editor's completions and hover
+// texts.
 
 const maxDefaultLength = 60
 

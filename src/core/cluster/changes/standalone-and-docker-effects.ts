@@ -68,8 +68,8 @@ export function listEffectsWithoutHostCluster(
 
 /**
  * Returns an error if the new values turn Standalone on for a virtual cluster that runs as pods, because it
- * cannot move off its host cluster. Only the values are compared, whatever `deploymentMode` the releases
- * have.
+ * cannot move off its host cluster. The mode is detected from the values of both releases, and their field
+ * `deploymentMode` is ignored.
  */
 export function listMoveToStandaloneEffects(
   from: RenderedRelease,
@@ -138,7 +138,11 @@ function listStandaloneEffects(from: RenderedRelease, to: RenderedRelease): read
 
 function createStandaloneRestartEffect(to: RenderedRelease): ChangeEffect {
   // With SQLite, there is only one control-plane machine, so the API is down while its service restarts.
-  if (getReleaseStore(to) === 'sqlite') return createEffect('service-restarts')
+  if (getReleaseStore(to) === 'sqlite') {
+    const singleMachineRestartEffect = createEffect('service-restarts')
+    return singleMachineRestartEffect
+  }
   // With another store, the control-plane machines restart one at a time.
-  return createEffect('services-restart')
+  const rollingRestartEffect = createEffect('services-restart')
+  return rollingRestartEffect
 }

@@ -8,7 +8,7 @@ import type { HostFacts, RunningVirtualCluster } from './host-facts.ts'
  * outputs came from inside a virtual cluster, all old facts are dropped.
  */
 export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFacts {
-  // It is the nodes that show whether an output came from inside a virtual cluster.
+  // Only the nodes show whether an output came from inside a virtual cluster.
   const doBothListNodes = Boolean(newFacts.nodes && oldFacts.nodes)
   const isOtherCluster = doBothListNodes && oldFacts.isVirtual !== newFacts.isVirtual
   if (isOtherCluster) return newFacts

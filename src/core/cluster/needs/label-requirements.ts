@@ -11,7 +11,10 @@ export type LabelAlternative = readonly LabelRequirement[]
 
 const operators: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
 
-/** The limit for copying the labels of a node selector into each affinity term. It keeps the work linear. */
+/**
+ * An affinity is skipped if the node selector's labels times its terms exceed this. That keeps the work
+ * linear.
+ */
 const maxCopiedLabelCount = 1000
 
 /**
@@ -87,7 +90,9 @@ function formatRequirement({ key, operator, values }: LabelRequirement): string 
   const [firstValue = ''] = values
   if (operator === 'Exists') return key
   if (operator === 'DoesNotExist') return `!${key}`
-  if (operator === 'Gt' || operator === 'Lt') return `${key}${operator === 'Gt' ? '>' : '<'}${firstValue}`
-  if (values.length === 1) return `${key}${operator === 'In' ? '=' : '!='}${firstValue}`
-  return `${key} ${operator === 'In' ? 'in' : 'notin'} (${values.join(',')})`
+  if (operator === 'Gt') return `${key}>${firstValue}`
+  if (operator === 'Lt') return `${key}<${firstValue}`
+  if (values.length === 1) return operator === 'In' ? `${key}=${firstValue}` : `${key}!=${firstValue}`
+  const valueList = values.join(',')
+  return operator === 'In' ? `${key} in (${valueList})` : `${key} notin (${valueList})`
 }

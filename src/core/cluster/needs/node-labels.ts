@@ -20,8 +20,8 @@ const nodeFieldsByLabel: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zo
 const integerPattern = /^[+-]?\d+$/
 
 /**
- * Returns the value of a label. As everywhere in the host facts, it is null if the node does not have the
- * label, and undefined if that was not read.
+ * Returns the value of a label: null if the node does not have the label, and undefined if the host facts do
+ * not tell.
  */
 export function readNodeLabel(node: HostNode, key: string): string | null | undefined {
   const fieldName = Object.hasOwn(nodeFieldsByLabel, key) ? nodeFieldsByLabel[key] : undefined
@@ -45,7 +45,7 @@ export function checkNodeLabels(node: HostNode, requirements: readonly LabelRequ
   return results.includes(null) ? null : true
 }
 
-/** `Gt` and `Lt` compare with an integer, and match no node without one. */
+/** Checks for a `Gt` or `Lt` whose value is not an integer. Such a requirement matches no node. */
 function isInvalidComparison({ operator, values }: LabelRequirement): boolean {
   const isComparison = operator === 'Gt' || operator === 'Lt'
   return isComparison && !integerPattern.test(values[0] ?? '')
@@ -74,8 +74,7 @@ function checkLabelValue(value: string | null, { operator, values }: LabelRequir
 }
 
 /**
- * The label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`;
- * undefined if there is none.
+ * Finds a label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`.
  */
 export function findContradictedLabel(requirements: readonly LabelRequirement[]): string | undefined {
   const requirementsByKey = groupItems(requirements, ({ key }) => key)

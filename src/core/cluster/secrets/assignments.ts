@@ -80,7 +80,13 @@ const commonWordPattern =
   /^(?:is|are|was|the|a|an|to|of|for|from|in|or|and|not|must|can|has|with|flag|string)$/i
 
 /** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
-const syntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
+const shellOrYamlSyntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
+
+/** Matches a name with an underscore or hyphen between two words, such as `Splunk_Token`. */
+const compoundNamePattern = /\w[_-]\w/
+const secretWordAtEndPattern = /(?:password|passwd|passphrase|requirepass|token|key)$/i
+/** Matches `a=b`, `a/b` and `v1.2`. */
+const assignmentPathOrVersionPattern = /[=/]|^v\d/
 
 interface Assignment {
   readonly name: string
@@ -163,13 +169,15 @@ function assignsSecret(assignment: Assignment): boolean {
   // A flag without a value is followed by the next flag, or by the rest of a sentence.
   if (isFlag) return !value.content.startsWith('-') && !commonWordPattern.test(value.content)
   // The equals sign has spaces around it: `token = abc`.
-  if (separator.includes('='))
+  if (separator.includes('=')) {
     return value.isQuoted || value.endsEntry || looksLikeRandomPassword(value.content)
+  }
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
 
 function isHarmlessValue(name: string, content: string): boolean {
-  if (syntaxPattern.test(content) || !isSecretGivenItsName(name, content) || isFilePath(content)) return true
+  if (shellOrYamlSyntaxPattern.test(content) || !isSecretGivenItsName(name, content) || isFilePath(content))
+    return true
   return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }
 
@@ -186,14 +194,21 @@ function hasSecretAfterSpace({ name, separator, value }: Assignment): boolean {
   const { content, endsEntry } = value
   // A configuration line, such as `Splunk_Token abc123`, differs from prose by the underscore or hyphen in
   // the name.
-  const isConfigurationLine = separator.trim() === '' && endsEntry && /\w[_-]\w/.test(name)
+  const isConfigurationLine = separator.trim() === '' && endsEntry && compoundNamePattern.test(name)
   if (isConfigurationLine && looksLikeEncodedBytes(content)) return true
   if (!doesNameSuggestPassword(name) && mentionsObject(name, content)) return false
-  const endsInSecretWord = /(?:password|passwd|passphrase|requirepass|token|key)$/i.test(name)
-  const isAssignmentOrPathOrVersion = /[=/]|^v\d/.test(content)
+  const endsInSecretWord = secretWordAtEndPattern.test(name)
+  const isAssignmentOrPathOrVersion = assignmentPathOrVersionPattern.test(content)
   return endsInSecretWord && !isAssignmentOrPathOrVersion && looksLikeRandomPassword(content)
 }
 
-/** Log messages often mention a Secret or token by its object name, which is not a secret. */
-const mentionsObject = (name: string, content: string): boolean =>
-  looksLikeObjectName(content) && (/secret$/i.test(name) || /[-/]/.test(content))
+/**
+ * Checks for the name of a Kubernetes object, as in the log message `secret: vc-team-a`. Such a name is not a
+ * secret.
+ */
+function mentionsObject(name: string, content: string): boolean {
+  if (!looksLikeObjectName(content)) return false
+  const followsWordSecret = /secret$/i.test(name)
+  const hasHyphenOrSlash = /[-/]/.test(content)
+  return followsWordSecret || hasHyphenOrSlash
+}

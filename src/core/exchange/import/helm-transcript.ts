@@ -88,10 +88,11 @@ const topLevelKeyPattern = /^["']?(?<key>[a-z][\w-]*)["']?:(?:\s|$)/
 const nestedYamlLinePattern = /^(?:[\s-]|$)/
 
 /**
- * With `-o yaml`, `helm get metadata` prints the key `deployedAt`, and `helm status` the key `info`. Values
- * have neither. The patterns match the other top-level keys of these outputs.
+ * A marker key shows that some YAML describes a release, because values never have that key. With `-o yaml`,
+ * `helm get metadata` prints the marker key `deployedAt`, and `helm status` prints `info`. The patterns match
+ * the other top-level keys of these outputs.
  */
-const siblingKeyPatternsByTypicalKey: ReadonlyMap<string, RegExp> = new Map([
+const siblingKeyPatternsByMarkerKey: ReadonlyMap<string, RegExp> = new Map([
   [
     'deployedAt',
     /^(?:annotations|appVersion|applyMethod|chart|dependencies|labels|name|namespace|revision|status|version)$/,
@@ -211,18 +212,19 @@ function classifyRemainingLine({ line, currentKind }: LineInContext): LineRole {
 }
 
 /**
- * Finds the YAML that `helm get metadata` and `helm status` print. Nothing separates it from values next to
- * it, but Helm sorts its keys, so it extends as far as the alphabetical order does.
+ * Finds the YAML that `helm get metadata` and `helm status` print. No separator marks where this YAML ends
+ * and pasted values begin. But Helm sorts its keys, so the section covers the keys around a marker key that
+ * are in alphabetical order.
  */
 function findReleaseYamlSections(lines: readonly string[]): ReadonlyMap<number, TranscriptSection> {
   const topLevelLines = listTopLevelLines(lines)
   const keys = topLevelLines.map(({ key }) => key)
   const sectionsByStartIndex = new Map<number, TranscriptSection>()
   for (const [keyIndex, key] of keys.entries()) {
-    const siblingKeyPattern = siblingKeyPatternsByTypicalKey.get(key)
+    const siblingKeyPattern = siblingKeyPatternsByMarkerKey.get(key)
     if (!siblingKeyPattern) continue
     const { firstKeyIndex, lastKeyIndex } = findSortedRun(keys, keyIndex, siblingKeyPattern)
-    // In Helm's output, the typical key is always followed by others, such as `name`.
+    // In Helm's output, a marker key is always followed by other keys, such as `name`.
     if (lastKeyIndex === keyIndex) continue
     const startIndex = topLevelLines[firstKeyIndex]?.lineIndex ?? 0
     const endIndex = topLevelLines[lastKeyIndex + 1]?.lineIndex ?? lines.length

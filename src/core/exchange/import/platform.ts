@@ -114,9 +114,9 @@ function findResourceType(object: JsonObject): ResourceType | undefined {
 }
 
 /**
- * An instance that names a template has the `helmRelease` in its status. Without that status, the template is
- * looked up among the other objects. Any other resource has the field in its `spec`, possibly in several
- * versions.
+ * Finds the `helmRelease` field that applies. An instance that names a template has the field in its status.
+ * Without that status, the template is looked up in `allObjects`. Any other resource has the field in its
+ * `spec`; if it has several `spec.versions`, the newest is read.
  */
 function selectHelmRelease(
   resource: JsonObject,
@@ -127,11 +127,8 @@ function selectHelmRelease(
   if (!namesTemplate) {
     const versionIndex = findNewestVersionIndex(resource, null)
     if (versionIndex === null) return readOwnHelmRelease(resource, resourceType.helmReleasePath)
-    return readOwnHelmRelease(
-      resource,
-      [...getVersionPath(versionIndex), 'template', 'helmRelease'],
-      versionIndex,
-    )
+    const versionedPath = [...getVersionPath(versionIndex), 'template', 'helmRelease']
+    return readOwnHelmRelease(resource, versionedPath, versionIndex)
   }
   const hasStatus = isObject(getAtPath(resource, statusHelmReleasePath))
   if (hasStatus) return readOwnHelmRelease(resource, statusHelmReleasePath)
@@ -165,7 +162,7 @@ function readChart(helmRelease: Json): FoundRelease['chart'] {
   }
 }
 
-/** Of the two kinds of Cluster API, only a VCluster installs a release. */
+/** Returns Cluster API as the installer of a VCluster. A VClusterTemplate installs nothing. */
 function findClusterApiInstaller(resource: JsonObject): InstalledBy | null {
   if (resource['kind'] !== 'VCluster') return null
   return { tool: 'cluster-api', ...readReleaseNameAndNamespace(resource) }

@@ -35,7 +35,7 @@ const defaultDataKey = 'value'
 export const setFieldNames: readonly string[] = [...Object.keys(optionKindsByField), ansibleFieldName]
 
 /**
- * Returns the `--set` options for all such fields of a release map.
+ * Returns the `--set` options for all the fields in `setFieldNames` that a release map has.
  * @param allObjects the Kubernetes objects in which an item's `valueFrom` is looked up
  */
 export function readSetFields(
@@ -45,8 +45,9 @@ export function readSetFields(
 ): readonly SetOption[] {
   const options = Object.entries(optionKindsByField).flatMap(([fieldName, kind]) => {
     const content = releaseMap[fieldName]
-    if (isObject(content))
+    if (isObject(content)) {
       return Object.entries(content).map(([name, value]) => buildSetOption(name, value, kind))
+    }
     return toListOfOneOrMany(content)
       .map((item) => convertListItem(item, kind, namespace, allObjects))
       .filter((option) => option !== null)

@@ -13,12 +13,13 @@ import { createVariableLookupByLine } from './variables.ts'
 import { type InlineFileContent, findInlineFiles } from './inline-files.ts'
 
 // Finds the commands in a script or guide that install vCluster, and works out the values of each. Values can
-// come from contents that the text spells out: here-documents, the strings of `echo`, and code blocks.
+// come from inline files, which the text itself spells out: here-documents, the strings of `echo`, and code
+// blocks.
 
 interface ScriptOptions {
   /** Whether the text is YAML, such as a workflow. */
   readonly isYaml: boolean
-  readonly detectFormat: (content: InlineFileContent) => ValuesFormat
+  readonly detectFormat: (inlineFile: InlineFileContent) => ValuesFormat
 }
 
 interface Script {
@@ -26,7 +27,7 @@ interface Script {
   readonly isYaml: boolean
   readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
   readonly allContents: readonly InlineFileContent[]
-  /** The contents that certainly are values for vCluster. */
+  /** The inline files that certainly are values for vCluster. */
   readonly valuesContents: readonly InlineFileContent[]
   /** The code blocks that a command may mean when it names a values file. */
   readonly valuesBlocks: readonly InlineFileContent[]
@@ -44,7 +45,7 @@ interface EvaluatedScript extends Pick<Script, 'valuesContents'> {
   readonly areCommandsOnlyQuoted: boolean
 }
 
-/** Limits the work, because each command is compared with all contents. No real script has this many. */
+/** Limits the work, because each command is compared with all inline files. No real script has this many. */
 const maxCommands = 1000
 
 /** Matches the address from which a script downloads the vcluster CLI. The tag is `v0.36.1` or a variable. */
@@ -57,7 +58,7 @@ export function evaluateInstallCommands(
   options: ScriptOptions,
 ): EvaluatedScript | ImportFailure {
   const script = scanScript(text, options)
-  const { commands: commandsWithPreviews, areCommandsOnlyQuoted } = findCommandsOrQuotes(script)
+  const { commands: commandsWithPreviews, areCommandsOnlyQuoted } = findRunOrQuotedCommands(script)
   const commands = dropRedundantPreviews(commandsWithPreviews)
   if (commands.length > maxCommands) {
     return createImportFailure(
@@ -80,30 +81,30 @@ export function formatReleaseKey({ release }: Pick<FoundCommand, 'release'>): st
   return `${release.namespace ?? ''}/${release.name ?? ''}`
 }
 
-/** Collects the variables and contents of a text, and recognises the contents that are values. */
+/** Collects the variables and inline files of a text, and recognises the inline files that are values. */
 function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Script {
   const getLineVariables = createVariableLookupByLine(text)
   const allContents = findInlineFiles(text, getLineVariables)
   const valuesContents: InlineFileContent[] = []
-  const possibleBlocks: InlineFileContent[] = []
-  for (const content of allContents) {
-    const format = detectFormat(content)
+  const possibleValuesBlocks: InlineFileContent[] = []
+  for (const inlineFile of allContents) {
+    const format = detectFormat(inlineFile)
     // Only the current format is certain, because the values of another chart may resemble the format before
     // 0.20.
-    if (format === 'current' && !content.isQuotedString) valuesContents.push(content)
+    if (format === 'current' && !inlineFile.isQuotedString) valuesContents.push(inlineFile)
     const mayBeValues = format !== 'unrelated' && format !== 'empty'
-    if (content.isCodeBlock && mayBeValues) possibleBlocks.push(content)
+    if (inlineFile.isCodeBlock && mayBeValues) possibleValuesBlocks.push(inlineFile)
   }
-  const certainBlocks = valuesContents.filter((content) => content.isCodeBlock)
-  const valuesBlocks = certainBlocks.length > 0 ? certainBlocks : possibleBlocks
+  const certainValuesBlocks = valuesContents.filter((inlineFile) => inlineFile.isCodeBlock)
+  const valuesBlocks = certainValuesBlocks.length > 0 ? certainValuesBlocks : possibleValuesBlocks
   return { text, isYaml, getLineVariables, allContents, valuesContents, valuesBlocks }
 }
 
 /**
- * Finds the install commands. If a guide has none in lines of their own, finds those that its sentences quote
- * in backticks.
+ * Finds the install commands. If a guide has no command on a line of its own, finds the commands that its
+ * sentences quote in backticks.
  */
-function findCommandsOrQuotes(script: Script): {
+function findRunOrQuotedCommands(script: Script): {
   readonly commands: readonly FoundCommand[]
   readonly areCommandsOnlyQuoted: boolean
 } {
@@ -111,7 +112,7 @@ function findCommandsOrQuotes(script: Script): {
   const findCommands = createCommandFinder(script)
   const isOtherLanguage = isYaml || detectOtherLanguage(text) !== null
   const commands = findCommands(text, { isHashAlwaysComment: isOtherLanguage })
-  const mayBeGuide = !isYaml || allContents.some((content) => content.isCodeBlock)
+  const mayBeGuide = !isYaml || allContents.some((inlineFile) => inlineFile.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
 
   const quotedCommands = findCommands(extractInlineCode(text), { isHashAlwaysComment: true })
@@ -127,7 +128,7 @@ function findCommandsOrQuotes(script: Script): {
  * numbers. It skips help texts.
  */
 function createCommandFinder({ text, allContents, getLineVariables }: Script) {
-  const helpTextLines = collectLineIndexes(allContents.filter((content) => content.isOnlyPrinted))
+  const helpTextLines = collectLineIndexes(allContents.filter((inlineFile) => inlineFile.isOnlyPrinted))
   const cliVersion = findDownloadedCliVersion(text, getLineVariables)
   return (
     searchedText: string,
@@ -143,12 +144,16 @@ function createCommandFinder({ text, allContents, getLineVariables }: Script) {
   }
 }
 
-/** Returns the lines of the script that the contents cover. Each line of a content ends with a line break. */
-function collectLineIndexes(contents: readonly InlineFileContent[]): ReadonlySet<number> {
+/**
+ * Returns the lines of the script that the inline files cover. Each line of such a file ends with a line
+ * break.
+ */
+function collectLineIndexes(inlineFiles: readonly InlineFileContent[]): ReadonlySet<number> {
   const lineIndexes = new Set<number>()
-  for (const content of contents) {
-    const lineBreakCount = content.text.split('\n').length - 1
-    for (let offset = 0; offset < lineBreakCount; offset++) lineIndexes.add(content.firstLineIndex + offset)
+  for (const inlineFile of inlineFiles) {
+    const lineBreakCount = inlineFile.text.split('\n').length - 1
+    for (let offset = 0; offset < lineBreakCount; offset++)
+      lineIndexes.add(inlineFile.firstLineIndex + offset)
   }
   return lineIndexes
 }

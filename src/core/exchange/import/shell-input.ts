@@ -17,7 +17,8 @@ const soleVariablePattern = /^"?\$\{?\w+\}?"?$/
 
 /**
  * Returns the source that a word such as `"$INPUT"` stands for. Usually the variable holds a file name, which
- * is returned. If it holds several lines, it is the text itself, so the result is `${INPUT}`.
+ * is returned. A variable with several lines holds the text itself, so the source is the variable:
+ * `${INPUT}`.
  */
 export function resolveInputName(word: string, findVariable: ShellVariableLookup): string {
   const expandedWord = unquoteShellWord(word, findVariable)
@@ -29,13 +30,13 @@ export function resolveInputName(word: string, findVariable: ShellVariableLookup
 
 /**
  * Returns the source that a command prints: `a.yaml` for `cat a.yaml` or `envsubst < a.yaml`. Returns null if
- * the command itself contains the printed text. The output of any other command is unknown, so it is named
- * with a placeholder such as `${sops -d a.yaml}`.
+ * the command itself contains the printed text, as in `echo "a: 1"`. The output of any other command is
+ * unknown, so it is named with a placeholder such as `${sops -d a.yaml}`.
  */
 export function findPrintedSource(command: string, findVariable: ShellVariableLookup): string | null {
   const hasHereDocument = command.includes('<<')
   if (hasHereDocument) return null
-  const { words, stdinWord } = readShellWords(command, 0)
+  const { words, stdinWord } = readShellWords(command, /* startOffset */ 0)
   const [program = '', ...argumentWords] = words.filter((word) => !dashOrPromptPattern.test(word))
   const lastArgument = argumentWords.at(-1) ?? ''
   if (printProgramPattern.test(program)) {

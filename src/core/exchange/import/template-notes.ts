@@ -4,9 +4,9 @@ import { splitLinesCached, type TextOrigin } from './embedded-text.ts'
 import { type ImportNote, createCautionNote, createMissingValuesNote } from './result.ts'
 import { convertTemplateToYaml } from './templates.ts'
 
-// Values can be a template of another tool: Go templates, Jinja, Terraform or ERB. The import reads them with
-// the lines that only have template tags commented out. This file tells the user which of these tags were
-// ignored.
+// Values can be a template of another tool: Go templates, Jinja, Terraform or ERB. To read such values as
+// YAML, the import comments out every line that holds only template tags. This file tells the user which tags
+// were ignored in this way.
 
 type ValuesInText = Pick<TextOrigin, 'text' | 'valuesPath'>
 
@@ -15,7 +15,9 @@ type ValuesInText = Pick<TextOrigin, 'text' | 'valuesPath'>
  * (Terraform, shell).
  */
 const tagStartPattern = /\{\{|\{%|%\{|<%|\$\{/
-/** Matches a line such as `# {{ if .enabled }}`, but not a comment of a Go template that is commented out. */
+/**
+ * Matches a commented-out tag such as `# {{ if .enabled }}`, unless the tag is itself a Go template comment.
+ */
 const commentedTagPattern = /^\s*# (?<tag>(?:\{\{(?!-?\s*\/\*)|\{%|%\{|<%|\$\{).*)$/
 /** Matches `{{ if`, `{% for`, `%{ else` and the like. `el` is the start of `else`, `elif` and `elsif`. */
 const conditionOrLoopPattern = /^(?:\{\{|\{%|%\{|<%(?!=))[-~]?\s*(?:if|unless|el|range|with|for)/
@@ -64,8 +66,8 @@ function listCommentedTags(valuesInText: ValuesInText): readonly string[] {
 }
 
 /**
- * Returns the lines of a text, with its tag lines commented out. The import has already done that for YAML
- * files, and those lines stay as they are; it has not for Terraform and scripts.
+ * Returns the lines of a text, with its tag lines commented out. In YAML files, the import has already
+ * commented them out, so they stay as they are. Terraform files and scripts still need the conversion.
  */
 function commentOutTagLines(text: string): readonly string[] {
   const convertedLines = splitLinesCached(convertTemplateToYaml(text))
@@ -85,8 +87,10 @@ function selectValuesLines(lines: readonly string[], { text, valuesPath }: Value
   // Positions count from 1, so the number of the key's line is the index of the next line.
   const linesBelowKey = lines.slice(keyPosition.startLine)
   const keyIndent = keyPosition.startColumn - 1
-  const endIndex = linesBelowKey.findIndex(
-    (line) => !blankOrCommentPattern.test(line) && line.search(/\S/) <= keyIndent,
-  )
+  const endIndex = linesBelowKey.findIndex((line) => {
+    if (blankOrCommentPattern.test(line)) return false
+    const indent = line.search(/\S/)
+    return indent <= keyIndent
+  })
   return endIndex === -1 ? linesBelowKey : linesBelowKey.slice(0, endIndex)
 }

@@ -28,8 +28,8 @@ export function buildUpgradeAndRecoverySteps(
 }
 
 /**
- * Inserts rollback and restore right after the last required upgrade, because later steps may delete what
- * they need.
+ * Inserts the steps for rollback and restore right after the last required upgrade, because later steps may
+ * delete what a rollback or restore needs.
  */
 function insertRecoverySteps(
   input: PlanInput,

@@ -14,8 +14,8 @@ import { type RunbookContext, collectRunbookContext } from '../runbook/runbook-c
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
 // The types that all parts of an upgrade plan share, and helpers that read the plan's input. A plan leads
-// from the running state (`from`) to the new one (`to`), through intermediate versions if necessary. Each
-// state is a `RenderedRelease`: a chart version with its values and rendered objects.
+// from `runningRelease` to `newRelease`, through intermediate versions if necessary. A "state" is any of
+// these as a `RenderedRelease`: a chart version with its values and rendered objects.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -84,14 +84,16 @@ export interface PlanInput {
   readonly getLintEnvironment?: (state: RenderedRelease) => DeriveOptions
   /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
   readonly assumedReleaseFields?: readonly ('name' | 'namespace')[]
-  /** The running release has the values format before 0.20, and `from` is its conversion. */
+  /**
+   * The running release has the values format before 0.20, and `runningRelease` holds the converted values.
+   */
   readonly hasLegacyValuesFormat?: boolean
   /** Whether the plan has the user's HelmRelease, Application or Terraform file. */
   readonly hasInstallerFile?: boolean
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
   readonly patchesByUpgradeId?: ReadonlyMap<string, FilePatch>
-  /** What was changed in `to`, because its chart rejects the user's file. */
+  /** What was changed in `newRelease`, because its chart rejects the user's file. */
   readonly migrationMessages?: readonly string[]
   /**
    * Damage that the new files would cause other than through the chart and its values. If there is any, the
@@ -124,8 +126,8 @@ export interface PlannedUpgrade extends Upgrade {
 }
 
 /**
- * Returns the names of the steps that the effects of an upgrade ask for. Effects that a correction of the
- * values must remove are left out.
+ * Returns the IDs of the steps that the effects of an upgrade ask for. It skips the effects that are remedied
+ * by correcting the values.
  */
 export const listRequiredStepNames = ({ effects }: Upgrade): ReadonlySet<RemedyStepId> =>
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
@@ -167,28 +169,26 @@ export const renderWithOverrides = (
  * Returns the release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
  * reach another virtual cluster.
  */
-export const getReleaseForCommands = ({
-  config: { release },
-  assumedReleaseFields = [],
-}: PlanInput): Release => ({
-  ...release,
-  ...(assumedReleaseFields.includes('name') && { name: 'NAME' }),
-  ...(assumedReleaseFields.includes('namespace') && { namespace: 'NAMESPACE' }),
-})
+export function getReleaseForCommands({ config, assumedReleaseFields = [] }: PlanInput): Release {
+  const { release } = config
+  return {
+    ...release,
+    name: assumedReleaseFields.includes('name') ? 'NAME' : release.name,
+    namespace: assumedReleaseFields.includes('namespace') ? 'NAMESPACE' : release.namespace,
+  }
+}
 
 /**
- * Returns the installer for printed commands. Where its object has the name or namespace of the release, it
- * gets the same placeholder.
+ * Returns the installer for printed commands. If the installer's object, such as a HelmRelease, has the same
+ * name or namespace as the release, it gets the same NAME or NAMESPACE placeholder.
  */
 export function getInstallerForCommands(input: PlanInput): InstallerDetails {
   const { installer, config } = input
   const { name, namespace } = getReleaseForCommands(input)
-  return {
-    ...installer,
-    fileName: input.files?.newStateFile ?? installer.fileName,
-    ...(installer.name === config.release.name && { name }),
-    ...(installer.namespace === config.release.namespace && { namespace }),
-  }
+  const printedInstaller = { ...installer, fileName: input.files?.newStateFile ?? installer.fileName }
+  if (installer.name === config.release.name) printedInstaller.name = name
+  if (installer.namespace === config.release.namespace) printedInstaller.namespace = namespace
+  return printedInstaller
 }
 
 /**
@@ -200,8 +200,10 @@ export function renderStateForCommands(
   release = getReleaseForCommands(input),
 ): RenderedRelease {
   const { name, namespace } = input.config.release
-  const isSame = release.name === name && release.namespace === namespace
-  return isSame ? state : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
+  const isSameRelease = release.name === name && release.namespace === namespace
+  return isSameRelease
+    ? state
+    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
 }
 
 /**
@@ -218,10 +220,10 @@ export function findRunbookContextOfState(
   const stateForCommands = renderStateForCommands(input, state, release)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
-  const isPaused =
+  const isGitOpsPaused =
     getInstallerOperations(installer).automaticRollbackOrSync?.turningOffPausesInstaller === true
-  // The runbook reads the installer from `previous`, the running release, so a stand-in is needed if the
-  // config has none.
+  // The runbook reads the installer from `config.cluster.previous`, which describes the running release. If
+  // the config lacks that field, a stand-in carries the installer.
   const standInForPrevious = { chart: runningRelease.catalog.minor, values: {} }
   const previous = { ...standInForPrevious, ...config.cluster.previous, installer }
   return collectRunbookContext({
@@ -229,6 +231,6 @@ export function findRunbookContextOfState(
     view: { ...stateForCommands, findings: [], manualHostChecks: [] },
     catalog,
     topology,
-    isGitOpsPaused: isPaused,
+    isGitOpsPaused,
   })
 }

@@ -32,8 +32,10 @@ export function chooseMainStepTitle(
 ): string {
   const { id, targetVersionLabel, kubernetesOnlyEdit } = upgrade
   const changesOnlyValues = targetVersionLabel === ''
-  const editsFilesByHand = !canPlanPassValuesFile(input) && !input.patchesByUpgradeId
-  if (changesOnlyValues || (editsFilesByHand && isDirectUpgrade(input, upgrade))) return installerTitle
+  const hasGitPatches = input.patchesByUpgradeId !== undefined
+  const mustEditFilesByHand = !canPlanPassValuesFile(input) && !hasGitPatches
+  const isSingleManualUpgrade = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
+  if (changesOnlyValues || isSingleManualUpgrade) return installerTitle
   if (!kubernetesOnlyEdit) return t`Upgrade to ${targetVersionLabel}`
   const kubeMinor = id.slice(kubernetesIdPrefix.length)
   return t`Upgrade Kubernetes to ${kubeMinor}`
@@ -66,8 +68,8 @@ function isDirectUpgrade(input: PlanInput, { id, from }: PlannedUpgrade): boolea
 }
 
 /**
- * Names the new versions of Kubernetes and etcd, and says if the wizard has no data on a chart. For a direct
- * upgrade, the plan's table of changes does that.
+ * Names the new versions of Kubernetes and etcd, and says if the wizard has no data on a chart. A direct
+ * upgrade needs no such text, because the plan's table of changes has the same facts.
  */
 function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const { from, to, kubernetesOnlyEdit } = upgrade
@@ -84,7 +86,8 @@ function buildValueChangeBlocks(
   input: PlanInput,
   { changes, addedFileName, file }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  if (changes.length === 0 || input.patchesByUpgradeId) return []
+  const hasGitPatches = input.patchesByUpgradeId !== undefined
+  if (changes.length === 0 || hasGitPatches) return []
   return [
     runbookBlock.introduction(t`${addedFileName ?? file} has these changes:`),
     ...runbookBlock.list(changes),
@@ -96,7 +99,8 @@ function buildValueChangeBlocks(
  * them.
  */
 function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  if (input.patchesByUpgradeId) return []
+  const hasGitPatches = input.patchesByUpgradeId !== undefined
+  if (hasGitPatches) return []
   const { from, to, kubernetesOnlyEdit } = upgrade
   const fileLabel = getFileLabel(input, upgrade)
   if (kubernetesOnlyEdit) {
@@ -112,9 +116,9 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
 }
 
 /**
- * Returns the name of the upgrade's file if our command passes it, or if it is known and defines the whole
- * release, like a HelmRelease. Any other values file is not named, because the chart version cannot be
- * changed in it.
+ * Returns how the instructions refer to the user's file. The label is the file's name if the printed command
+ * passes the file, or if the file defines the whole release, as a HelmRelease does. Otherwise it is "your
+ * file", because the name is unknown or belongs to a values file, which has no chart version to change.
  */
 function getFileLabel(input: PlanInput, { file }: PlannedUpgrade): string {
   if (canPlanPassValuesFile(input)) return file
@@ -135,7 +139,8 @@ function describeValuesToUse({ from, to, addedFileName }: PlannedUpgrade): strin
  */
 export function describeVersionChange({ installer }: PlanInput, fileLabel: string, version: string): string {
   const wrapperKey = installer.wrapper
-  if (wrapperKey === undefined) return t`Change ${fileLabel} to chart ${version}.`
+  const isWrappedInOtherChart = wrapperKey !== undefined
+  if (!isWrappedInOtherChart) return t`Change ${fileLabel} to chart ${version}.`
   const areChartFilesKnown = installer.chartFolder !== undefined && installer.areInputsKnown !== false
   if (areChartFilesKnown) {
     return t`In Chart.yaml, set the vCluster dependency to ${version}. The values stay below ${wrapperKey}.`

@@ -63,16 +63,16 @@ function findMappedNamespace(
 ): string | undefined {
   // In a mapping, vCluster replaces the literal text `${name}` with the name of the virtual cluster.
   const insertReleaseName = (text: string): string => text.replaceAll('${name}', releaseName)
-  const patterns: { virtual: string; host: string }[] = []
+  const resolvedMappings: { virtual: string; host: string }[] = []
   for (const [virtual, host] of Object.entries(mappings)) {
     if (typeof host !== 'string') continue
-    patterns.push({ virtual: insertReleaseName(virtual), host: insertReleaseName(host) })
+    resolvedMappings.push({ virtual: insertReleaseName(virtual), host: insertReleaseName(host) })
   }
 
-  const exactMapping = patterns.find(({ virtual }) => virtual === namespace)
+  const exactMapping = resolvedMappings.find(({ virtual }) => virtual === namespace)
   if (exactMapping) return exactMapping.host
   // With the mapping `team-*: host-*`, the namespace `team-a` becomes `host-a`.
-  for (const { virtual, host } of patterns) {
+  for (const { virtual, host } of resolvedMappings) {
     const wildcardText = matchWildcard(virtual, namespace)
     if (wildcardText !== null) return host.replace('*', wildcardText)
   }

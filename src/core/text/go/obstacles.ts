@@ -41,7 +41,7 @@ const escapePattern =
 /** Go allows only letters, digits, `-` and `_` in the name of an anchor. */
 const invalidAnchorCharacterPattern = /[^\w-]/g
 
-/** Finds what only Go's parser rejects in a text that is readable for ours, in the order of the text. */
+/** Finds the obstacles in a text that js-yaml can read, in the order of the text. */
 export function findYamlObstacles(
   text: string,
   parseEvents: (text: string) => readonly Event[],
@@ -109,8 +109,8 @@ function findInvalidAnchors(text: string, events: readonly Event[]): readonly Ob
   for (const { start, end, name } of anchors) {
     const validName = name.replaceAll(invalidAnchorCharacterPattern, '-')
     if (validName === name) continue
-    const newName =
-      newNamesByOldName.get(name) ?? appendUntilUnused(validName, `-${newNamesByOldName.size}`, usedNames)
+    const suffix = `-${newNamesByOldName.size}`
+    const newName = newNamesByOldName.get(name) ?? appendUntilUnused(validName, suffix, usedNames)
     usedNames.add(newName)
     newNamesByOldName.set(name, newName)
     obstacles.push({ kind: 'anchor', start, end, replacement: newName })
@@ -127,7 +127,8 @@ interface AnchorName {
 function listAnchorsAndAliases(text: string, events: readonly Event[]): readonly AnchorName[] {
   const anchors: AnchorName[] = []
   for (const event of events) {
-    if (!('anchorStart' in event) || event.anchorStart < 0) continue
+    const hasAnchor = 'anchorStart' in event && event.anchorStart >= 0
+    if (!hasAnchor) continue
     const { anchorStart: start, anchorEnd: end } = event
     anchors.push({ name: text.slice(start, end), start, end })
   }

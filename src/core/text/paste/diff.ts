@@ -57,8 +57,9 @@ function isAddedKeyLine(line: string): boolean {
 }
 
 /**
- * Returns each line as it is after the change. A line that is not part of the file becomes empty. A hunk
- * header becomes the top-level key that it names, unless the lines above are already below that key.
+ * Returns each line as it is after the change. A line that is not part of the file becomes empty, so that the
+ * line numbers stay the same. A hunk header such as `@@ -4,2 +4,3 @@ sync:` becomes the line `sync:`, unless
+ * that is already the most recent top-level key.
  */
 function convertDiffLines(
   diffLines: readonly string[],

@@ -35,7 +35,9 @@ export const shellQuote = (text: string): string =>
  * in it is already quoted.
  */
 interface ShellSyntax {
+  /** The text as it is printed, such as `"pod/$leader"`. */
   readonly shellText: string
+  /** The same word without quotes, such as `pod/$leader`, for `ProgramCall`. The default is `shellText`. */
   readonly unquotedText?: string
   /** Set if the word names a file, and says what the program does with it. */
   readonly fileAccess?: 'reads' | 'writes'
@@ -48,7 +50,7 @@ export type ShellWord = string | ShellSyntax
 /** An option, without a value or with one: `['--namespace', 'team']`. */
 export type ShellOption = readonly [name: string, value?: ShellWord]
 
-/** A command that the first one runs elsewhere, after `--`. */
+/** The command after `--` in a call such as `kubectl exec POD -- COMMAND`. */
 interface InnerCommand {
   readonly innerParts: readonly (ShellWord | ShellOption)[]
 }
@@ -110,6 +112,7 @@ export const commandAfterDoubleDash = (...parts: InnerCommand['innerParts']): In
   innerParts: parts,
 })
 
+const getOptionValue = ([, value]: ShellOption): ShellWord | undefined => value
 const isOption = (part: CommandPart): part is ShellOption => Array.isArray(part)
 const isInnerCommand = (part: CommandPart): part is InnerCommand =>
   typeof part === 'object' && 'innerParts' in part
@@ -160,8 +163,8 @@ function formatParts(parts: readonly CommandPart[]): readonly string[] {
 }
 
 /**
- * Records what a command does. If it runs another command, as `kubectl exec` does, it changes what that one
- * changes.
+ * Records the program, arguments and files of a command, and what it changes. For `kubectl exec` and the
+ * like, the inner command decides what changes.
  */
 function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<ProgramCall, 'text'> {
   const [program = '', ...args] = [...commandName.split(' '), ...listArguments(parts)]
@@ -188,7 +191,7 @@ function listFiles(parts: readonly CommandPart[], access: ShellSyntax['fileAcces
   const fileNames: string[] = []
   for (const part of parts) {
     if (isInnerCommand(part)) continue
-    const word = isOption(part) ? part[1] : part
+    const word = isOption(part) ? getOptionValue(part) : part
     if (typeof word === 'object' && word.fileAccess === access) fileNames.push(getUnquotedText(word))
   }
   return fileNames

@@ -7,7 +7,7 @@ import type { Path } from '../json.ts'
 export interface PathTreeNode<T> {
   /** Null if no pattern ends here. */
   readonly data: T | null
-  /** By key; list items are `[]`, free keys `*`. */
+  /** The children by key. The key `[]` stands for list items, and `*` for keys that the user chooses. */
   readonly children: ReadonlyMap<string, PathTreeNode<T>>
 }
 
@@ -21,7 +21,9 @@ export function buildPathTree<T>(entries: Iterable<readonly [pattern: string, va
   const root: MutableNode<T> = { data: null, children: new Map() }
   for (const [pattern, value] of entries) {
     let node = root
-    for (const segment of pattern.replaceAll('[]', '.[]').split('.')) {
+    // `taints[].key` has the segments `taints`, `[]` and `key`.
+    const segments = pattern.replaceAll('[]', '.[]').split('.')
+    for (const segment of segments) {
       const child = node.children.get(segment) ?? { data: null, children: new Map() }
       node.children.set(segment, child)
       node = child
@@ -51,7 +53,11 @@ export function findChildForSegment<T>(
 
 /** Returns the value stored for a real path, or null if there is none. */
 export function findDataAtPath<T>(root: PathTreeNode<T>, path: Path): T | null {
-  let node: PathTreeNode<T> | undefined = root
-  for (const segment of path) node = node && findChildForSegment(node, segment)
-  return node?.data ?? null
+  let node = root
+  for (const segment of path) {
+    const child = findChildForSegment(node, segment)
+    if (!child) return null
+    node = child
+  }
+  return node.data ?? null
 }

@@ -35,12 +35,12 @@ export function indexTextPositions(text: string): Positions {
     const columnIndex = offset - (lineStarts[lineIndex] ?? 0)
     return { line: lineIndex + 1, column: columnIndex + 1 }
   }
-  const convertOffsets = (startOffset: number, endOffset: number): TextSpan => {
+  const toSpan = (startOffset: number, endOffset: number): TextSpan => {
     const start = toLineAndColumn(startOffset)
     const end = toLineAndColumn(endOffset)
     return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column }
   }
-  return { lineStarts, toSpan: convertOffsets }
+  return { lineStarts, toSpan }
 }
 
 /** Returns the index (from 0) of the line that contains an offset, by binary search. */

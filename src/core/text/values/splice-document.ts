@@ -11,8 +11,8 @@ export function spliceDocument(document: ValuesDocument, replacements: readonly 
 }
 
 /**
- * Returns the whole text with another first document. It keeps the byte order mark and the later documents,
- * and ends the first document without a line break if the original did.
+ * Returns the text of the whole file, with `editedSource` as its first document. It keeps the byte order mark
+ * and the later documents, and ends the first document without a line break if the original did.
  */
 export function assembleFileText(document: ValuesDocument, editedSource: string): string {
   const { bom: byteOrderMark, eol } = document

@@ -8,9 +8,9 @@ import type { FileLine } from '../traced.ts'
 export class NotEvaluatedError extends Error {
   readonly location: FileLine | null
 
-  constructor(reason: string, place: FileLine | null = null) {
+  constructor(reason: string, location: FileLine | null = null) {
     super(reason)
-    this.location = place
+    this.location = location
   }
 }
 
@@ -21,9 +21,9 @@ export class EvaluatorLimitationError extends NotEvaluatedError {
   /** The address of the Git repository in which a missing folder was expected. */
   readonly expectedRepositoryUrl: string | undefined
 
-  constructor(reason: string, place: FileLine | null = null, expectedIn?: string) {
-    super(reason, place)
-    this.expectedRepositoryUrl = expectedIn
+  constructor(reason: string, location: FileLine | null = null, expectedRepositoryUrl?: string) {
+    super(reason, location)
+    this.expectedRepositoryUrl = expectedRepositoryUrl
   }
 }
 

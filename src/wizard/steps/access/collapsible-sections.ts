@@ -118,10 +118,10 @@ const ingressSection: FormRow = {
 }
 
 /** Lists the extra names in the certificate, apart from the address of the API. */
-function listOtherCertificateNames(effective: JsonObject): readonly Json[] {
-  const extraNames = listExtraSans(effective)
-  if (findAccessMethod(effective) === undefined) return extraNames
-  const apiAddress = extractAddress(readAddressText(effective))
+function listOtherCertificateNames(effectiveValues: JsonObject): readonly Json[] {
+  const extraNames = listExtraSans(effectiveValues)
+  if (findAccessMethod(effectiveValues) === undefined) return extraNames
+  const apiAddress = extractAddress(readAddressText(effectiveValues))
   return extraNames.filter((name) => name !== apiAddress?.host)
 }
 

@@ -61,7 +61,7 @@ export const internetAccessSwitch = defineSwitch(
 
 /**
  * Keeps the internet blocked when the user switches to a chart that has another setting for it. This set-up
- * owns no paths, because that of network isolation owns the whole network policy.
+ * has no `ownedPaths`, because the whole network policy belongs to the set-up for network isolation.
  */
 export const internetAccessSetUp: SetUp = {
   question: internetAccessSwitch,

@@ -39,6 +39,7 @@ const defineBlockedRangesField = (key: string, title: string): FieldEntry => ({
   example: '- 10.0.0.0/8',
 })
 
+// "Allow from" and "Allow to" are other fields of the Isolation step.
 const ingressHelp = 'Includes the namespaces of "Allow from".'
 const egressHelp = 'Includes the namespaces of "Allow to".'
 

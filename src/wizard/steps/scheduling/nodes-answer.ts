@@ -71,7 +71,8 @@ export function readComponentNodesAnswer(values: JsonObject, schedulingPath: str
 /** Returns the overrides with `answer` written for all components to which it applies. */
 export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): JsonObject {
   const { config, view } = state
-  // The answer can decide whether it applies to CoreDNS, so it is first tried out on the control plane.
+  // Whether CoreDNS follows the answer depends on the control plane's pool, so the answer is first tried out
+  // on the control plane.
   const trialOverrides = writeComponentNodesAnswer(config.overrides, {
     schedulingPath: schedulingPathByComponent.controlPlane,
     answer,
@@ -82,6 +83,7 @@ export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): Js
 
   let values = config.overrides
   for (const schedulingPath of new Set([...oldPaths, ...newPaths])) {
+    // A component that no longer follows the answer is reset to any node.
     const componentAnswer = newPaths.includes(schedulingPath) ? answer : 'any'
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
@@ -124,8 +126,9 @@ export function hasTenantNodePool({ overrides }: Config): boolean {
 }
 
 /**
- * Checks whether the pool is a compute class, which is how a pool is selected on GKE Autopilot. CoreDNS stays
- * outside, because GKE may reject a class beside the `kubernetes.io/os` selector that vCluster gives CoreDNS.
+ * Checks whether the pool is a compute class, which is how a pool is selected on GKE Autopilot. CoreDNS is
+ * not put in such a pool, because GKE may reject a class beside the `kubernetes.io/os` selector that vCluster
+ * gives CoreDNS.
  */
 export function selectsGkeComputeClass({ overrides }: Config): boolean {
   const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })

@@ -70,7 +70,10 @@ const nodeManagerQuestion: QuestionEntry = {
   },
 }
 
-/** Returns the overrides with the pool label, or else the spot labels, that nodes have in the given mode. */
+/**
+ * Returns the overrides with the node labels of auto mode or of usual nodes: the pool label if a pool is
+ * selected, and otherwise the spot labels.
+ */
 function switchNodeLabels(state: ConfigWithView, mode: { readonly isAutoMode: boolean }): JsonObject {
   const { platform } = state.config.cluster
   const selectsPool = readNodesAnswer(state) === 'pool'
@@ -107,8 +110,9 @@ export const nodesRow: FormRow = {
   entries: [whichNodesQuestion],
   note: (config) => {
     if (hasTenantNodePool(config)) return t`CoreDNS runs on the tenants’ nodes instead.`
-    if (selectsGkeComputeClass(config))
+    if (selectsGkeComputeClass(config)) {
       return t`CoreDNS stays outside: GKE may reject a compute class for it.`
+    }
     return isMinorAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
   },
   followUpEntries: [

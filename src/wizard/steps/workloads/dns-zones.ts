@@ -81,6 +81,10 @@ export const dnsZoneFields: readonly FieldEntry[] = [configMapStorage, annotatio
 const isZonesVolumeItem = ({ key }: { readonly key: string }): boolean => key === volumeName
 const ownsVolumeItemByListPath = { [volumesPath]: isZonesVolumeItem, [mountsPath]: isZonesVolumeItem }
 
+/**
+ * Tells the form which values belong to the zones, keeps them consistent after a change, and adds a restart
+ * of CoreDNS to the installation.
+ */
 export const dnsZonesSetUp: SetUp = {
   ownedPaths: [`${annotationsPath}.${annotationName}`],
   ownsItemByListPath: {

@@ -31,7 +31,10 @@ const serviceHostPattern = /(^|\.)svc(\.cluster\.local)?$/
 /** Matches `?sslmode=disable` or `&sslmode=disable` in a whole data source. */
 const disabledSslModePattern = /(?<separator>[?&])sslmode=disable(?=&|$)/
 
-const withPassword = { dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full' }
+// These two constants are parts of the examples of the rules.
+const verifiedTlsDatabase = {
+  dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full',
+}
 const mountedCertificates = {
   persistence: {
     addVolumes: [{ name: 'db-tls', secret: { secretName: 'db-tls' } }],
@@ -54,7 +57,7 @@ export const databaseTlsRules: readonly Rule[] = [
         databaseExample({ dataSource: 'postgres://vc:x@db.example.com:5432/team?sslmode=disable' }),
       ],
       good: [
-        databaseExample(withPassword),
+        databaseExample(verifiedTlsDatabase),
         databaseExample({ dataSource: 'mysql://vc:x@tcp(mysql.db.svc:3306)/team' }),
         databaseExample({ dataSource: 'mysql://vc:x@tcp(db.example.com:3306)/team?tls=true' }),
       ],
@@ -70,13 +73,13 @@ export const databaseTlsRules: readonly Rule[] = [
     check: checkCertificatesAreMounted,
     examples: {
       bad: [
-        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }),
-        databaseExample({ ...withPassword, caFile: 'ca.crt' }, mountedCertificates),
-        databaseExample({ ...withPassword, caFile: '/etc/db/ca.crt' }),
+        databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }),
+        databaseExample({ ...verifiedTlsDatabase, caFile: 'ca.crt' }, mountedCertificates),
+        databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db/ca.crt' }),
       ],
       good: [
-        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
-        databaseExample(withPassword),
+        databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
+        databaseExample(verifiedTlsDatabase),
       ],
     },
   },
@@ -92,20 +95,23 @@ export const databaseTlsRules: readonly Rule[] = [
       const hasKey = read.string(context.values, keySettingPath) !== ''
       if (!usesExternalDatabase(context) || hasCertificate === hasKey) return []
       // The missing setting comes first, because the first path is the main one of a finding.
-      if (hasCertificate)
+      if (hasCertificate) {
         return [
           { paths: [keySettingPath, certSettingPath], message: t`certFile is set, but keyFile is not.` },
         ]
+      }
       return [{ paths: [certSettingPath, keySettingPath], message: t`keyFile is set, but certFile is not.` }]
     },
     examples: {
-      bad: [databaseExample({ ...withPassword, certFile: '/etc/db-tls/tls.crt' }, mountedCertificates)],
+      bad: [
+        databaseExample({ ...verifiedTlsDatabase, certFile: '/etc/db-tls/tls.crt' }, mountedCertificates),
+      ],
       good: [
         databaseExample(
-          { ...withPassword, certFile: '/etc/db-tls/tls.crt', keyFile: '/etc/db-tls/tls.key' },
+          { ...verifiedTlsDatabase, certFile: '/etc/db-tls/tls.crt', keyFile: '/etc/db-tls/tls.key' },
           mountedCertificates,
         ),
-        databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
+        databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
       ],
     },
   },
@@ -124,7 +130,7 @@ export const databaseTlsRules: readonly Rule[] = [
           mountedCertificates,
         ),
       ],
-      good: [databaseExample({ ...withPassword, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates)],
+      good: [databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates)],
     },
   },
 ]
@@ -188,7 +194,7 @@ function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[
     paths: unmountedFiles.map(({ settingPath }) => settingPath),
     message: t`No volume mount of the control plane contains ${filePathList}.`,
   }
-  // The fix would add a second volume with the same name.
+  // No fix is offered, because it would add a second volume with the same name.
   if (hasTlsVolume(context)) return [finding]
 
   const moveEdits = unmountedFiles.map(({ settingPath, filePath }) => {

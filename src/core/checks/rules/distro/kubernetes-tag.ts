@@ -29,7 +29,7 @@ interface TagSetting {
 
 const firstSingleImageChartMinor = 25
 const apiServerTagPath = buildComponentTagPath('apiServer')
-const otherComponents = ['controllerManager', 'scheduler']
+const componentsBesidesApiServer = ['controllerManager', 'scheduler']
 
 /** Matches `v1.31.1`. */
 const releaseTagPattern = /^v1\.\d+\.\d+$/
@@ -51,7 +51,8 @@ export const kubernetesTagRules: readonly Rule[] = [
     title: 'Incompatible Kubernetes versions',
     why: 'The controller manager and the scheduler may be one minor version older than the API server, but never newer.',
     docs: ['https://kubernetes.io/releases/version-skew-policy/'],
-    check: ({ values }) => otherComponents.flatMap((component) => checkComponentSkew(values, component)),
+    check: ({ values }) =>
+      componentsBesidesApiServer.flatMap((component) => checkComponentSkew(values, component)),
     examples: {
       bad: [
         k8sDistroExample({
@@ -163,7 +164,7 @@ function buildComponentTagPath(component: string): Path {
 
 function listImageTagPaths(chartMinor: number): readonly Path[] {
   if (hasSingleImage(chartMinor)) return [k8sImageTagPath]
-  return [apiServerTagPath, ...otherComponents.map(buildComponentTagPath)]
+  return [apiServerTagPath, ...componentsBesidesApiServer.map(buildComponentTagPath)]
 }
 
 /** Lists the setting `version` and the tag of each image. */
@@ -204,6 +205,7 @@ function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): 
 
   const chartImages = listKubernetesImageTags(context.catalog)
   const isVersionInChart = chartImages.some(({ kubeVersion }) => closestTag.startsWith(`v${kubeVersion}.`))
+  // The fix is safe only if the chart itself has an image of that Kubernetes minor version.
   const createFix = isVersionInChart ? fix.safe : fix.toConfirm
   return [{ ...finding, fix: createFix(t`Use ${closestTag}`, editValue.set(path, closestTag)) }]
 }

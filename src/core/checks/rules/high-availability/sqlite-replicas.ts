@@ -37,7 +37,9 @@ export const sqliteReplicasRule: Rule = {
     const { topology, chartMinor, deploymentMode } = context
     const { declaredStore, controlPlaneReplicas } = topology
     if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
-    if (hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck) return []
+    const canShareExternalStore =
+      hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck
+    if (canShareExternalStore) return []
     if (hasLegacyExternalStore(context)) return [reportLegacyExternalStore(controlPlaneReplicas)]
     if (deploymentMode) return [reportReplicasWithoutPods(controlPlaneReplicas)]
     const message = describeSqliteReplicas(context)
@@ -73,16 +75,16 @@ export const sqliteReplicasRule: Rule = {
 }
 
 /**
- * Given that `backingStore` selects SQLite, checks whether a data source or a k3s flag points to an external
- * store all the same. Replicas can share such a store.
+ * Checks whether a data source or a k3s flag points to an external store, although `backingStore` selects
+ * SQLite. `topology.store` is the store that is really used, and `declaredStore` is what `backingStore` says.
  */
 function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
   return topology.store !== 'sqlite'
 }
 
 /**
- * Checks whether such an external store comes from values that were converted from a chart before 0.20.
- * Several replicas work with that old chart, and fail only after an upgrade.
+ * Checks for an undeclared external store in values that were converted from a chart before 0.20. Several
+ * replicas work with that old chart, and fail only after an upgrade.
  */
 function hasLegacyExternalStore(context: RuleContext): boolean {
   return Boolean(context.convertedFromDistro) && hasUndeclaredExternalStore(context)

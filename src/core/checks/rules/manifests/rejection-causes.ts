@@ -80,8 +80,8 @@ function computeTrialLimit(settingCount: number): number {
 }
 
 /**
- * Creates a function that runs the trial for a setting, at most once. It returns null if the chart does not
- * render, or if no trials are left. Its method `isLimitReached` tells which.
+ * Creates a function that runs the trial for a setting, at most once. That function returns null if the chart
+ * does not render, or if no trials are left. Its method `isLimitReached` tells the two cases apart.
  */
 function createTrialRunner(context: RuleContext, trialLimit: number): SettingTrialRunner {
   const outcomesByPath = new Map<string, TrialOutcome | null>()
@@ -97,7 +97,7 @@ function createTrialRunner(context: RuleContext, trialLimit: number): SettingTri
     return outcome
   }
 
-  return Object.assign(runTrial, { isLimitReached: isLimitReached })
+  return Object.assign(runTrial, { isLimitReached })
 }
 
 function renderWithoutSetting(context: RuleContext, settingPath: Path): TrialOutcome | null {
@@ -115,8 +115,8 @@ function findRejections(context: RuleContext, objects: readonly JsonObject[]): r
 }
 
 /**
- * Checks whether the rejected field has a placeholder that another tool fills in. The chart passes those on
- * in the user's own manifests.
+ * Checks whether the rejected field has a placeholder that another tool fills in. Such placeholders come from
+ * the user's own manifests, which the chart passes on unchanged.
  */
 function isAboutPlaceholder({ object, path }: ApiServerRejection): boolean {
   const fieldValue = getAtPath(object, path) ?? null

@@ -22,8 +22,8 @@ import { buildArgoPruneSteps } from './prune.ts'
 // such a release describe its Application.
 //
 // An Application may have an owner, such as an ApplicationSet or a parent Application, which resets manual
-// changes. So changes and resuming go through the owner's files, and none of the user's settings is
-// overwritten.
+// changes. For such an Application, the steps edit the owner's files instead, and never overwrite a setting
+// of the user.
 
 export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
@@ -55,7 +55,8 @@ function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep 
     application,
     t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
   )
-  // The text introduces the commands, but the texts for an Application with an owner lack the colon.
+  // The text introduces commands, so it must end with a colon. For an Application with an owner, it has none
+  // yet.
   const text = step.text.endsWith(':') ? step.text : `${step.text}:`
   const keepPauseNote = t`Keep the pause in each file that a later step applies, also on the way back.`
   return { ...step, text, note: `${step.note} ${keepPauseNote}` }
@@ -89,7 +90,8 @@ function buildApplySteps(change: {
 }
 
 /**
- * The step does not sync, because that would also deploy a commit that has been waiting, such as an upgrade.
+ * Builds the step that ends a pause. It does not sync, because that would also deploy a commit that has been
+ * waiting, such as an upgrade.
  */
 function buildResumeStep(application: InstallerDetails): InstallerStep {
   if (application.owners) return buildRestoreAutoSyncStep(application)

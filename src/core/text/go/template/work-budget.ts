@@ -67,8 +67,9 @@ export class WorkBudget implements FunctionBudget {
 
   chargeForOutput(length: number): void {
     this.outputLength += length
-    if (this.outputLength > this.limits.outputCharacters)
+    if (this.outputLength > this.limits.outputCharacters) {
       throw createUnsupportedError('output beyond the limit')
+    }
   }
 
   /** Charges for a string of this length. Call it before the string is created. */

@@ -44,19 +44,23 @@ function joinParts(parts: readonly string[], separator: string, budget: Function
 }
 
 function indentLines(width: number, text: string, budget: FunctionBudget): string {
-  const pad = repeatText(' ', width, budget)
-  return pad + joinParts(text.split('\n'), `\n${pad}`, budget)
+  const indentation = repeatText(' ', width, budget)
+  return indentation + joinParts(text.split('\n'), `\n${indentation}`, budget)
 }
 
-/** In Go, an empty string matches before every character and at the end. */
+/**
+ * Replaces every occurrence of `from`. In Go, an empty string matches before every character and at the end.
+ */
 function replaceText(from: string, to: string, text: string, budget: FunctionBudget): string {
-  return joinParts(from === '' ? ['', ...Array.from(text), ''] : text.split(from), to, budget)
+  const partsBetweenMatches = from === '' ? ['', ...Array.from(text), ''] : text.split(from)
+  return joinParts(partsBetweenMatches, to, budget)
 }
 
 /** Removes all characters of a set from both ends. */
 function trimAll(cutset: string, text: string): string {
   const characters = Array.from(text)
-  let [start, end] = [0, characters.length]
+  let start = 0
+  let end = characters.length
   while (start < end && cutset.includes(characters[start] ?? '')) start++
   while (end > start && cutset.includes(characters[end - 1] ?? '')) end--
   return characters.slice(start, end).join('')
@@ -68,7 +72,8 @@ const whiteSpacePattern = new RegExp(whiteSpace, 'g')
 const isSpace = (character: string): boolean => new RegExp(`^${whiteSpace}$`).test(character)
 
 function trimSpace(text: string): string {
-  let [start, end] = [0, text.length]
+  let start = 0
+  let end = text.length
   while (start < end && isSpace(text.charAt(start))) start++
   while (end > start && isSpace(text.charAt(end - 1))) end--
   return text.slice(start, end)
@@ -122,12 +127,18 @@ function changeCase(text: string, change: (character: string) => string): string
 const toUpper = (text: string): string => changeCase(text, (character) => character.toUpperCase())
 const toLower = (text: string): string => changeCase(text, (character) => character.toLowerCase())
 
-/** Capitalises each word, which consists of letters, digits and underscores. */
+/**
+ * Matches the first letter of a word, with the character before it. Words consist of letters, digits and
+ * underscores.
+ */
+const wordStartPattern = /(^|[^\p{L}\p{Nd}_])(\p{L})/gu
+
+/** Capitalises each word. */
 const toTitle = (text: string): string =>
-  text.replace(
-    /(^|[^\p{L}\p{Nd}_])(\p{L})/gu,
-    (_, before: string, letter: string) => before + toUpper(letter),
-  )
+  text.replace(wordStartPattern, (_, before: string, letter: string) => before + toUpper(letter))
+
+/** Matches the first character after white space or at the start of the text, with that white space. */
+const startAfterSpacePattern = /(^|\s)(\S)/gu
 
 function getLength(argument: GoValue): number {
   const value = unwrapGoObject(argument)
@@ -139,7 +150,10 @@ function getLength(argument: GoValue): number {
 
 const trimAllFunction = defineGoFunction(['string', 'string'], ([cutset, text]) => trimAll(cutset, text))
 
-/** sprig's string functions. */
+/**
+ * The functions by their name in a template. Each lists the Go types of its parameters, followed by its
+ * implementation.
+ */
 export const stringFunctions: GoFunctionTable = {
   print: defineGoFunctionWithRestArgs([], 'any', (_, values) => sprint(values)),
   println: defineGoFunctionWithRestArgs([], 'any', (_, values) => `${values.map(formatGoValue).join(' ')}\n`),
@@ -159,7 +173,9 @@ export const stringFunctions: GoFunctionTable = {
   upper: defineGoFunction(['string'], ([text]) => toUpper(text)),
   lower: defineGoFunction(['string'], ([text]) => toLower(text)),
   title: defineGoFunction(['string'], ([text]) => toTitle(text)),
-  untitle: defineGoFunction(['string'], ([text]) => text.replace(/(^|\s)(\S)/gu, (start) => toLower(start))),
+  untitle: defineGoFunction(['string'], ([text]) =>
+    text.replace(startAfterSpacePattern, (start) => toLower(start)),
+  ),
   trim: defineGoFunction(['string'], ([text]) => trimSpace(text)),
   trimAll: trimAllFunction,
   trimall: trimAllFunction,
