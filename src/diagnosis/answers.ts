@@ -44,8 +44,8 @@ export interface CauseAnswer {
   /** The cause assumes a virtual cluster, although nothing in the pasted text belongs to one. */
   readonly isAssumed: boolean
   /**
-   * The sentence that tells the user of that assumption; null if there is none, or it concerns only single
-   * steps.
+   * The sentence that tells the user of that assumption. It is null if nothing is assumed, or if only some of
+   * the repair steps assume a virtual cluster.
    */
   readonly condition: AnswerCondition | null
   readonly setting: SettingAtFault | null
@@ -185,8 +185,8 @@ function listApplicableSteps({
 }
 
 /**
- * Returns the sentence to put before a cause that assumes a virtual cluster; null if neither its title nor
- * its check command does.
+ * Returns the sentence to put before a cause that assumes a virtual cluster. Returns null if neither the
+ * title nor the check command makes that assumption.
  */
 function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   const { title, appliesToRoles, checkCommand, outputIfConfirmed = '' } = assessment.cause
@@ -197,7 +197,7 @@ function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
     hasVclusterTerms(`${checkCommand} ${outputIfConfirmed}`)
   if (!includesTitle && !includesCheck) return null
   const introduction = t`Only if this belongs to a virtual cluster:`
-  const text = includesTitle ? `${introduction} ${formatTableText(title, assessment)}` : introduction
+  const text = includesTitle ? `${introduction} ${formatSymptomText(title, assessment)}` : introduction
   return { text, includesTitle, includesCheck }
 }
 
@@ -207,21 +207,21 @@ function formatTitle(assessment: CauseAssessment, condition: AnswerCondition | n
   const { subject, symptom } = assessment.problemDetails.problem
   const needsUnknownPodName = subject.name === undefined && podPlaceholderPattern.test(title)
   const shouldBeGeneral = condition?.includesTitle === true || needsUnknownPodName
-  return formatTableText(shouldBeGeneral ? symptom.meaning : title, assessment)
+  return formatSymptomText(shouldBeGeneral ? symptom.meaning : title, assessment)
 }
 
 function buildCheck(assessment: CauseAssessment): CauseAnswer['check'] {
   const { checkCommand, outputIfConfirmed } = assessment.cause
   return {
     command: buildCommandForInstallation(checkCommand, assessment.commandContext).text,
-    expected: outputIfConfirmed === undefined ? null : formatTableText(outputIfConfirmed, assessment),
+    expected: outputIfConfirmed === undefined ? null : formatSymptomText(outputIfConfirmed, assessment),
   }
 }
 
 function listWarnings(assessment: CauseAssessment): readonly string[] {
   const { cause, failedNode, isReplicaDown, allowedSteps } = assessment
   const warnings: string[] = []
-  if (cause.warningText !== undefined) warnings.push(formatTableText(cause.warningText, assessment))
+  if (cause.warningText !== undefined) warnings.push(formatSymptomText(cause.warningText, assessment))
   const wouldRestartReplicas = isReplicaDown && allowedSteps.steps.some((step) => step.changesValues)
   if (failedNode !== null || wouldRestartReplicas) {
     warnings.push(
@@ -237,6 +237,7 @@ function buildSteps(
 ): readonly PrintedRepairStep[] {
   const { failedNode, commandContext, allowedSteps, fileFacts } = assessment
   if (failedNode !== null) return [buildWhatIfStep(failedNode, commandContext.valuesFileNames)]
+  // Without a condition for the whole answer, each step that assumes a virtual cluster must say so itself.
   const shouldPrefixSteps = assessment.isVirtualClusterAssumed && condition === null
   const steps = shouldPrefixSteps ? allowedSteps.steps.map(prefixIfOnlyForVcluster) : allowedSteps.steps
   return buildRepairSteps(steps, commandContext).map((step) => ({
@@ -254,7 +255,7 @@ function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
  * Translates a text of the symptom tables, fills in the names, and adapts the settings in it to the faulty
  * component.
  */
-function formatTableText(text: string, { commandContext, fileFacts }: CauseAssessment): string {
+function formatSymptomText(text: string, { commandContext, fileFacts }: CauseAssessment): string {
   const textWithNames = fillNamePlaceholders(translate(text), commandContext.names)
   return adaptSettingPathsInText(textWithNames, fileFacts.adaptPathToComponent)
 }

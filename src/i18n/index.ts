@@ -81,11 +81,13 @@ function joinParts(parts: readonly string[], getInsert: (index: number) => Messa
 export const formatLocalNumber = (value: number): string =>
   language.id === 'de' ? String(value).replace('.', ',') : String(value)
 
-const fillPlaceholders = (text: string, values: readonly MessageArgument[]): string =>
-  text.replaceAll(/\{(\d+)\}/g, (_, index: string) => {
+/** Replaces `{0}`, `{1}` and so on with the values. */
+function fillPlaceholders(text: string, values: readonly MessageArgument[]): string {
+  return text.replaceAll(/\{(\d+)\}/g, (_, index: string) => {
     const value = values[Number(index)] ?? ''
     return typeof value === 'number' ? formatLocalNumber(value) : value
   })
+}
 
 /**
  * Translates a fixed text from a table of data, such as a step's title, a rule's reason or a setting's help.

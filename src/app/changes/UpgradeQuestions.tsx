@@ -21,7 +21,7 @@ const hostVersionSchema = z.object({
 /**
  * The user is asked only whether the first install was before 0.33. This version stands for any such install.
  */
-const oldInstallMinor = '0.32'
+const minorBefore033 = '0.32'
 
 /**
  * Asks for the Kubernetes version of the host cluster, which the virtual cluster follows during part of the
@@ -54,8 +54,8 @@ export function HostVersionQuestion(): React.JSX.Element {
 }
 
 /**
- * Asks whether the virtual cluster was installed before 0.33. If so, it refuses to start with a different
- * backing store. A newer one starts without its data.
+ * Asks whether the virtual cluster was first installed with a chart before 0.33. Such a cluster refuses to
+ * start with a different backing store, whereas a cluster that was installed later starts without its data.
  */
 export function InstallVersionQuestion({
   runningRelease,
@@ -64,7 +64,7 @@ export function InstallVersionQuestion({
 }): React.JSX.Element {
   const labelId = useId()
   function saveAnswer(answer: string): void {
-    const firstInstallMinor = answer === 'yes' ? oldInstallMinor : runningRelease.chart
+    const firstInstallMinor = answer === 'yes' ? minorBefore033 : runningRelease.chart
     dispatchEdit({ cluster: { previous: { ...runningRelease, created: firstInstallMinor } } })
   }
   return (

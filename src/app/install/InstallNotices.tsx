@@ -24,8 +24,8 @@ export function RemainingFindings(): React.JSX.Element | null {
     listActionableFindings(view).filter(({ severity }) => severity !== 'info'),
   )
   // `ValuesToFillIn` reports the unfilled values.
-  const isBlocked =
-    !readiness.isInstallable && readiness.state !== 'loading' && readiness.state !== 'unfilled'
+  const isLoadingOrUnfilled = readiness.state === 'loading' || readiness.state === 'unfilled'
+  const isBlocked = !readiness.isInstallable && !isLoadingOrUnfilled
   if (!isBlocked && findings.length === 0) return null
   const doesFindingRepeatDetail = findings.some(({ message }) => message === readiness.detail)
   const shouldShowDetail = isBlocked && Boolean(readiness.detail) && !doesFindingRepeatDetail
@@ -69,7 +69,8 @@ export function ClassesToCreate(): React.JSX.Element | null {
   const { shell } = useExportOptions()
   const checksForNewClasses = hostChecks.filter(({ help, requiredObject }) => {
     const canBeCreatedFromManifest = help?.kind === 'manifest'
-    return canBeCreatedFromManifest && !isNameInValues(requiredObject.name, runningValues ?? {})
+    const isUsedByRunningCluster = (): boolean => isNameInValues(requiredObject.name, runningValues ?? {})
+    return canBeCreatedFromManifest && !isUsedByRunningCluster()
   })
   const createCommands = checksForNewClasses.flatMap((check) => listHostRemedies(check, shell))
   if (createCommands.length === 0) return null

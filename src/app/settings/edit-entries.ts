@@ -49,8 +49,8 @@ export function findMissingEntryIndex(path: Path, { catalog, config, view }: For
     // The values may also have a key that is literally `*`.
     const isMapWildcard = key === '*' && getAtPath(view.effectiveValues, entryPath) === undefined
     if (isMapWildcard) return index
-    // Only items in the overrides count. One of a default list cannot be set, because Helm replaces the whole
-    // list.
+    // A list item exists only if the overrides have it. An item of a list in the chart defaults cannot be set
+    // on its own, because Helm replaces the whole list.
     const parentPath = path.slice(0, index)
     const isListItem = /^\d+$/.test(key) && findChartSetting(catalog, parentPath)?.type === 'array'
     if (isListItem && getAtPath(config.overrides, entryPath) === undefined) return index

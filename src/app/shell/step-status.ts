@@ -20,9 +20,9 @@ import type { WizardState } from '../base/state/store.ts'
 // missing values it has.
 
 /**
- * The lists have one entry for each finding or missing value, and each step that shows it. For example, two
- * errors on the step `access` give `['findings', 'access', 'findings', 'access']`, because the Findings page
- * shows them too.
+ * Each list has one step ID for every time that a step shows a finding or missing value, so the caller can
+ * count them. For example, two errors on the step `access` give
+ * `['findings', 'access', 'findings', 'access']`, because the Findings page shows both errors too.
  */
 interface StepStatuses {
   /** The summary of each step, by step ID. */

@@ -80,13 +80,13 @@ export function NameFields({ commands }: { readonly commands: readonly string[] 
   const isNeededByCommand = (key: keyof typeof unknownNamePatterns): boolean =>
     commands.some((command) => unknownNamePatterns[key].test(command))
   // A field stays once the user has typed into it, although the commands then contain the real name.
-  const missingNames = (['name', 'namespace'] as const).filter(
+  const shownFieldKeys = (['name', 'namespace'] as const).filter(
     (key) => enteredNames[key] !== undefined || isNeededByCommand(key),
   )
-  if (missingNames.length === 0) return null
+  if (shownFieldKeys.length === 0) return null
   return (
     <div className={styles['names']}>
-      {missingNames.map((key) => (
+      {shownFieldKeys.map((key) => (
         <div key={key}>
           <label htmlFor={`${id}-${key}`}>{messages[key]()}</label>
           <TextInput

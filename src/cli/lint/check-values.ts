@@ -38,7 +38,7 @@ export interface LintVerdict {
   readonly hostCheckResults: readonly AnsweredCheck[]
 }
 
-/** Both can accept findings: the team in its own file, and the values files in comments. */
+/** The two sources that can accept findings: the team's file, and comments in the values files. */
 export interface TeamAndValuesFiles extends ValuesAndFolderFiles {
   readonly team: TeamConfig | null
 }
@@ -138,8 +138,8 @@ export function isProbablyInstalled({ kind, installer, valuesOrigin }: ImportedR
 
 /**
  * Switches to the exact version that the file states, such as `0.36.0`, because some settings and defects
- * depend on it. It keeps the chart if the user asked for another minor version, or for an exact version other
- * than the latest.
+ * depend on it. It keeps the given chart if the user has asked for another minor version, or for a patch
+ * release other than the latest.
  */
 function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
   if (statedVersion === null) return chart

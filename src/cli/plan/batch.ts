@@ -42,7 +42,7 @@ const identityFields = ['name', 'namespace', 'storageNamespace'] as const
  * Rendered releases by chart version and values, because consecutive lines are often about the same cluster.
  */
 const releaseCache = new Map<string, RenderedRelease>()
-const maxCacheSize = 64
+const maxCachedReleases = 64
 
 /** Answers each line of `plan --batch` with the effects of its change. */
 export function answerPlanBatch(lines: readonly string[]): Promise<string> {
@@ -100,7 +100,7 @@ function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonO
   const cachedRelease = releaseCache.get(cacheKey)
   if (cachedRelease) return cachedRelease
   const release = renderReleaseWithGivenPatchVersion(defaultConfig, chart, values, nodeJsEncodings)
-  if (releaseCache.size >= maxCacheSize) releaseCache.clear()
+  if (releaseCache.size >= maxCachedReleases) releaseCache.clear()
   releaseCache.set(cacheKey, release)
   return release
 }

@@ -56,9 +56,9 @@ export class SubstringSearch {
   }
 
   /**
-   * Fills the cells in which no substring goes on. There, a state behaves like its fallback: the state of its
-   * longest suffix that begins a substring. With the substrings `abc` and `bd`, the fallback of `ab` is `b`,
-   * so the text `abd` finds `bd`.
+   * Fills the cells for characters that continue no substring. For such a character, a state behaves like its
+   * fallback: the state of its longest suffix that begins a substring. With the substrings `abc` and `bd`,
+   * the fallback of `ab` is `b`, so the text `abd` finds `bd`.
    */
   #addFallbackTransitions(): void {
     const fallbackByState = new Int32Array(this.#matchesByState.length)
@@ -71,11 +71,12 @@ export class SubstringSearch {
       for (let code = 0; code < alphabetSize; code++) {
         const child = this.#getNextState(state, code)
         const stateAfterFallback = isRoot ? rootState : this.#getNextState(fallback, code)
-        if (child === rootState) {
-          this.#setNextState(state, code, stateAfterFallback)
-        } else {
+        const hasChild = child !== rootState
+        if (hasChild) {
           fallbackByState[child] = stateAfterFallback
           queue.push(child)
+        } else {
+          this.#setNextState(state, code, stateAfterFallback)
         }
       }
     }

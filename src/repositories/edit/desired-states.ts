@@ -45,9 +45,11 @@ export async function listDesiredStates(
 }
 
 /**
- * Returns all values that the files must have after an upgrade. Plans omit settings that equal a chart
- * default. If the user has typed such a value into the form, its line gets that value instead of being
- * removed.
+ * Returns all values that the files must have after an upgrade.
+ *
+ * A plan omits settings that equal a chart default. So for the upgrade that reaches the final release, the
+ * overrides of the form are used instead. If the user has typed a default into the form, its line in the file
+ * then gets that value instead of being removed.
  */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,

@@ -28,8 +28,8 @@ export function findExposedSettings(
 }
 
 /**
- * Lists the secrets that a change may write to `targetFile`, except for those that the user has marked "Not a
- * secret".
+ * Lists the secrets in a change that must not get into `targetFile`. Texts that the user has marked "Not a
+ * secret" are left out.
  */
 function listForbiddenSecrets(
   task: ClusterEditTask,
@@ -48,9 +48,11 @@ function listForbiddenSecrets(
 }
 
 /**
- * Helm does not merge lists. So to add an item to a list that another file sets, we copy its old items into
- * `targetFile`. If they may come from a Kubernetes Secret, each of their texts counts as secret, whatever it
- * looks like. Returns those texts.
+ * Lists the texts that a change may copy from a Kubernetes Secret into `targetFile`.
+ *
+ * Helm does not merge lists. So to add an item to a list that another file sets, we copy the old items into
+ * `targetFile`. If those items may come from a Secret, every text in them counts as secret, whatever it looks
+ * like.
  */
 function listTextsCopiedFromSecret(
   { importedRelease, tracedCluster }: ImportedCluster,

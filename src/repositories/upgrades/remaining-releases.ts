@@ -44,7 +44,8 @@ export function extractRemainingReleases(text: string, evaluatedLines: ReadonlyS
     if (isEvaluated) continue
     const blankLines = '\n'.repeat(linesBefore - writtenLineBreakCount)
     // The text of a document starts right after its `---`, and so includes the line break of that line.
-    const separator = linesBefore > 0 ? '---' : ''
+    const isAtStartOfText = linesBefore === 0
+    const separator = isAtStartOfText ? '' : '---'
     remainingText += blankLines + separator + documentText
     const documentLineBreakCount = lines.length - 1
     writtenLineBreakCount = linesBefore + documentLineBreakCount

@@ -72,13 +72,13 @@ export function findKindLineNumber(object: DisplayedManifest): number {
  */
 export function listDisplayedManifests(manifests: readonly Manifest[]): readonly DisplayedManifest[] {
   const countsByKindAndName = new Map<string, number>()
-  let nextLine = 1
+  let nextLineNumber = 1
   return manifests.map((manifest) => {
     const kind = readManifestKind(manifest)
     const name = readManifestName(manifest)
     const text = formatReadableYaml(manifest)
-    const firstLineNumber = nextLine
-    nextLine += splitIntoLines(text).length
+    const firstLineNumber = nextLineNumber
+    nextLineNumber += splitIntoLines(text).length
     const kindAndName = `${kind}/${name}`
     const occurrence = (countsByKindAndName.get(kindAndName) ?? 0) + 1
     countsByKindAndName.set(kindAndName, occurrence)

@@ -186,13 +186,13 @@ function traceByMarking(
   setting: TracedSetting,
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
-  const { markedValue, findMarkedPaths: findMarkedSettings } = markScalars(setting)
+  const { markedValue, findMarkedPaths } = markScalars(setting)
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
   for (const { kind, path: manifestPath, realValue, trialValue } of differences) {
-    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedSettings(realValue).length === 0
+    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedPaths(realValue).length === 0
     if (!isChangeOfUnmarkedValue) continue
-    for (const settingPath of findMarkedSettings(trialValue)) {
+    for (const settingPath of findMarkedPaths(trialValue)) {
       traces.push({ settingPath, manifestPath, role: 'value', source })
     }
   }
@@ -224,17 +224,22 @@ function traceFirstAcceptedValue(
 function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['source']): boolean {
   // One of several equal list items is gone, and the trial does not show which.
   if (kind === 'ambiguous') return false
-  // Turning on a switch such as private nodes removes many lines. That it is off is no useful explanation of
-  // those lines.
+  // Turning on a switch such as private nodes removes many lines. But "this switch is off" would be no useful
+  // explanation of why those lines exist.
   const isRemovedByTurningOn = kind === 'gone' && source === 'unset'
   return !isRemovedByTurningOn
 }
 
-/** @param trialValue the value that the trial gave the setting; missing if the trial removed the setting */
-function deduceRole({ kind, trialValue: after }: TrialDifference, trialValue?: Json): SettingTrace['role'] {
-  if (kind === 'changed') return 'value'
-  if (kind !== 'added') return 'presence'
-  const wasTrialValueAdded = isSameJson(after, trialValue)
+/**
+ * Deduces how a setting affects a part of the manifests from what a trial did to that part.
+ * @param triedSettingValue the value that the trial gave the setting; missing if the trial removed the
+ *   setting
+ */
+function deduceRole(difference: TrialDifference, triedSettingValue?: Json): SettingTrace['role'] {
+  if (difference.kind === 'changed') return 'value'
+  if (difference.kind !== 'added') return 'presence'
+  const addedManifestValue = difference.trialValue
+  const wasTrialValueAdded = isSameJson(addedManifestValue, triedSettingValue)
   return wasTrialValueAdded ? 'extension' : 'absence'
 }
 
@@ -249,7 +254,8 @@ function traceByRemoving(
 ): readonly SettingTrace[] {
   // `traceByChanging` has already tried the opposite of a boolean, which here is the default.
   if (typeof value === 'boolean' && defaultValue === !value) return []
-  // If one of several equal list items is gone, it is the one whose value this setting is known to decide.
+  // A difference is ambiguous if one of several equal list items is gone. It counts only for the item whose
+  // value this setting is known to decide.
   const decidedPaths = new PathSet(
     changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.manifestPath),
   )

@@ -161,17 +161,17 @@ function decodeStruct(
     if (fieldType === undefined) report('apply', [...path, key], t`Kubernetes has no such field`)
     else if (value !== null) result[key] = decodeKubernetesValue(fieldType, value, [...path, key], report)
   }
-  for (const [key, emptyStruct] of getImplicitStructs(fieldTypes)) result[key] ??= emptyStruct
+  for (const [key, emptyStruct] of getEmptyStructsByKey(fieldTypes)) result[key] ??= emptyStruct
   return result
 }
 
 /** Returns the fields that Go fills with an empty struct if they are missing. Pointer fields stay missing. */
-const getImplicitStructs = memoizePerObject((fieldTypes: FieldTypes): ReadonlyMap<string, unknown> => {
+const getEmptyStructsByKey = memoizePerObject((fieldTypes: FieldTypes): ReadonlyMap<string, unknown> => {
   const emptyStructsByKey = new Map<string, unknown>()
   for (const [key, typeText] of Object.entries(fieldTypes)) {
     const { isPointer, fieldTypeTexts } = parseKubernetesType(typeText)
     if (fieldTypeTexts && !isPointer)
-      emptyStructsByKey.set(key, Object.fromEntries(getImplicitStructs(fieldTypeTexts)))
+      emptyStructsByKey.set(key, Object.fromEntries(getEmptyStructsByKey(fieldTypeTexts)))
   }
   return emptyStructsByKey
 })
@@ -193,12 +193,12 @@ function decodeList(listType: KubernetesType, value: Json, path: Path, report: R
  * or duplicates. It identifies an item by its merge keys, such as `name`, or in a set by the item itself.
  */
 function reportUnidentifiableItems(
-  { itemTypeText: itemType, listMergeKeys: mergeKeys }: KubernetesType,
+  { itemTypeText, listMergeKeys }: KubernetesType,
   items: JsonArray,
   path: Path,
   report: ReportRejection,
 ): void {
-  if (!mergeKeys) return
+  if (!listMergeKeys) return
   const seenIds = new Set<string>()
   for (const [index, item] of items.entries()) {
     const itemPath = [...path, String(index)]
@@ -207,12 +207,12 @@ function reportUnidentifiableItems(
       continue
     }
     const itemFields = isObject(item) ? item : {}
-    const isUnnamedReference = itemType === 'ObjectReference' && itemFields['name'] === undefined
+    const isUnnamedReference = itemTypeText === 'ObjectReference' && itemFields['name'] === undefined
     if (isUnnamedReference) report('apply', itemPath, explainValueIsRequired())
-    const identity =
-      mergeKeys === 'set' ? item : mergeKeys.map((key) => itemFields[key] ?? listKeyDefaults[key] ?? '')
-    const id = JSON.stringify(identity)
-    if (seenIds.has(id)) report('apply', itemPath, explainDuplicateValue())
-    seenIds.add(id)
+    const readMergeKey = (key: string): Json => itemFields[key] ?? listKeyDefaults[key] ?? ''
+    const identifyingValue = listMergeKeys === 'set' ? item : listMergeKeys.map(readMergeKey)
+    const itemId = JSON.stringify(identifyingValue)
+    if (seenIds.has(itemId)) report('apply', itemPath, explainDuplicateValue())
+    seenIds.add(itemId)
   }
 }

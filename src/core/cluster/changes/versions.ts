@@ -10,7 +10,7 @@ import {
 import { getReleaseStore } from './stores.ts'
 
 // Lists what happens to a running virtual cluster when the version of its chart, Kubernetes, etcd or CoreDNS
-// changes. `from` is the running release, and `to` the new one.
+// changes. `oldRelease` is the release that runs now.
 
 const etcdImagePath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image')
 
@@ -37,42 +37,53 @@ const corednsSection = 'controlPlane.coredns'
  * manage/upgrade/upgrade-version.mdx; the version skew policy of Kubernetes.
  */
 export function listVersionChangeEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const effects = [...listSkippedMinorEffects(from, to)]
-  if (getChartMinorNumber(to) < getChartMinorNumber(from)) effects.push(createEffect('downgrade'))
-  return [...effects, ...listKubernetesVersionEffects(from, to), ...listEtcdVersionEffects(from, to)]
+  const effects = [...listSkippedMinorEffects(oldRelease, newRelease)]
+  if (getChartMinorNumber(newRelease) < getChartMinorNumber(oldRelease))
+    effects.push(createEffect('downgrade'))
+  return [
+    ...effects,
+    ...listKubernetesVersionEffects(oldRelease, newRelease),
+    ...listEtcdVersionEffects(oldRelease, newRelease),
+  ]
 }
 
 /**
  * Warns if the change skips minor versions of the chart. If Helm rejects the new values, no upgrade takes
  * place, so there is no warning.
  */
-export function listSkippedMinorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const areMinorsSkipped = getChartMinorNumber(to) - getChartMinorNumber(from) > 1
-  const isAcceptedByHelm = to.helmRejections.length === 0
+export function listSkippedMinorEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const areMinorsSkipped = getChartMinorNumber(newRelease) - getChartMinorNumber(oldRelease) > 1
+  const isAcceptedByHelm = newRelease.helmRejections.length === 0
   return areMinorsSkipped && isAcceptedByHelm ? [createEffect('minors-skipped')] : []
 }
 
-function listKubernetesVersionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const minorStepCount = countKubernetesMinorSteps(from, to)
+function listKubernetesVersionEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const minorStepCount = countKubernetesMinorSteps(oldRelease, newRelease)
   if (minorStepCount === 0) return []
   const distroPaths = [splitDottedPath('controlPlane.distro')]
   const isDowngrade = minorStepCount < 0
   if (isDowngrade) return [createEffect('kubernetes-back', distroPaths)]
   const areMinorsSkipped = minorStepCount > 1
   const upgradeEffect = createEffect(areMinorsSkipped ? 'kubernetes-skips' : 'kubernetes-minor', distroPaths)
-  return [upgradeEffect, ...listPrivateNodeUpgradeEffects(to)]
+  return [upgradeEffect, ...listPrivateNodeUpgradeEffects(newRelease)]
 }
 
 /**
  * Says whether private nodes follow an upgrade of Kubernetes. Source: vcluster-docs
  * deploy/worker-nodes/private-nodes/manage.mdx.
  */
-function listPrivateNodeUpgradeEffects(to: RenderedRelease): readonly ChangeEffect[] {
-  if (readReleaseValue(to, 'privateNodes.enabled') !== true) return []
-  const doNodesKeepOldVersion = readReleaseValue(to, 'privateNodes.autoUpgrade.enabled') === false
+function listPrivateNodeUpgradeEffects(newRelease: RenderedRelease): readonly ChangeEffect[] {
+  if (readReleaseValue(newRelease, 'privateNodes.enabled') !== true) return []
+  const doNodesKeepOldVersion = readReleaseValue(newRelease, 'privateNodes.autoUpgrade.enabled') === false
   return [createEffect(doNodesKeepOldVersion ? 'nodes-stay' : 'nodes-upgraded')]
 }
 
@@ -80,16 +91,21 @@ function listPrivateNodeUpgradeEffects(to: RenderedRelease): readonly ChangeEffe
  * Checks whether etcd 3.6 may not start after this upgrade, because a later patch release of 3.5 must come
  * first.
  */
-export function isEtcdTooOld(from: RenderedRelease, to: RenderedRelease): boolean {
-  return listEtcdVersionEffects(from, to).some(
+export function isEtcdTooOld(oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  return listEtcdVersionEffects(oldRelease, newRelease).some(
     (effect) => effect.name === 'etcd-too-old-for-36' && effect.severity === 'error',
   )
 }
 
-function listEtcdVersionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listEtcdVersionEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const isEmbeddedEtcdKept =
-    getReleaseStore(from) === 'embedded-etcd' && getReleaseStore(to) === 'embedded-etcd'
-  return isEmbeddedEtcdKept ? listEmbeddedEtcdEffects(from, to) : listDeployedEtcdEffects(from, to)
+    getReleaseStore(oldRelease) === 'embedded-etcd' && getReleaseStore(newRelease) === 'embedded-etcd'
+  return isEmbeddedEtcdKept
+    ? listEmbeddedEtcdEffects(oldRelease, newRelease)
+    : listDeployedEtcdEffects(oldRelease, newRelease)
 }
 
 /**
@@ -97,17 +113,23 @@ function listEtcdVersionEffects(from: RenderedRelease, to: RenderedRelease): rea
  * because both got 3.5.25 in the same patch releases of vCluster. Source: vcluster-docs
  * safely-upgrade-etcd.mdx.
  */
-function listEmbeddedEtcdEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldDefaultTag = read.string(from.catalog.defaults, [...etcdImagePath, 'tag'])
+function listEmbeddedEtcdEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldDefaultTag = read.string(oldRelease.catalog.defaults, [...etcdImagePath, 'tag'])
   const oldVersion = parseMinorAndPatch(oldDefaultTag)
   const isOldPatchUnsafe = oldVersion?.minor === etcd35.minor && oldVersion.patch < etcd35.minSafePatch
-  const hasNewChartEtcd36 = getChartMinorNumber(to) >= firstChartMinorWithEtcd36
+  const hasNewChartEtcd36 = getChartMinorNumber(newRelease) >= firstChartMinorWithEtcd36
   return isOldPatchUnsafe && hasNewChartEtcd36 ? [createEffect('etcd-too-old-for-36')] : []
 }
 
-function listDeployedEtcdEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldVersion = parseMinorAndPatch(readEtcdTag(from))
-  const newVersion = parseMinorAndPatch(readEtcdTag(to))
+function listDeployedEtcdEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldVersion = parseMinorAndPatch(readEtcdTag(oldRelease))
+  const newVersion = parseMinorAndPatch(readEtcdTag(newRelease))
   if (!oldVersion || !newVersion) return []
 
   const paths = [etcdImagePath]
@@ -128,34 +150,43 @@ function listDeployedEtcdEffects(from: RenderedRelease, to: RenderedRelease): re
  * Lists the effects on CoreDNS. Sources: pkg/coredns/coredns.go and pkg/setup/controllers.go of
  * loft-sh/vcluster.
  */
-export function listDnsChangeEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+export function listDnsChangeEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   // Turning CoreDNS off does not delete its Deployment.
-  const isDeploymentLeftBehind = isCorednsSettingOn(from, 'enabled') && !isCorednsSettingOn(to, 'enabled')
+  const isDeploymentLeftBehind =
+    isCorednsSettingOn(oldRelease, 'enabled') && !isCorednsSettingOn(newRelease, 'enabled')
   if (isDeploymentLeftBehind)
     return [createEffect('dns-left', [splitDottedPath(`${corednsSection}.enabled`)])]
-  const isMovedIntoControlPlane = !isCorednsSettingOn(from, 'embedded') && isCorednsSettingOn(to, 'embedded')
+  const isMovedIntoControlPlane =
+    !isCorednsSettingOn(oldRelease, 'embedded') && isCorednsSettingOn(newRelease, 'embedded')
   if (isMovedIntoControlPlane)
     return [createEffect('dns-moves', [splitDottedPath(`${corednsSection}.embedded`)])]
-  const hasCorednsPods = isCorednsSettingOn(to, 'enabled') && !isCorednsSettingOn(to, 'embedded')
-  return hasCorednsPods ? listCorednsRestartEffects(from, to) : []
+  const hasCorednsPods =
+    isCorednsSettingOn(newRelease, 'enabled') && !isCorednsSettingOn(newRelease, 'embedded')
+  return hasCorednsPods ? listCorednsRestartEffects(oldRelease, newRelease) : []
 }
 
 function isCorednsSettingOn(release: RenderedRelease, key: 'enabled' | 'embedded'): boolean {
   return Boolean(readReleaseValue(release, `${corednsSection}.${key}`))
 }
 
-function listCorednsRestartEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+function listCorednsRestartEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
   const changedDottedPaths = ['deployment', 'overwriteManifests']
     .map((key) => `${corednsSection}.${key}`)
-    .filter((dottedPath) => isSettingChanged(from, to, dottedPath))
+    .filter((dottedPath) => isSettingChanged(oldRelease, newRelease, dottedPath))
   const isRecreated =
-    getChartMinorNumber(from) < firstChartMinorWithNewDnsLabel &&
-    getChartMinorNumber(to) >= firstChartMinorWithNewDnsLabel
+    getChartMinorNumber(oldRelease) < firstChartMinorWithNewDnsLabel &&
+    getChartMinorNumber(newRelease) >= firstChartMinorWithNewDnsLabel
   const isRestarted =
-    isRecreated || changedDottedPaths.length > 0 || countKubernetesMinorSteps(from, to) !== 0
+    isRecreated || changedDottedPaths.length > 0 || countKubernetesMinorSteps(oldRelease, newRelease) !== 0
   if (!isRestarted) return []
 
-  const replicaCount = Number(readReleaseValue(to, `${corednsSection}.deployment.replicas`))
+  const replicaCount = Number(readReleaseValue(newRelease, `${corednsSection}.deployment.replicas`))
   const isDnsInterrupted = isRecreated || replicaCount < 2
   const paths = changedDottedPaths.map(splitDottedPath)
   return [createEffect('dns-restarts', paths, { severity: isDnsInterrupted ? 'warning' : 'info' })]

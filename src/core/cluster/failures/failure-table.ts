@@ -37,7 +37,7 @@ interface NamedFailure {
  */
 const maxComparedNodes = 8
 
-const ranksByTone = { ok: 0, warning: 1, error: 2 } as const
+const severityRanksByTone = { ok: 0, warning: 1, error: 2 } as const
 
 const componentOrder: readonly SimulatedWorkload['component'][] = ['controlPlane', 'etcd', 'coredns']
 
@@ -226,7 +226,7 @@ function findWorstRow(rows: readonly FailureTableRow[]): FailureTableRow | undef
 function compareWorstFirst(row: FailureTableRow, otherRow: FailureTableRow): number {
   for (const [index, { tone }] of row.effects.entries()) {
     const otherTone = otherRow.effects[index]?.tone ?? tone
-    if (otherTone !== tone) return ranksByTone[otherTone] - ranksByTone[tone]
+    if (otherTone !== tone) return severityRanksByTone[otherTone] - severityRanksByTone[tone]
   }
   return 0
 }
@@ -241,7 +241,8 @@ function listPodRows(context: TableContext): readonly FailureTableRow[] {
     .toSorted((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component))
   const rows: FailureTableRow[] = []
   for (const { component, name } of sortedWorkloads) {
-    const row = buildRow(context, podTitlesByComponent[component](), { restart: [`${name}-0`] })
+    const firstPodName = `${name}-0`
+    const row = buildRow(context, podTitlesByComponent[component](), { restart: [firstPodName] })
     const hasEffect = row.effects.some(({ tone }) => tone !== 'ok')
     if (component === 'controlPlane' || hasEffect) rows.push(row)
   }

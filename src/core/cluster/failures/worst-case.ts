@@ -34,7 +34,7 @@ export interface WorkloadPacking {
   readonly hasTooFewPods: boolean
   /** How many nodes may fail, the fullest first, before too few pods are left. */
   readonly toleratedNodeFailures: number
-  /** The pods that share a node whose failure leaves too few. */
+  /** The pods that share a node whose failure leaves too few pods. The ordinal of the pod `etcd-2` is 2. */
   readonly crowdedPodOrdinals: readonly number[]
 }
 
@@ -52,8 +52,8 @@ export const switchToWorstPlacement = (installation: InstallationModel): Install
 })
 
 /**
- * Judges the worst placement. It only counts pods instead of simulating failures, because the page asks after
- * every edit.
+ * Judges the worst placement. It only counts pods instead of simulating failures, because the page calls it
+ * after every edit.
  */
 export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCaseVerdict {
   const apiAndDnsWorkloads = listApiAndDnsWorkloads(installation)
@@ -61,7 +61,7 @@ export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCa
     workload,
     packing: packWorkloadTightly(workload, installation.nodes),
   }))
-  const crowded = packedWorkloads.flatMap(({ workload, packing }) =>
+  const crowdedPodNames = packedWorkloads.flatMap(({ workload, packing }) =>
     packing.crowdedPodOrdinals.map((ordinal) => `${workload.name}-${ordinal}`),
   )
 
@@ -73,14 +73,16 @@ export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCa
       tone: 'error',
       title: t`The API is down: SQLite allows one replica`,
       toleratedNodeFailures: 0,
-      crowdedPodNames: crowded,
+      crowdedPodNames,
     }
   }
-  const failures = Math.min(...packedWorkloads.map(({ packing }) => packing.toleratedNodeFailures))
+  const toleratedNodeFailures = Math.min(
+    ...packedWorkloads.map(({ packing }) => packing.toleratedNodeFailures),
+  )
   return {
-    ...chooseHeadline(installation, packedWorkloads, failures),
-    toleratedNodeFailures: failures,
-    crowdedPodNames: crowded,
+    ...chooseHeadline(installation, packedWorkloads, toleratedNodeFailures),
+    toleratedNodeFailures,
+    crowdedPodNames,
   }
 }
 
@@ -152,23 +154,25 @@ export function packWorkloadTightly(
   nodes: readonly SchedulableNode[],
 ): WorkloadPacking {
   const podNodes = packPodsOntoNodes(workload, nodes)
-  const podGroups = groupOrdinalsByNode(podNodes)
+  const podOrdinalsPerNode = groupOrdinalsByNode(podNodes)
   const neededPodCount = countPodsNeededToServe(workload)
   const sparePodCount = podNodes.length - neededPodCount
 
   let toleratedFailures = 0
   let lostPodCount = 0
-  for (const group of podGroups) {
-    lostPodCount += group.length
+  for (const podOrdinals of podOrdinalsPerNode) {
+    lostPodCount += podOrdinals.length
     if (lostPodCount <= sparePodCount) toleratedFailures++
   }
-  const crowdedGroups = podGroups.filter((group) => group.length > 1 && group.length > sparePodCount)
+  const crowdedOrdinalsPerNode = podOrdinalsPerNode.filter(
+    (podOrdinals) => podOrdinals.length > 1 && podOrdinals.length > sparePodCount,
+  )
   return {
     runningPodCount: podNodes.length,
-    maxPodsOnOneNode: podGroups[0]?.length ?? 0,
+    maxPodsOnOneNode: podOrdinalsPerNode[0]?.length ?? 0,
     hasTooFewPods: sparePodCount < 0,
     toleratedNodeFailures: toleratedFailures,
-    crowdedPodOrdinals: crowdedGroups.flat(),
+    crowdedPodOrdinals: crowdedOrdinalsPerNode.flat(),
   }
 }
 
@@ -178,5 +182,7 @@ export function packWorkloadTightly(
 function groupOrdinalsByNode(podNodes: readonly SchedulableNode[]): readonly (readonly number[])[] {
   const ordinals = podNodes.map((_, ordinal) => ordinal)
   const ordinalsByNodeName = groupItems(ordinals, (ordinal) => podNodes[ordinal]?.name ?? '')
-  return [...ordinalsByNodeName.values()].toSorted((group, otherGroup) => otherGroup.length - group.length)
+  return [...ordinalsByNodeName.values()].toSorted(
+    (podOrdinals, otherPodOrdinals) => otherPodOrdinals.length - podOrdinals.length,
+  )
 }

@@ -53,9 +53,9 @@ function buildReadOnlyCommand(...args: readonly string[]): ReadOnlyKubectlComman
 }
 
 /**
- * Quotes our own arguments with double quotes, within which no shell changes the characters that they
- * contain. The usual single quotes do not work for them: cmd does not know single quotes, and the columns
- * contain some.
+ * Puts one of our own arguments in double quotes if it needs quotes. Our arguments contain no character that
+ * a shell changes within double quotes. The usual single quotes would not work: cmd does not know them, and
+ * the column definitions contain single quotes themselves.
  */
 function quoteForAnyShell(word: string): string {
   return plainWordPattern.test(word) ? word : `"${word}"`

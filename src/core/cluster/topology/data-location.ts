@@ -58,9 +58,9 @@ function findDataVolumeName(container: JsonObject): string {
 /** Returns the value of the last `--data-dir` in the container's command, or null if it has none. */
 function findCustomDataFolder(container: JsonObject): string | null {
   let dataFolder: string | null = null
-  for (const { joinedArgument: argument } of joinFlagsWithValues(read.list(container, ['command']))) {
-    if (typeof argument === 'string' && argument.startsWith(dataDirFlagPrefix)) {
-      dataFolder = argument.slice(dataDirFlagPrefix.length)
+  for (const { joinedArgument } of joinFlagsWithValues(read.list(container, ['command']))) {
+    if (typeof joinedArgument === 'string' && joinedArgument.startsWith(dataDirFlagPrefix)) {
+      dataFolder = joinedArgument.slice(dataDirFlagPrefix.length)
     }
   }
   return dataFolder

@@ -53,6 +53,7 @@ interface SessionLines {
 /** A `helm get values` or `helm get all`. */
 type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
 
+/** The outputs that have been collected so far, with the session from which they are read. */
 interface Collector extends HelmOutputs, SessionLines {
   readonly knownSettings: KnownSettingsTree
   /** The commands whose output has not appeared yet. Several can be entered at once. */

@@ -19,6 +19,11 @@ import {
 // Reads releases from the objects of the Helm controller that is built into K3s and RKE2. A HelmChart
 // installs a chart. A HelmChartConfig with the same name and namespace overrides its values.
 
+/** Matches the texts `true`, `false` and `null`, in any case. */
+const booleanOrNullPattern = /^(?:true|false|null)$/i
+/** Matches a comma that is not escaped yet, which is one after an even number of backslashes. */
+const unescapedCommaPattern = /(?<!\\)(?<backslashPairs>(?:\\\\)*),/g
+
 const isKindInGroup = (object: JsonObject, kind: string, apiGroup: string): boolean =>
   object['kind'] === kind && readNonEmptyText(object, ['apiVersion'])?.startsWith(`${apiGroup}/`) === true
 
@@ -68,7 +73,7 @@ export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjec
   const { object: helmChartConfig } = objectInDocument
   if (!isHelmChartConfig(helmChartConfig)) return null
   const hasHelmChart = allObjects.some(
-    (object) => object['kind'] === 'HelmChart' && findChartConfig(object, allObjects) === helmChartConfig,
+    (object) => object['kind'] === 'HelmChart' && findHelmChartConfig(object, allObjects) === helmChartConfig,
   )
   if (hasHelmChart) return null
   const specValues = readSpecValues(helmChartConfig, allObjects)
@@ -85,7 +90,10 @@ export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjec
   })
 }
 
-const findChartConfig = (helmChart: JsonObject, allObjects: readonly JsonObject[]): JsonObject | undefined =>
+const findHelmChartConfig = (
+  helmChart: JsonObject,
+  allObjects: readonly JsonObject[],
+): JsonObject | undefined =>
   allObjects.find(
     (object) =>
       isHelmChartConfig(object) &&
@@ -103,21 +111,24 @@ interface SpecValues {
   readonly usedObjects: readonly JsonObject[]
 }
 
-type SpecResult = SpecValues | { readonly problem: string }
+type SpecValuesOrProblem = SpecValues | { readonly problem: string }
 
 /** Reads the values of a HelmChart, overridden by those of its HelmChartConfig if it has one. */
-function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonObject[]): SpecResult {
-  const helmChartSpec = readSpecValues(helmChart, allObjects)
-  const helmChartConfig = findChartConfig(helmChart, allObjects)
-  if ('problem' in helmChartSpec || !helmChartConfig) return helmChartSpec
-  const configSpec = readSpecValues(helmChartConfig, allObjects)
-  if ('problem' in configSpec) return configSpec
-  const overridingValues = mergeValues(helmChartSpec.layers.overridingValues ?? {}, configSpec.mergedValues)
+function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonObject[]): SpecValuesOrProblem {
+  const helmChartValues = readSpecValues(helmChart, allObjects)
+  const helmChartConfig = findHelmChartConfig(helmChart, allObjects)
+  if ('problem' in helmChartValues || !helmChartConfig) return helmChartValues
+  const configValues = readSpecValues(helmChartConfig, allObjects)
+  if ('problem' in configValues) return configValues
+  const overridingValues = mergeValues(
+    helmChartValues.layers.overridingValues ?? {},
+    configValues.mergedValues,
+  )
   return {
-    layers: { ...helmChartSpec.layers, overridingValues },
-    mergedValues: mergeValues(helmChartSpec.mergedValues, configSpec.mergedValues),
-    notes: [...helmChartSpec.notes, ...configSpec.notes],
-    usedObjects: [...helmChartSpec.usedObjects, ...configSpec.usedObjects, helmChartConfig],
+    layers: { ...helmChartValues.layers, overridingValues },
+    mergedValues: mergeValues(helmChartValues.mergedValues, configValues.mergedValues),
+    notes: [...helmChartValues.notes, ...configValues.notes],
+    usedObjects: [...helmChartValues.usedObjects, ...configValues.usedObjects, helmChartConfig],
   }
 }
 
@@ -125,7 +136,7 @@ function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonOb
  * Reads the three fields with values. From the lowest priority to the highest, they are the YAML text
  * `valuesContent`, the map `values`, and the references in `valuesSecrets`.
  */
-function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): SpecResult {
+function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): SpecValuesOrProblem {
   const contentPath = ['spec', 'valuesContent']
   const contentText = readNonEmptyText(object, contentPath)
   const parsedContent = contentText === null ? null : readTemplatedValues(contentText)
@@ -134,7 +145,8 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
   const contentValues = parsedContent?.values ?? {}
   const { values: secretValues, notes, usedObjects } = readValuesSecrets(object, allObjects)
 
-  // The main layer is named by its path, so that findings can point to its lines.
+  // One layer is the main one. It is given by its path instead of its values, so that findings can point to
+  // its lines. That is the map `values` if there is one, and otherwise `valuesContent`.
   const valuesMapPath = ['spec', 'values']
   const valuesMap = getAtPath(object, valuesMapPath)
   if (isObject(valuesMap))
@@ -148,8 +160,8 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
       notes,
       usedObjects,
     }
-  // Without `valuesContent`, the field `values` is read even though it is no map: it may be a string, or a
-  // list that must be reported.
+  // If `valuesContent` is missing too, `values` stays the main layer, although it is not a map: it may be a
+  // string, or a list that must be reported.
   const mainValuesPath = contentText === null ? valuesMapPath : contentPath
   return {
     layers: { mainValuesSource: { path: mainValuesPath }, overridingValues: secretValues },
@@ -171,11 +183,11 @@ function readSetOptions(object: JsonObject): readonly SetOption[] {
 
 /** The controller passes strings with `--set-string`, except for `true`, `false` and `null`. */
 function toSetOption(name: string, value: Json): SetOption {
-  if (typeof value !== 'string' || /^(?:true|false|null)$/i.test(value)) return buildSetOption(name, value)
+  if (typeof value !== 'string' || booleanOrNullPattern.test(value)) return buildSetOption(name, value)
   const setOptionKind = 'string'
   return buildSetOption(name, escapeCommas(value), setOptionKind)
 }
 
-/** Escapes each comma that is not escaped yet, which is one after an even number of backslashes. */
-const escapeCommas = (text: string): string =>
-  text.replaceAll(/(?<!\\)(?<backslashPairs>(?:\\\\)*),/g, String.raw`$<backslashPairs>\,`)
+function escapeCommas(text: string): string {
+  return text.replaceAll(unescapedCommaPattern, String.raw`$<backslashPairs>\,`)
+}

@@ -166,12 +166,17 @@ export function listSiblingFiles(objects: readonly JsonObject[], filePath: strin
 }
 
 /**
- * Returns the content of a Secret or ConfigMap under a key, or null if there is none or it is not a string.
+ * Returns the text under a key of a Secret or ConfigMap, or null if there is none. The `data` of a Secret is
+ * decoded from base64.
  */
 export function readDecodedDataKey(object: JsonObject, key: string): string | null {
-  const data = readNonEmptyText(object, ['data', key])
-  if (object['kind'] === 'ConfigMap') return data
-  return readNonEmptyText(object, ['stringData', key]) ?? (data && decodeBase64(data.replaceAll(/\s/g, '')))
+  const storedText = readNonEmptyText(object, ['data', key])
+  if (object['kind'] === 'ConfigMap') return storedText
+  const plainText = readNonEmptyText(object, ['stringData', key])
+  if (plainText !== null) return plainText
+  if (!storedText) return storedText
+  const base64WithoutWhitespace = storedText.replaceAll(/\s/g, '')
+  return decodeBase64(base64WithoutWhitespace)
 }
 
 export interface ReferencedValues {
@@ -192,11 +197,11 @@ export function findReferencedText(
   objects: readonly JsonObject[],
   reference: DataKeyReference,
 ): ReferencedText | null {
-  const holder = findObject(objects, reference)
-  if (!holder || reference.key === null) return null
-  const text = readDecodedDataKey(holder, reference.key)
+  const sourceObject = findObject(objects, reference)
+  if (!sourceObject || reference.key === null) return null
+  const text = readDecodedDataKey(sourceObject, reference.key)
   if (text === null || text.startsWith(sopsEncryptedPrefix)) return null
-  return { sourceObject: holder, text }
+  return { sourceObject, text }
 }
 
 /**
@@ -228,15 +233,15 @@ export function mergeReferencedValues(
   namespace: string | null,
   objects: readonly JsonObject[],
 ): ReferencedValues {
-  const parts = items
-    .flatMap((item, index) =>
-      parseValuesReferences(item, namespace, 'values.yaml').map((reference) => ({ reference, index })),
-    )
+  const referencesWithIndex = items.flatMap((item, index) =>
+    parseValuesReferences(item, namespace, 'values.yaml').map((reference) => ({ reference, index })),
+  )
+  const valuesPerReference = referencesWithIndex
     .slice(0, maxReferences)
     .map(({ reference, index }) => readReferencedValues(reference, [...listPath, String(index)], objects))
   return {
-    values: mergeValuesInOrder(parts.map(({ values }) => values)),
-    notes: parts.flatMap(({ notes }) => notes),
-    usedObjects: parts.flatMap(({ usedObjects }) => usedObjects),
+    values: mergeValuesInOrder(valuesPerReference.map(({ values }) => values)),
+    notes: valuesPerReference.flatMap(({ notes }) => notes),
+    usedObjects: valuesPerReference.flatMap(({ usedObjects }) => usedObjects),
   }
 }

@@ -20,6 +20,12 @@ const minLinesWithNumbers = 3
 /** Matches the marks with which mails and chats quote a line, such as `> > `. */
 const quoteMarksPattern = /^[ \t]{0,9}(?:[>│┃] ?)+/
 const specialSpacePattern = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g
+const typographicDoubleQuotePattern = /[“”„‟″]/g
+const typographicSingleQuotePattern = /[‘’‚‛′]/g
+/** Matches the entities in `charactersByHtmlEntity`, such as `&lt;`, and captures their name. */
+const htmlEntityPattern = /&(quot|#34|#39|lt|gt);/g
+const byteOrderMarkPattern = /^\ufeff/
+const lineBreakPattern = /\r\n?|\n/
 /** Matches the backslashes with which a log has escaped a quote, as in `\"`. */
 const quoteEscapePattern = /\\{1,9}(?=")/g
 
@@ -39,9 +45,9 @@ export const normalizeOutputLine = (line: string): string =>
   line
     .replace(quoteMarksPattern, '')
     .replaceAll(specialSpacePattern, ' ')
-    .replaceAll(/[“”„‟″]/g, '"')
-    .replaceAll(/[‘’‚‛′]/g, "'")
-    .replaceAll(/&(quot|#34|#39|lt|gt);/g, (match, name: string) => charactersByHtmlEntity[name] ?? match)
+    .replaceAll(typographicDoubleQuotePattern, '"')
+    .replaceAll(typographicSingleQuotePattern, "'")
+    .replaceAll(htmlEntityPattern, (match, name: string) => charactersByHtmlEntity[name] ?? match)
     .replaceAll(quoteEscapePattern, '')
 
 /**
@@ -49,7 +55,7 @@ export const normalizeOutputLine = (line: string): string =>
  * line stays as an empty one, so each line keeps its index.
  */
 export function splitLinesWithoutPasteMarks(text: string): readonly string[] {
-  let lines: readonly string[] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
+  let lines: readonly string[] = text.replace(byteOrderMarkPattern, '').split(lineBreakPattern)
   for (const step of repairSteps) {
     const result = step(lines)
     // A step that finds nothing, or a problem that it cannot repair, leaves the lines as they are.
@@ -66,10 +72,10 @@ export const cleanPastedOutput = (text: string): readonly string[] =>
   splitLinesWithoutPasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
 
 function removeOutputLineNumbers(lines: readonly string[]): PasteRepairResult | null {
-  return lines.length >= minLinesWithNumbers ? removeLineNumbers(lines, isOutputLine) : null
+  return lines.length >= minLinesWithNumbers ? removeLineNumbers(lines, acceptAnyLineContent) : null
 }
 
 /** Unlike a YAML file, a program's output can have any text after a line number. */
-function isOutputLine(): boolean {
+function acceptAnyLineContent(): boolean {
   return true
 }

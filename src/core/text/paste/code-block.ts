@@ -58,8 +58,9 @@ function removeFenceLines(
   const lastLine = lines[lastIndex] ?? ''
   const fenceIndexes: number[] = []
   if (isOpeningFence(firstLine)) fenceIndexes.push(firstIndex)
-  const closesFirstLine = lastIndex > firstIndex && createClosingFenceTest(firstLine)?.(lastLine) === true
-  if (closesFirstLine || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
+  const isMatchingClosingFence = createClosingFenceTest(firstLine)
+  const hasMatchingFences = lastIndex > firstIndex && isMatchingClosingFence?.(lastLine) === true
+  if (hasMatchingFences || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
 
   const [reportedIndex] = fenceIndexes
   const hasInnerFence = lines.slice(firstIndex + 1, lastIndex).some(isOpeningFence)

@@ -41,7 +41,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     etcdctl: ['endpoint', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     systemctl: ['is-active', 'status'],
-    ...listWithAnyVerb(
+    ...allowAnyVerb(
       'awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
     ),
   },
@@ -52,7 +52,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     terraform: ['init', 'plan'],
     etcdctl: ['snapshot save'],
     docker: ['logout'],
-    ...listWithAnyVerb('chmod etcdutl gzip mv mysqldump pg_dump tar'),
+    ...allowAnyVerb('chmod etcdutl gzip mv mysqldump pg_dump tar'),
   },
 }
 
@@ -81,6 +81,6 @@ export function hasVerb(args: readonly string[], verb: string): boolean {
 }
 
 /** Builds the table entries for programs whose verb does not matter. Spaces separate the names. */
-function listWithAnyVerb(programNames: string): VerbsByProgram {
+function allowAnyVerb(programNames: string): VerbsByProgram {
   return Object.fromEntries(programNames.split(' ').map((program) => [program, [anyVerb]]))
 }

@@ -55,26 +55,27 @@ function planCommentMoves(valueMoves: readonly MovedValue[], edit: TextEdit): re
 }
 
 /**
- * Pairs each key that a move removes with the added key at the same distance from the value, or with the
- * outermost added key if the new path is too short. The outermost removed section always goes with the
- * outermost added key.
+ * Pairs each key that a move removes with the added key that gets its comments:
+ * - The outermost removed section goes with the outermost added key.
+ * - Every other key goes with the added key that is equally many levels above the value. If there is no such
+ *   key, it also goes with the outermost added key.
  *
  * If `a.b.size` moves to `w.x.y.size`, and all these keys are removed or added, the pairs are `a` with `w`,
  * `a.b` with `w.x.y`, and `a.b.size` with `w.x.y.size`.
  */
 function pairRemovedWithAddedKeys(
-  { from, to }: MovedValue,
+  { from: oldValuePath, to: newValuePath }: MovedValue,
   { oldDocument, newValues }: TextEdit,
 ): readonly { readonly oldPath: Path; readonly newPath: Path }[] {
-  const firstRemovedDepth = findFirstMissingDepth(newValues, from)
-  const firstAddedDepth = findFirstMissingDepth(oldDocument.values, to)
+  const firstRemovedDepth = findFirstMissingDepth(newValues, oldValuePath)
+  const firstAddedDepth = findFirstMissingDepth(oldDocument.values, newValuePath)
   const pairs = []
-  for (let oldDepth = firstRemovedDepth; oldDepth <= from.length; oldDepth++) {
-    const distanceFromValue = from.length - oldDepth
-    const isOutermostSection = oldDepth === firstRemovedDepth && distanceFromValue > 0
-    const depthAtSameDistance = to.length - distanceFromValue
-    const newDepth = isOutermostSection ? firstAddedDepth : Math.max(firstAddedDepth, depthAtSameDistance)
-    pairs.push({ oldPath: from.slice(0, oldDepth), newPath: to.slice(0, newDepth) })
+  for (let oldDepth = firstRemovedDepth; oldDepth <= oldValuePath.length; oldDepth++) {
+    const levelsAboveValue = oldValuePath.length - oldDepth
+    const isOutermostSection = oldDepth === firstRemovedDepth && levelsAboveValue > 0
+    const matchingNewDepth = newValuePath.length - levelsAboveValue
+    const newDepth = isOutermostSection ? firstAddedDepth : Math.max(firstAddedDepth, matchingNewDepth)
+    pairs.push({ oldPath: oldValuePath.slice(0, oldDepth), newPath: newValuePath.slice(0, newDepth) })
   }
   return pairs
 }
@@ -144,7 +145,8 @@ function patchWithCommentMoves(
   const movingComments = commentMoves.flatMap(({ comments }) => comments)
   if (movingComments.length === 0) return null
   const removals = movingComments.map((comment) => createLineRemoval(oldDocument, comment))
-  const patchedDocument = parseValuesDocumentCached(patchText(spliceDocument(oldDocument, removals)))
+  const textWithoutMovingComments = spliceDocument(oldDocument, removals)
+  const patchedDocument = parseValuesDocumentCached(patchText(textWithoutMovingComments))
   if (!patchedDocument) return null
 
   const insertions = commentMoves.map((move) =>

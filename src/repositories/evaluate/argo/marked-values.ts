@@ -98,8 +98,8 @@ export function markAllScalars(value: GoValue, marker: string): GoValue {
 }
 
 /**
- * Takes the YAML or JSON text that was printed for a value, and inserts the marker of each scalar behind that
- * scalar.
+ * Takes the YAML or JSON text that was printed for a value, and inserts the marker of each scalar after that
+ * scalar. For example, `a: 1` becomes `a: 1` followed by the marker of the number.
  */
 export function markSerializedValue(
   text: string,
@@ -128,8 +128,8 @@ export function markSerializedValue(
 
 /** Parses a YAML text, and records the column in which each of its scalars ends. */
 function parseWithEndColumns(text: string) {
-  // The parser stores the object that we return as the `location` of a node. Each is a new object, so it
-  // identifies that node.
+  // The parser stores the result of the callback as the `location` of a node. The callback creates a new
+  // object each time, so a location identifies its node.
   const endColumnByLocation = new Map<FileLine, number>()
   const result = parseTracedYaml(text, (line, _startColumn, endColumn = Infinity) => {
     const location = { file: '', line }

@@ -69,12 +69,14 @@ export function evaluateHelmRelease(
   const folder = toNormalizedPath(chart.name.value)
   const isLocalChart =
     readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
-  // Gaps in the values are held back, because they do not matter for a chart of other software.
+  // A gap is a part of the repository that cannot be evaluated. Gaps in the values are reported only below,
+  // because they do not matter for the chart of other software.
   const [mergedValues, valuesGaps] = repository.captureGaps(() =>
     mergeHelmReleaseValues(release, store, repository),
   )
-  if (!isLocalChart && !isVclusterChart(chart.name.value)) {
-    return evaluateForeignChart(chart, mergedValues.values, repository)
+  const isExternalChart = !isLocalChart && !isVclusterChart(chart.name.value)
+  if (isExternalChart) {
+    return evaluateExternalChart(chart, mergedValues.values, repository)
   }
   for (const gap of valuesGaps) repository.reportGap(gap)
 
@@ -104,8 +106,8 @@ function readChartSpec(chartSpec: TracedMap | null): RequestedChart | null {
   const { name, version } = readFluxChart(createTracedFieldReader(chartSpec))
   if (!name) return null
   if (version || readSourceKind(chartSpec) !== 'HelmRepository') return { name, version, chartSpec }
-  // Without a version, Flux installs the newest one of a Helm repository. No line says so, so the range
-  // points to the line of the name.
+  // Without a version, Flux installs the newest one of a Helm repository, which is the range `*`. Every
+  // traced value needs a location in a file, so the range borrows the location of the name.
   const anyVersion = { ...name, value: '*' }
   return { name, version: anyVersion, chartSpec }
 }
@@ -137,7 +139,7 @@ function createCluster(
 /**
  * Handles a chart that is neither vCluster's nor in this repository, so that we cannot see what it installs.
  */
-function evaluateForeignChart(
+function evaluateExternalChart(
   { name, chartSpec }: RequestedChart,
   values: TracedMap,
   repository: Repository,
@@ -187,8 +189,9 @@ function evaluateLocalChart(
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
-  // A copy of vCluster's chart needs only the overrides, so its own values.yaml, which has the chart
-  // defaults, is left out here.
+  // The folder may hold a copy of vCluster's chart or any other chart, so the values are prepared for both
+  // cases. A copy of vCluster's chart needs only the overrides, so its values.yaml with the chart defaults is
+  // left out.
   const overrideFilePaths = valuesFilePaths.filter(
     (filePath) => filePath !== toNormalizedPath(folder, 'values.yaml'),
   )

@@ -13,7 +13,8 @@ import { type AccessMethod, apiNodePortPath, findAccessMethod } from './methods.
 
 // The user enters the address of the API once, but it belongs in up to four settings: the host name of the
 // Ingress or Gateway route, the extra names of the certificate (SANs), the server of the kubeconfig, and the
-// node port. This file reads it from those settings, and builds the edits that change it.
+// node port. This file reads the address from those settings, and builds the edits that change it. An access
+// method is the way in which clients reach the API, such as an Ingress or a node port.
 
 const extraSansPath = 'controlPlane.proxy.extraSANs'
 const kubeconfigServerPath = 'exportKubeConfig.server'
@@ -37,7 +38,7 @@ export function readAddressText(values: JsonObject): string {
  * kubeconfig's server, or else the first extra SAN. Only the server can provide a port.
  */
 export function readApiAddress(values: JsonObject, method: AccessMethod | undefined): Address | null {
-  const serverAddress = extractAddress(readString(values, kubeconfigServerPath))
+  const serverAddress = extractAddress(readStringOrEmpty(values, kubeconfigServerPath))
   const host = readMethodHostname(values, method) || serverAddress?.host || readFallbackSan(values, method)
   if (host === '') return null
   return host === serverAddress?.host ? serverAddress : { host, port: null }
@@ -79,7 +80,7 @@ export function buildAddressChangeEdits(change: AddressChange): readonly Edit[] 
   ].filter((edit) => edit !== null)
 }
 
-function readString(values: JsonObject, path: string): string {
+function readStringOrEmpty(values: JsonObject, path: string): string {
   const value = getDottedValue(values, path)
   return typeof value === 'string' ? value : ''
 }
@@ -91,7 +92,9 @@ function readString(values: JsonObject, path: string): string {
 function readMethodHostname(values: JsonObject, method: AccessMethod | undefined): string {
   if (!method?.hostnamePath) return ''
   const sectionPath = method.hostnamePath.split('.').slice(0, -1)
-  return isEnabledWithExampleHostname(values, sectionPath) ? '' : readString(values, method.hostnamePath)
+  return isEnabledWithExampleHostname(values, sectionPath)
+    ? ''
+    : readStringOrEmpty(values, method.hostnamePath)
 }
 
 /**
@@ -119,7 +122,7 @@ function buildExtraSansEdit({ values, method, oldAddress, newAddress }: AddressC
 
 function buildServerEdit(change: AddressChange): Edit | null {
   const { values, oldAddress, newAddress } = change
-  const oldUrl = readString(values, kubeconfigServerPath)
+  const oldUrl = readStringOrEmpty(values, kubeconfigServerPath)
   if (oldUrl === '' && newAddress === null) return null
   const isSetOnPurpose = oldUrl !== '' && extractAddress(oldUrl)?.host !== oldAddress?.host
   if (isSetOnPurpose) return null

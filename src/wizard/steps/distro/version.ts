@@ -53,16 +53,17 @@ export const chartAndDistroQuestion: Question = {
     const target = parseAnswer(answer)
     const edits = [
       ...buildDistroEdits(state, target.distro),
-      ...dropUnsupportedAccess(state, target.chart, charts),
+      ...buildRemoveUnsupportedAccessEdits(state, target.chart, charts),
     ]
     const editedConfig = applyPatch(state.config, { edits })
     const newConfig = patchAndRegeneratePreset(editedConfig, { chart: target.chart })
     if (target.chart === state.config.chart) return newConfig
 
     const catalogs = { sourceCatalog: state.catalog, targetCatalog: charts.getCatalog(target.chart) }
-    const isBackToOlderChart = isNewCluster(state.config) && !isMinorAtLeast(target.chart, state.config.chart)
+    const isDowngradeOfNewCluster =
+      isNewCluster(state.config) && !isMinorAtLeast(target.chart, state.config.chart)
     let overrides = migrateOverrides(newConfig.overrides, state.config, catalogs)
-    if (isBackToOlderChart) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
+    if (isDowngradeOfNewCluster) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
     return migrateSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
   },
 }
@@ -83,8 +84,9 @@ export function toDistroVersionAnswer(config: Config, distro: string): string {
 }
 
 /**
- * If choosing the current distribution has forced an older chart, returns the chart that was used before:
- * with `newDistro` if that was ever chosen, or else with k8s, which every chart supports.
+ * Choosing the current distribution may have forced an older chart. If so, this returns the chart that the
+ * user last had with `newDistro`, or else with k8s, which every chart supports. Otherwise, it returns
+ * undefined.
  */
 function findChartToRestore(config: Config, newDistro: string): string | undefined {
   const currentDistro = readDistroId(config.overrides)
@@ -140,10 +142,10 @@ function buildDistroEdits(state: FormState, distro: string): readonly Edit[] {
 }
 
 /**
- * Returns the edits that remove the access method (such as an Ingress) of a new cluster with its address, if
- * the target chart lacks that method. Otherwise, the kubeconfig would point to nothing.
+ * If the target chart lacks the access method of a new cluster, such as an Ingress, returns the edits that
+ * remove the method and its address. The kubeconfig would otherwise point to nothing.
  */
-function dropUnsupportedAccess(
+function buildRemoveUnsupportedAccessEdits(
   { config, view }: FormState,
   targetChart: string,
   charts: LoadedCharts,

@@ -32,7 +32,10 @@ import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 /** This one setting holds the text of all host manifests, including those of other features. */
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const alertManifests: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
+/**
+ * Tells which of the host manifests belong to the alerts, so that turning the switch off removes only those.
+ */
+const valuesOwnedByAlerts: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
 
 const hasAlerts: ConfigCondition = (_, { effectiveValues }) => findAlertSettings(effectiveValues) !== null
 
@@ -50,8 +53,11 @@ const alertSwitch = defineSwitch(
   buildAlertSwitchEdits,
 )
 
-/** Reads and writes the labels of both alert manifests. An empty field stands for the default labels. */
-const labelsLens: Lens = {
+/**
+ * Lets a form field read and write only the labels within the two alert manifests. An empty field stands for
+ * the default labels.
+ */
+const alertLabelsLens: Lens = {
   partName: 'ruleSelector',
   type: 'string',
   defaultValue: defaultAlertLabels,
@@ -77,7 +83,7 @@ const labelsField: FieldEntry = {
   help: 'Prometheus must select rules and ServiceMonitors by them.',
   example: 'release=monitoring',
   when: hasAlerts,
-  lens: labelsLens,
+  lens: alertLabelsLens,
 }
 
 export const alertsSection: CollapsibleSection = {
@@ -89,7 +95,7 @@ export const alertsSection: CollapsibleSection = {
 
 export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
-  ...alertManifests,
+  ...valuesOwnedByAlerts,
   updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
   // The wizard saves the rules when the switch is turned off, and restores them when it is turned on again.
   // The restored rules get the current backup period.
@@ -116,7 +122,7 @@ function parseAlertSettings(manifestsText: Json | undefined): ReturnType<typeof 
 }
 
 function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  let values = withoutOwnedValues(state.config.overrides, alertManifests)
+  let values = withoutOwnedValues(state.config.overrides, valuesOwnedByAlerts)
   if (isOn) {
     const backupPeriod = getBackupPeriodSeconds(values)
     const rulesManifest = buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod })

@@ -39,8 +39,9 @@ import { scaleToSurviveFailures } from './scale-replicas.ts'
 // backing store, the replicas, their anti-affinity and the disruption budgets.
 
 /**
- * The form shows three cards, `none`, `one` and `two`, but the question has four answers: the card `none` has
- * this separate answer for SQLite. That way, switching back from `one` also restores SQLite.
+ * The form shows three cards, `none`, `one` and `two`, for the number of nodes that may fail. The card `none`
+ * stands for two answers: `none` without SQLite, and this answer with SQLite. That way, a user who goes from
+ * SQLite to `one` and back gets SQLite again.
  */
 const noneWithSqliteAnswer = 'sqlite'
 
@@ -72,7 +73,7 @@ export const nodeFailuresQuestion: Question = {
 
 /**
  * Converts the clicked card to an answer. The card `none` means SQLite if that is in use, or if this question
- * has replaced it with deployed etcd.
+ * has replaced SQLite with deployed etcd.
  */
 export function convertCardToFailuresAnswer(config: Config, card: string): string {
   if (card !== 'none') return card
@@ -110,7 +111,7 @@ export function describeAvailability({ config, view }: ConfigWithView): string {
   return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
 }
 
-/** If the installation works when CoreDNS is left out, only DNS is affected. */
+/** Says whether the API or only DNS is down. If the installation works without CoreDNS, it is only DNS. */
 function describeOutage(installation: InstallationModel): string {
   const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
   const isApiDown = judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
@@ -119,8 +120,9 @@ function describeOutage(installation: InstallationModel): string {
 
 /** Returns 1 for `one`, 2 for `two`, and 0 for any other answer. */
 function toFailureCount(answer: string): number {
-  const failureCount = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
-  return failureCount === -1 ? 0 : failureCount
+  // The answers are ordered so that the index of each is its number of failures.
+  const answerIndex = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
+  return answerIndex === -1 ? 0 : answerIndex
 }
 
 /** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
@@ -132,7 +134,7 @@ function chooseStore(currentStore: string, answer: string): string {
 
 /**
  * Gives each pod its own volume claim. Several replicas cannot share one existing volume, and members of
- * embedded etcd cannot do without one.
+ * embedded etcd need a volume.
  */
 function withClaimPerPod(values: JsonObject): JsonObject {
   const existingVolumePath = `${podComponentPaths.controlPlane}.persistence.dataVolume`

@@ -23,7 +23,7 @@ import { zoneSwitch } from './zones.ts'
 const statefulSetPath = 'controlPlane.statefulSet'
 const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const corednsPath = 'controlPlane.coredns'
-const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
+const chartBudgetPath = 'controlPlane.advanced.podDisruptionBudget'
 
 /** Holds if CoreDNS runs in its own pods. */
 export const hasDnsPods: ConfigCondition = allOf(
@@ -43,6 +43,20 @@ function defineCounterRow(field: FieldEntry, note?: FormRow['note']): FormRow {
 const describeQuorum = (members: number): string | null =>
   members > 1 ? t`${computeQuorum(members)} of ${members} members must run.` : null
 
+const describeControlPlaneReplicas: NonNullable<FormRow['note']> = (
+  { chart, cluster },
+  { effectiveValues },
+) => {
+  const { store, controlPlaneReplicas } = deriveTopology(effectiveValues, chart)
+  // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
+  const canPlatformRunKarpenter = cluster.platform === 'eks' || cluster.platform === 'aks'
+  if (controlPlaneReplicas === 1 && canPlatformRunKarpenter) {
+    return t`Karpenter may evict a single pod to consolidate nodes, which interrupts the API.`
+  }
+  if (store === 'embedded-etcd') return describeQuorum(controlPlaneReplicas)
+  return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to keep it up.`
+}
+
 const replicaRows: readonly FormRow[] = [
   defineCounterRow(
     {
@@ -50,14 +64,7 @@ const replicaRows: readonly FormRow[] = [
       title: 'Control-plane replicas',
       help: 'All replicas serve the API.',
     },
-    ({ chart, cluster }, { effectiveValues }) => {
-      const { store, controlPlaneReplicas: count } = deriveTopology(effectiveValues, chart)
-      // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
-      if (count === 1 && (cluster.platform === 'eks' || cluster.platform === 'aks'))
-        return t`Karpenter may evict a single pod to consolidate nodes, which interrupts the API.`
-      if (store === 'embedded-etcd') return describeQuorum(count)
-      return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to keep it up.`
-    },
+    describeControlPlaneReplicas,
   ),
   defineCounterRow(
     {
@@ -150,7 +157,8 @@ const resourcesSection: CollapsibleSection = {
   ],
 }
 
-const usesChartBudget = whenSettingIsTrue(`${budgetPath}.enabled`)
+/** Holds if the chart's own setting for a disruption budget is on. Other budgets are host manifests. */
+const usesChartBudget = whenSettingIsTrue(`${chartBudgetPath}.enabled`)
 
 const budgetsSection: CollapsibleSection = {
   title: 'Pod disruption budgets',
@@ -159,7 +167,7 @@ const budgetsSection: CollapsibleSection = {
     // The budgets that the wizard writes as manifests always allow one unavailable pod.
     if (!usesChartBudget(config, view)) return t`one pod at a time`
     const readThreshold = (key: string) =>
-      toNonEmptyTextOr(getDottedValue(view.effectiveValues, `${budgetPath}.${key}`), '')
+      toNonEmptyTextOr(getDottedValue(view.effectiveValues, `${chartBudgetPath}.${key}`), '')
     const minAvailable = readThreshold('minAvailable')
     if (minAvailable !== '') return t`at least ${minAvailable} available`
     const maxUnavailable = readThreshold('maxUnavailable')
@@ -169,21 +177,21 @@ const budgetsSection: CollapsibleSection = {
   entries: [
     disruptionBudgetsSwitch,
     {
-      path: `${budgetPath}.maxUnavailable`,
+      path: `${chartBudgetPath}.maxUnavailable`,
       title: 'Maximum unavailable',
       help: 'Use 1. A value of 0 blocks every drain.',
       example: '1',
       when: usesChartBudget,
     },
     {
-      path: `${budgetPath}.minAvailable`,
+      path: `${chartBudgetPath}.minAvailable`,
       title: 'Minimum available',
       help: 'Keep it below the replica count, or drains are blocked.',
       example: '2',
       when: usesChartBudget,
     },
     {
-      path: `${budgetPath}.unhealthyPodEvictionPolicy`,
+      path: `${chartBudgetPath}.unhealthyPodEvictionPolicy`,
       title: 'Evict unhealthy pods',
       help: 'Always: a crashing pod does not block a drain.',
       options: ['', 'IfHealthyBudget', 'AlwaysAllow'],
@@ -217,9 +225,8 @@ const dnsSection: CollapsibleSection = {
   title: 'Where CoreDNS runs',
   summarise: (config, view) => {
     if (hasDnsPods(config, view)) return t`in its own pods`
-    return whenSettingIsTrue(`${corednsPath}.enabled`)(config, view)
-      ? t`in the control plane`
-      : t`not deployed`
+    const isCorednsEnabled = whenSettingIsTrue(`${corednsPath}.enabled`)(config, view)
+    return isCorednsEnabled ? t`in the control plane` : t`not deployed`
   },
   entries: [
     { path: `${corednsPath}.enabled`, title: 'CoreDNS', help: 'Resolves names inside the virtual cluster.' },

@@ -9,8 +9,8 @@ const dailyCronPattern = /^0 (?<hour>1?\d|2[0-3]) \* \* \*$/
 const hourlyCron = '0 * * * *'
 
 /**
- * Describes a cron expression: `0 3 * * *` is "Daily at 03:00". Any unusual one is quoted in full, because a
- * summary would not show a change between two schedules that have the same text.
+ * Describes a cron expression: `0 3 * * *` is "Daily at 03:00". An unusual expression is quoted in full, so
+ * that different schedules never get the same text, which would hide a change in the summary.
  */
 function describeSchedule(cron: string): string {
   const hour = dailyCronPattern.exec(cron)?.groups?.['hour']

@@ -26,10 +26,11 @@ import { dockerLayer, standaloneLayer, dockerWorkersLayer, standaloneHaLayer } f
 // returns the values for the user's platform and chart version, and the comments for that file.
 
 const tryOutLayer: PresetValuesLayer = {
-  buildValues: ({ storageClass, hasUsableDefaultStorageClass }) =>
-    storageClass === null || hasUsableDefaultStorageClass
-      ? {}
-      : { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
+  buildValues: ({ storageClass, hasUsableDefaultStorageClass }) => {
+    const shouldSetStorageClass = storageClass !== null && !hasUsableDefaultStorageClass
+    if (!shouldSetStorageClass) return {}
+    return { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } }
+  },
   comments: [],
   commentsByPlatform: { eks: [fileComments.eksStorageClass] },
 }

@@ -26,8 +26,8 @@ import {
 // the user adds the rest.
 
 /**
- * The proxy is not an option of the starting point, because its URL may contain a password, and shared links
- * treat the starting point's text as public.
+ * The proxy as the form shows it. It is stored in the values, and not with the options of the starting point
+ * (the chosen preset): shared links treat those options as public, and the URL may contain a password.
  */
 interface ProxySettings {
   /** Empty without a proxy; null if the URL comes from a Secret or ConfigMap. */
@@ -60,7 +60,8 @@ export function readProxySettings(config: Config): ProxySettings {
 
 /** A proxy whose URL comes from a Secret or ConfigMap counts too. */
 export function hasHttpProxy(config: Config): boolean {
-  return readProxySettings(config).url !== ''
+  const { url } = readProxySettings(config)
+  return url === null || url !== ''
 }
 
 /** Returns the name of the Secret with the proxy's login, or an empty string if there is none. */
@@ -129,6 +130,7 @@ function addProxy(config: Config, url: string): Config {
 /** Removes the URL variables and the required exemptions. The user's exemptions stay. */
 function removeProxy(config: Config): Config {
   const requiredExemptions = listRequiredExemptions(config)
+  // An empty value removes a variable.
   const configWithoutUrl = rewriteVariables(config, listUrlVariables(config), () => '')
   return changeExemptions(configWithoutUrl, (exemptions) => subtract(exemptions, requiredExemptions))
 }

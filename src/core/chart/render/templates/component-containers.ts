@@ -43,7 +43,7 @@ const components: readonly KubernetesComponent[] = [
   },
 ]
 
-const testVersionPrefix = 'test-'
+const chartTestVersionPrefix = 'test-'
 
 /** Matches `v1.31.1` in `v1.31.1-eks-1234`. */
 const leadingVersionPattern = /^v[0-9]+\.[0-9]+\.[0-9]+/
@@ -112,7 +112,7 @@ export function preferHostVersionToDefaultTag(defaultTag: string): ChooseCompone
  * version of the host cluster, so they pass it as a chart version such as `test-v1.31.1`.
  */
 function readHostVersion({ chart, kubeVersion }: TemplateContext): string | undefined {
-  const isChartTest = chart.version.startsWith(testVersionPrefix)
-  const fullVersion = isChartTest ? chart.version.slice(testVersionPrefix.length) : kubeVersion.version
+  const isChartTest = chart.version.startsWith(chartTestVersionPrefix)
+  const fullVersion = isChartTest ? chart.version.slice(chartTestVersionPrefix.length) : kubeVersion.version
   return leadingVersionPattern.exec(fullVersion)?.[0]
 }

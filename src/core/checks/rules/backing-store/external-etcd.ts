@@ -26,7 +26,10 @@ interface CertificateFile {
 }
 
 const endpointPath = [...valuePaths.externalEtcd, 'endpoint']
-const docs = ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'loft-sh/vcluster pkg/etcd/util.go@v0.36.1']
+const externalEtcdDocs = [
+  'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1',
+  'loft-sh/vcluster pkg/etcd/util.go@v0.36.1',
+]
 
 const defaultMountFolder = '/etc/etcd-client'
 const defaultFileNamesBySetting: Readonly<Record<string, string>> = {
@@ -42,6 +45,7 @@ const localhostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:|$)/
 /** Matches a Service in the namespace kube-system, such as `etcd.kube-system.svc:2379`. */
 const kubeSystemServicePattern = /\.kube-system(\.svc|[.:]|$)/
 
+// These two constants are parts of the examples of the rules.
 const completeSettings = {
   endpoint: 'etcd-client.etcd.svc:2379',
   tls: {
@@ -81,7 +85,7 @@ export const externalEtcdRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'No etcd endpoint',
     why: 'Without an endpoint, the address is just "https://", and the control plane exits.',
-    docs,
+    docs: externalEtcdDocs,
     check(context) {
       if (!usesExternalEtcd(context) || readEndpoint(context) !== '') return []
       const message = t`External etcd needs an endpoint: host and port.`
@@ -100,7 +104,7 @@ export const externalEtcdRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Only one etcd endpoint is supported',
     why: 'The whole text is used as one address. Use a single DNS name for all members.',
-    docs,
+    docs: externalEtcdDocs,
     check(context) {
       if (!readEndpoint(context).includes(',')) return []
       const message = t`The endpoint is a list, but vCluster supports only one address.`
@@ -119,7 +123,7 @@ export const externalEtcdRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Invalid etcd endpoint',
     why: 'The control plane always connects with https. Any other scheme results in an invalid address.',
-    docs: [...docs, 'loft-sh/vcluster pkg/etcd/client.go@v0.36.1'],
+    docs: [...externalEtcdDocs, 'loft-sh/vcluster pkg/etcd/client.go@v0.36.1'],
     check(context) {
       const endpoint = readEndpoint(context)
       const scheme = schemePattern.exec(endpoint)?.[0]
@@ -143,7 +147,7 @@ export const externalEtcdRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Missing certificates for etcd',
     why: 'The control plane needs the CA, a certificate and its key as files in its container. Mount them from a volume: there is no setting for a Secret.',
-    docs,
+    docs: externalEtcdDocs,
     check: checkCertificatesAreMounted,
     examples: {
       bad: [
@@ -161,7 +165,7 @@ export const externalEtcdRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Clusters that share an etcd overwrite each other',
     why: 'They all use the same key prefix, so each virtual cluster needs its own etcd.',
-    docs: [...docs, 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],
+    docs: [...externalEtcdDocs, 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],
     check(context) {
       // The values cannot show whether another virtual cluster uses this etcd, so the rule recognises only
       // the etcd of the host cluster.

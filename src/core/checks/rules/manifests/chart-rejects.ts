@@ -5,8 +5,8 @@ import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
-// This rule reports that a template of the chart fails with the user's values. Rules that explain a
-// particular error better hide its finding.
+// This rule reports that a template of the chart fails with the user's values. Its finding is hidden if a
+// more specific rule explains the same error.
 
 export const templateErrorRule: Rule = {
   id: 'chart-refuses',

@@ -61,8 +61,10 @@ export const volumeSnapshotRules: readonly Rule[] = [
 ]
 
 function checkRemovedSettings({ values, chartMinor }: RuleContext): readonly RawFinding[] {
-  const removedPaths =
-    chartMinor === 36 ? [...pathsRejectedOnlyBy036, snapshotControllerPath] : [snapshotControllerPath]
+  const isChart036 = chartMinor === 36
+  const removedPaths = isChart036
+    ? [...pathsRejectedOnlyBy036, snapshotControllerPath]
+    : [snapshotControllerPath]
   const rejectedPaths = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
   if (rejectedPaths.length === 0) return []
   const settingNames = rejectedPaths.map((path) => path.join('.')).join(', ')

@@ -75,13 +75,13 @@ export function reportStartupRejections(
   rejections: Iterable<StartupRejection>,
   { placeholderPaths }: RuleContext,
 ): readonly RawFinding[] {
-  const isFilledLater = (path: Path): boolean =>
+  const involvesPlaceholder = (path: Path): boolean =>
     placeholderPaths.some(
       (placeholderPath) => isPathPrefix(placeholderPath, path) || isPathPrefix(path, placeholderPath),
     )
   const findings: RawFinding[] = []
   for (const rejection of rejections) {
-    if (rejection.relatedPaths?.some(isFilledLater)) continue
+    if (rejection.relatedPaths?.some(involvesPlaceholder)) continue
     const finding = { paths: [rejection.path], message: rejection.message }
     const suggestedFix = suggestFix(rejection)
     findings.push(suggestedFix ? { ...finding, fix: suggestedFix } : finding)

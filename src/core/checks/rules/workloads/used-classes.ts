@@ -19,8 +19,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 /** The storage class that a volume claim gets. */
 interface EffectiveStorageClass {
   /**
-   * Where the claim sets its class. If it sets none, `className` is the default class, as far as that is
-   * known.
+   * The setting that names the class. If it is empty, `className` holds the default class, if that is known.
    */
   readonly claimClass: StorageClassSetting
   readonly kind: StorageKind | null
@@ -102,8 +101,8 @@ export function formatUseOrCreateClassAdvice(context: RuleContext, currentClass:
   const recommendedClass = recommendStorageClass(context, currentClass)
   if (recommendedClass !== null) return `${t`Use ${recommendedClass}`}.`
 
-  // EKS Auto Mode needs a class for its own driver. Outside a stated EKS cluster, only the list of drivers is
-  // trusted to reveal it.
+  // EKS Auto Mode needs a class for its own driver. Unless the user has chosen EKS as the platform, the
+  // driver is detected only if the host cluster's list of CSI drivers is known.
   const canDetectEbsDriver = cluster.platform === 'eks' || Boolean(host?.csiDrivers)
   const driver = canDetectEbsDriver ? detectEbsDriver(host) : null
   if (driver === cloudDiskDrivers.ebsAutoMode) return `${t`Create a storage class for the driver ${driver}`}.`

@@ -52,7 +52,9 @@ export const readKubernetesObjectRelease: ImportReader = (input) => {
   return hasSeveralReleases ? selection : null
 }
 
-/** Reads a values file without any setting of the chart, if the caller wants it read as Helm would. */
+/**
+ * Reads a values file without any setting of the chart, if the caller wants to read the text as Helm would.
+ */
 export const readFileWithoutKnownSettings: ImportReader = ({
   text,
   options,
@@ -62,7 +64,8 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   const { plainMaps, canBeValuesFile } = getParsedYaml()
   if (!options.shouldReadLikeHelm || !canBeValuesFile) return null
   if (plainMaps.some(({ object }) => isChartFile(object))) return null
-  // One unknown key is probably a typo, but several belong to another tool, unless the user names the chart.
+  // A single unknown key is probably a typo. A file with several unknown keys probably belongs to another
+  // tool, unless the user has named the chart.
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null

@@ -57,7 +57,7 @@ const envValueIndent = ' '.repeat(12)
 /** Matches a line break before a line that is not empty. */
 const breakBeforeTextPattern = /\n(?=.)/g
 
-/** A GitHub expression that prints the characters with which expressions start. */
+/** A GitHub expression that prints the literal text `${{`, which would otherwise start an expression. */
 const escapedExpressionStart = "${{ '${{' }}"
 
 /** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
@@ -242,8 +242,8 @@ function buildTemporarySecretsFile(): TemporaryValuesFile {
 }
 
 /**
- * The values that contain the name are part of the workflow, so their placeholder name becomes a GitHub
- * expression.
+ * Builds the file for the values that contain the name of the virtual cluster. These values are written into
+ * the workflow, where a GitHub expression replaces the placeholder for the name.
  */
 function buildNameDependentFile(valuesWithPlaceholder: JsonObject): TemporaryValuesFile {
   // GitHub would evaluate a `${{` in the user's values.

@@ -70,7 +70,7 @@ export interface InstallerOperations {
     /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
   }
-  /** Set if the commands name the folder of a chart or kustomization: the file in it that has the values. */
+  /** The file that has the values, if the tool's commands name the folder of a chart or kustomization. */
   readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
   /**
    * Returns the operations to use instead of these if the release is part of the user's own chart or
@@ -140,7 +140,10 @@ export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
   commands: [],
 })
 
-/** Applies the user's file with the object of a tool. Only for a file that is known to be complete. */
+/**
+ * Builds the command that applies the file with the tool's object, such as a HelmRelease. Use it only if that
+ * file is known to be complete.
+ */
 export const buildApplyObjectFileCommand = (installer: InstallerDetails): PrintedCommand =>
   buildShellCommand('kubectl apply', [
     '--filename',
@@ -157,12 +160,10 @@ export const createValuesFileOperations = (
     const version = getChartVersionWord(chart)
     const isVersionLiteral = typeof version === 'string'
     // `false` means that the user's command has inputs which we could not read. Unset counts as known.
-    if (installer.areInputsKnown === false)
-      return [
-        buildDeployItYourselfStep(
-          isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : '',
-        ),
-      ]
+    if (installer.areInputsKnown === false) {
+      const advice = isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : ''
+      return [buildDeployItYourselfStep(advice)]
+    }
     // A plan that was made from the user's files knows all of their values files, in Helm's order.
     const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
     return [

@@ -91,8 +91,8 @@ function analyseUnknownFlag(flag: ComponentFlag, kubeMinor: number | null): Unkn
   )
   const intendedName = otherComponent ? null : guessIntendedOption(knownFlags, flag.name, kubeMinor)
 
-  // A Kubernetes version outside our table may have flags that we do not know. But it does not get a removed
-  // flag back, and would not add a flag that differs from another in one letter.
+  // A Kubernetes version outside our table may have flags that we do not know. Even so, a flag is certainly
+  // unknown if it was removed in an earlier version, or if it differs from a known flag in one letter.
   const areAllFlagsKnown = isTableCompleteForVersion(knownFlags, kubeMinor)
   const lastMinorWithFlag = knownFlags.byName.get(flag.name)?.last ?? Infinity
   const isRemoved = kubeMinor !== null && kubeMinor > lastMinorWithFlag
