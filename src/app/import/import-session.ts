@@ -2,13 +2,13 @@ import { create } from 'zustand'
 import type { ImportedRelease, ImportFailure, LegacyDistro } from '../../core/exchange/import/index.ts'
 import { dumpYamlFragment } from '../../core/index.ts'
 import type { NamedFile, ImportedCluster } from '../../repositories/index.ts'
-import { showClusters } from '../base/state/clusters.ts'
 import { navigate } from '../base/routing/route.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { suggestImportMinor } from './best-minor.ts'
 import { messages } from './file-messages.ts'
 import { type ListedRelease, parseHelmList } from './helm-list.ts'
 import type { ParsedImport } from './open-release.ts'
+import { showClusters } from './show-clusters.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
 // and the user's answers to what the text leaves open.

@@ -1,10 +1,10 @@
 import type { FolderEntry, NamedFile } from '../../repositories/index.ts'
-import { showClusters } from '../base/state/clusters.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { listFolderEntries } from '../base/loading/open-user-chart.ts'
 import { messages } from './file-messages.ts'
 import { openImportText } from './import-session.ts'
+import { showClusters } from './show-clusters.ts'
 
 // Reads folders, zip files and several files that the user has dropped or chosen, and imports the virtual
 // clusters in them. The limits for a zip file apply to folders and loose files too.

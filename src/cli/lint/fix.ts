@@ -14,7 +14,7 @@ import { computeSafeFixes } from './compute-safe-fixes.ts'
 import type { FindingFilterOptions } from './report-findings.ts'
 
 // `lint --fix`. A virtual cluster in a repository may take its values from several files, so its fixes are
-// written back by `repair-repository.ts`. A single file is fixed by `repair.ts`.
+// written back by `repair-repository.ts`. A single file is fixed by `fix-values-file.ts`.
 
 interface FixOptions extends ReportOptions, FindingFilterOptions {
   /** Whether files are saved, instead of printing the values. */

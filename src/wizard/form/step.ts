@@ -8,8 +8,8 @@ import type { RowShape } from './row-shape.ts'
 // - Each of those contains entries. A `FieldEntry` edits one setting. A `QuestionEntry` offers answers that
 //   edit several.
 //
-// Callbacks receive the user's `Config`, the `View` that is computed from it (such as the effective values),
-// and the `Catalog` of the chart version's settings. The summary is the overview of all answers.
+// Callbacks receive the user's `Config`, the `DerivedView` that is computed from it (such as the effective
+// values), and the `Catalog` of the chart version's settings. The summary is the overview of all answers.
 
 /** The title and help text of a setting, each on one line. */
 export interface SettingHelp {

@@ -30,7 +30,8 @@ export interface OwnedValues {
 
 /**
  * The declaration of a set-up. All set-ups are registered in the list `setUps`, and the wizard calls their
- * functions when the config changes. `Prerequisites` adds checks of the host cluster and install steps.
+ * functions when the config changes. `InstallContributions` adds checks of the host cluster and install
+ * steps.
  */
 export interface SetUp extends OwnedValues, InstallContributions {
   /**

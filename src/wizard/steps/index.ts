@@ -1,4 +1,7 @@
-/** What the navigation needs to know about a wizard step. Its content is in `pages.ts`, which loads later. */
+/**
+ * What the navigation needs to know about a wizard step. Its content is in `field-index.ts`, which loads
+ * later.
+ */
 interface StepOutline {
   /** Also used in the URL fragment: `backing-store`. */
   readonly id: string

@@ -1,6 +1,6 @@
 /**
  * The titles and descriptions of the presets on the Start step. A preset is a ready-made configuration, which
- * the page calls a starting point. Their values are in `starting-points.ts` and `option-layers.ts`, which
+ * the page calls a starting point. Their values are in `preset-layers.ts` and `option-layers.ts`, which
  * load after the first paint.
  */
 
