@@ -63,7 +63,7 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
 
 /**
  * Turns all steps into instructions. If a step of a proven cause edits the values and no step applies them,
- * the instructions for that are added.
+ * instructions that apply the values are added.
  */
 function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
   const applyInstructions = buildApplyInstructions(repairContext)
@@ -94,10 +94,11 @@ function buildApplyInstructions(repairContext: RepairContext): readonly Instruct
   if (shouldOnlyCommit(repairContext)) return [{ text: t`Commit the changed values.`, commands: [] }]
   const { installer, names, installerOperations, needsGitOpsPause } = repairContext
   const [file, ...overridingValuesFiles] = repairContext.valuesFileNames
+  const { VC: releaseName, NS: namespace, VERSION: chartVersion } = names
   const installerSteps = installerOperations.apply({
     installer,
-    release: { name: names.VC, namespace: names.NS },
-    chart: names.VERSION,
+    release: { name: releaseName, namespace },
+    chart: chartVersion,
     file,
     overridingValuesFiles,
     isPaused: needsGitOpsPause,
@@ -106,7 +107,8 @@ function buildApplyInstructions(repairContext: RepairContext): readonly Instruct
 }
 
 /**
- * If the object of Flux or Argo CD is only inferred, commands for it could hit another one. Both tools follow
+ * Checks whether the user should only commit the values, without running commands for Flux or Argo CD. If we
+ * have only inferred the HelmRelease or Application, such commands could hit the wrong one. Both tools follow
  * Git, so a commit is enough, unless they are paused.
  */
 function shouldOnlyCommit(repairContext: RepairContext): boolean {

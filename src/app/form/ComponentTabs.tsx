@@ -47,7 +47,7 @@ export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.El
   const changedCount = useWizard((state) => countChangedSettings(entries, state))
   // A link to a field marks only the tab of that field as open. So one open tab ID is enough to open the
   // section, and closing it must clear them all.
-  const isOpen = useOpenTabAndSections(({ openSectionIds: openIds }) => tabIds.some((id) => openIds.has(id)))
+  const isOpen = useOpenTabAndSections(({ openSectionIds }) => tabIds.some((id) => openSectionIds.has(id)))
   const hasFindings = useFieldFindings(entryIds).length > 0
   useEffect(() => {
     if (hasFindings) setFormSectionOpen(firstTabId, true)
@@ -119,8 +119,8 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
 }
 
 /**
- * Returns the fields for the tab "All": those of the first component, each of which also writes the same
- * setting of the others.
+ * Returns the fields for the tab "All". They are the fields of the first component, and each also writes the
+ * same setting of the other components.
  */
 function buildAllTabEntries([firstTab, ...otherTabs]: readonly ComponentTab[]): readonly FieldEntry[] {
   return (firstTab?.entries ?? []).map((entry) => ({
@@ -162,16 +162,16 @@ function isEqualInAllComponents(allTabEntry: FieldEntry, { config, view }: Wizar
   )
 }
 
-interface TabSituation {
+interface TabOptionsAndEquality {
   readonly tabOptions: readonly TabOption[]
   readonly areComponentsEqual: boolean
 }
 
-function useSelectedTabId(situation: TabSituation): string {
-  const { tabOptions, areComponentsEqual } = situation
-  const requestedTabId = useOpenTabAndSections(({ selectedTabId: tab }) => tab)
+function useSelectedTabId(optionsAndEquality: TabOptionsAndEquality): string {
+  const { tabOptions, areComponentsEqual } = optionsAndEquality
+  const requestedTabId = useOpenTabAndSections((state) => state.selectedTabId)
   const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
-  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(situation)
+  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(optionsAndEquality)
   // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
   // the other components.
   useEffect(() => {
@@ -181,7 +181,7 @@ function useSelectedTabId(situation: TabSituation): string {
 }
 
 /** Starts with "All" if the components have the same values, or else with the first component. */
-function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabSituation): string {
+function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabOptionsAndEquality): string {
   const hasAllTab = tabOptions.some(({ value }) => value === allTabId)
   if (hasAllTab && areComponentsEqual) return allTabId
   const firstComponentOption = tabOptions.find(({ value }) => value !== allTabId)

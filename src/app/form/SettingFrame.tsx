@@ -92,14 +92,18 @@ export function SettingFrame({
   )
 }
 
+/**
+ * Reads what the frame shows about a field. The `anchors` are the element ID and the paths whose findings
+ * appear at this field.
+ */
 function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   const { config, view } = state
-  const ownAnchor = getEntryElementId(entry)
+  const fieldElementId = getEntryElementId(entry)
   const acceptsTemplates = entry.isTemplateWhen?.(config, view) ?? false
   if (entry.lens) {
     const isOverridden = isEntryChanged(entry, state)
     return {
-      anchors: [ownAnchor],
+      anchors: [fieldElementId],
       isOverridden,
       acceptsTemplates,
       hostRequirements: null,
@@ -109,7 +113,7 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   // A field that also writes other settings shows their findings too.
   const otherWrittenPaths = entry.listMirroredPaths?.(config, view) ?? []
   return {
-    anchors: [ownAnchor, ...otherWrittenPaths],
+    anchors: [fieldElementId, ...otherWrittenPaths],
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
     acceptsTemplates,
     hostRequirements: findHostRequirements({ entry, setting }, view),
@@ -117,7 +121,11 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   }
 }
 
-/** Returns null for a switch that is off, and for any other setting that the user has not set. */
+/**
+ * Returns what is needed to tell the user what the setting requires of the host cluster, including the edits
+ * that would turn it off. Returns null for a switch that is off, and for any other setting that the user has
+ * not set.
+ */
 function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
   const { hostRequirementText } = entry
   const { path, type } = setting
@@ -129,8 +137,8 @@ function findHostRequirements({ entry, setting }: SettingField, view: DerivedVie
   }
   const overriddenValue = getAtPath(view.minimalOverrides, path)
   if (overriddenValue === undefined) return null
-  // The edits serve to find the RBAC permissions that a setting adds. A text or number adds none, so it needs
-  // no edits.
+  // The edits serve to find the RBAC permissions that a setting adds. A text or number adds no permissions,
+  // so it needs no edits.
   const canAddPermissions = typeof overriddenValue === 'object'
   return { hostRequirementText, turnOffEdits: canAddPermissions ? [{ op: 'unset', path }] : [] }
 }
@@ -172,8 +180,8 @@ function LicenceAndDeprecation({ setting }: Pick<SettingField, 'setting'>): Reac
 }
 
 /**
- * Resets a field to its default. In a step, it is hidden if that would cause an error or warning, or if a
- * finding at the field offers its own fix.
+ * Resets a field to its default. In a step of the wizard, the button is hidden if the reset would cause an
+ * error or warning, or if a finding at the field offers its own fix.
  */
 function ResetButton({
   entry,
@@ -203,9 +211,10 @@ function ResetButton({
 }
 
 function listProblemKeysAfterReset({ entry, setting }: SettingField): readonly string[] {
+  const emptyValue = undefined
   const configAfterReset = computeConfigAfterAction({
     type: 'field',
-    edits: (state) => buildFieldEdits(entry, setting, state, undefined),
+    edits: (state) => buildFieldEdits(entry, setting, state, emptyValue),
   })
   return listProblemKeys(deriveConfigView(configAfterReset).findings)
 }

@@ -33,7 +33,7 @@ import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/lo
 // The first step for a new virtual cluster. It asks where the cluster will run, which preset (ready-made
 // configuration, "starting point" on the page) it uses, and what its name is. Answers apply immediately.
 
-// The last two show a placeholder while they load, and the others show nothing.
+// `SpecialPresetList` and `Restrictions` show a placeholder while they load. The other parts show nothing.
 const StartStepFindings = createComponentLoadedAfterPaint(() => import('./StartStepFindings.tsx'))
 const TeamStartingPoints = createLazyComponent(() => import('./TeamStartingPoints.tsx'), { fallback: null })
 const MachineCount = createLazyComponent(() => import('./MachineCount.tsx'), { fallback: null })
@@ -45,7 +45,7 @@ const Restrictions = createLazyComponent(() => import('./Restrictions.tsx'))
 const questionIdsWithSideEffects = ['platform', 'mode', 'preset']
 
 /**
- * Until a special preset is chosen, their closed section names three as examples: the second to the fourth.
+ * Until a special preset is chosen, the closed section of the special presets names these three as examples.
  */
 const examplePresets = specialPresets.slice(1, 4)
 
@@ -177,8 +177,8 @@ function RestrictionsSection({
 }
 
 /**
- * This is a rough check for the summary. The code that reads the variables properly loads only when the
- * section opens.
+ * Checks roughly whether the control plane has a proxy, which is enough for the summary. The code that reads
+ * the environment variables properly loads only when the section opens.
  */
 function hasProxyVariable(controlPlaneValues: Json = null): boolean {
   return proxyVariablePattern.test(JSON.stringify(controlPlaneValues))

@@ -81,7 +81,8 @@ function registerStartupHandlers(session: EditorSession): void {
     const canWatchFiles = session.editorCapabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration
     if (!canWatchFiles) return
     const watchers = [{ globPattern: `**/${teamFileName}` }]
-    // If the editor declines, the file is still read again when it is saved, and with each change.
+    // If the editor declines to watch the team's file, that file is still read again when it is saved, and
+    // with each change.
     connection.client.register(DidChangeWatchedFilesNotification.type, { watchers }).catch(() => {})
   })
 }

@@ -65,7 +65,8 @@ async function chooseAndRunSimulation(
   input: WhatifInput,
   io: ReadingIo,
 ): Promise<WhatifSuccess | { readonly ok: false }> {
-  const teamFile = await loadTeamFile(io, input, input.file?.[0])
+  const firstValuesFile = input.file?.[0]
+  const teamFile = await loadTeamFile(io, input, firstValuesFile)
   const options = addTeamDefaults(input, 'whatif', teamFile)
   const { cluster: hostFactFiles, file: valuesFiles } = options
   const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, valuesFiles)
@@ -75,9 +76,11 @@ async function chooseAndRunSimulation(
 
   const release = await loadAndRenderRelease(options, hostFacts, io)
   if (!release) return { ok: false }
-  // Only Standalone and Docker run directly on machines. All others get no such plan, and run as pods.
-  const machines = planMachines(release.config)
-  return machines ? simulateMachines(release, machines, options) : simulatePods(release, hostFacts, options)
+  // Only Standalone and Docker run directly on machines. Any other release has no machine plan, and runs as
+  // pods.
+  const machinePlan = planMachines(release.config)
+  if (machinePlan) return simulateMachines(release, machinePlan, options)
+  return simulatePods(release, hostFacts, options)
 }
 
 /** Returns null if the values cannot be read, or if Helm would reject them. */
@@ -112,7 +115,7 @@ function simulatePods(
 ): WhatifSuccess {
   const { effectiveValues } = deriveValuesOnly(config, loadedRelease.chart.catalog)
   const taintedNodeCount = options.tainted ?? (hostFacts && countTaintedNodes(hostFacts))
-  // `allNodes` also models the nodes without pods, which are otherwise left out for speed.
+  // The model also gets the nodes without pods, which are otherwise left out for speed.
   const installation = buildInstallationModel(
     config,
     { manifests, effectiveValues },

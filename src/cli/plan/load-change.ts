@@ -52,7 +52,7 @@ interface ChangeCharts {
 
 /** Both sides of a change, with their charts and host cluster. */
 export interface LoadedChange {
-  /** The input, completed by the team's file. */
+  /** The options of the command line, completed by the defaults in the team's file. */
   readonly options: PlanChangeOptions
   readonly team: TeamConfig | null
   readonly runningSide: PlanSide
@@ -69,7 +69,7 @@ export interface LoadedChange {
   /** The running side, rendered. */
   readonly renderedRunningSide: RenderedRelease
   /** Renders values for this release and host cluster. */
-  readonly render: (version: LoadedChart, overrides: JsonObject) => RenderedRelease
+  readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Notes about values that a file only refers to, so that the plan may be incomplete. */
   readonly missing: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
@@ -94,12 +94,16 @@ type ChangeSides = Pick<
 type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
 
 /**
- * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null. @throws
- * UsageError
+ * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null.
+ * @throws UsageError
  */
-export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
-  const explicitOptions = await normaliseChartOptions(io, input)
-  const teamFile = await loadTeamFile(io, explicitOptions, explicitOptions.to?.[0])
+export async function loadChange(
+  io: ReadingIo,
+  commandLineOptions: PlanChangeOptions,
+): Promise<LoadedChange | null> {
+  const explicitOptions = await normaliseChartOptions(io, commandLineOptions)
+  const firstNewFilePath = explicitOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, explicitOptions, firstNewFilePath)
   const team = teamFile?.team ?? null
   const options = addTeamDefaults(explicitOptions, 'plan', teamFile)
 
@@ -139,14 +143,14 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
 
 /** Returns null if a side cannot be imported; the reason has then been printed. */
 async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<ChangeSides | null> {
-  const fromFiles = await readRunningSide(io, options)
-  if (!fromFiles) return null
-  const toFiles = await readSide(io, '--to', options.to)
-  if (!toFiles) return null
+  const runningInput = await readRunningSide(io, options)
+  if (!runningInput) return null
+  const importedNewSide = await readSide(io, '--to', options.to)
+  if (!importedNewSide) return null
   const { runningSide, newSide, versionsFromComments } = dropOverruledHeaderComments(
     options,
-    fromFiles.runningSide,
-    toFiles,
+    runningInput.runningSide,
+    importedNewSide,
   )
   // There is no wrapper chart here, so the flags apply to the top level of the values.
   const { imported: newSideWithSetFlags } = await applyHelmSetOptions(io, options, {
@@ -156,7 +160,7 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
   })
   return {
     runningSide,
-    hasLegacyRunningValues: fromFiles.hasLegacyValues,
+    hasLegacyRunningValues: runningInput.hasLegacyValues,
     newSideAsWritten: newSide,
     newSideWithSetFlags,
     versionsFromComments,
@@ -232,14 +236,20 @@ function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportS
 function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
   // This has the files of the new side, and its values after `--set`.
   const newSide = { ...sides.newSideAsWritten, ...sides.newSideWithSetFlags }
-  return [...listMissingValues('--from', sides.runningSide), ...listMissingValues('--to', newSide)]
+  return [
+    ...listMissingValuesNotesOfSide('--from', sides.runningSide),
+    ...listMissingValuesNotesOfSide('--to', newSide),
+  ]
 }
 
 /**
  * Returns a note for each set of values that a side only refers to. The change may then have more effects
  * than the plan finds.
  */
-function listMissingValues(option: string, { notes, sources, values }: PlanSide): readonly string[] {
+function listMissingValuesNotesOfSide(
+  option: string,
+  { notes, sources, values }: PlanSide,
+): readonly string[] {
   // These notes say that whole sets of values are missing, such as a referenced ConfigMap.
   const missingValuesNotes = notes.filter(({ mayHideAnySetting }) => mayHideAnySetting)
   const messages = missingValuesNotes.map(({ message }) => message)

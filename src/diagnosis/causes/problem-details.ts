@@ -42,8 +42,8 @@ interface PodName {
 /** Longer texts are logs, of which only the lines around the problem count. */
 const maxFullySearchedLines = 3000
 const nearbyLineCount = 60
-/** Only a text with fewer lines can be a person's own description. */
-const descriptionLineLimit = 200
+/** Only a text with fewer lines can be the user's description of the problem in their own words. */
+const handwrittenTextLineLimit = 200
 
 const schemaErrorPattern = /[Aa]dditional propert/
 /**
@@ -76,7 +76,7 @@ export function collectProblemDetails(
   const { symptom, logSources, lineIndex } = problem
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const nearbyText = extractNearbyText(evidence, lineIndex)
-  // Helm's schema errors span several lines, so the message alone would not do.
+  // Helm's schema errors span several lines, so the setting may be on another line than the message.
   const textWithSetting = schemaErrorPattern.test(nearbyText) ? nearbyText : message
   const settingPath =
     symptom.id === 'config-unknown-field'
@@ -122,15 +122,15 @@ function completeSubject(
 ): ObjectOfLine {
   if (subject.name !== undefined) return subject
   const buildPodSubject = (name: string, namespace: string | undefined): ObjectOfLine => {
-    const owner = findClusterMembership(name, namespace, evidence, knownClusters)
-    return { ...subject, name, namespace: namespace ?? owner.cluster?.namespace, ...owner }
+    const membership = findClusterMembership(name, namespace, evidence, knownClusters)
+    return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
-  // Only a symptom that appears after admission can be about a pod that exists.
+  // Only a symptom that appears after Kubernetes has admitted a pod can be about a pod that exists.
   const isAfterAdmission = isRankedBefore('admission', symptom.precedenceGroup)
   const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
-  const canOccurInAnyCluster = symptom.occursInAnyCluster
-  const mentionedPod = canOccurInAnyCluster ? findOnlyMentionedPod(evidence.faultCandidateLines) : undefined
+  if (!symptom.occursInAnyCluster) return subject
+  const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
   if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   return subject
 }
@@ -142,7 +142,7 @@ function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][
 
 /** Finds the pod in a person's own description, if all mentions name the same one. */
 function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
-  if (lines.length >= descriptionLineLimit) return undefined
+  if (lines.length >= handwrittenTextLineLimit) return undefined
   let firstMention: PodName | undefined
   for (const line of lines) {
     const { name, namespace } = podMentionPattern.exec(line)?.groups ?? {}

@@ -12,7 +12,7 @@ import { findEndlessConflict } from './endless-conflict.ts'
 // zero, paused or missing, and an update conflict that never ends. The "subject" of a problem is the object
 // that has it.
 
-/** A line of the output that suggests that a control plane should have a pod. */
+/** A control plane that should have a pod (`subject`), and the line of the output that suggests so. */
 type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
 
 /** What kubectl's "No resources found" is about. */
@@ -57,12 +57,12 @@ export function findMissingControlPlane(parsedOutput: OutputWithClusters): Obser
   // Standalone and the Docker driver run the control plane without a pod.
   if (parsedOutput.deploymentMode) return null
   const objects = listObjectsWithClusters(parsedOutput.evidence, parsedOutput.knownClusters)
-  const isInOutput = createPodPresenceTest(objects)
+  const isPodInOutput = createPodPresenceTest(objects)
   const expectedPods = [
     ...listPodsExpectedFromTables(objects, parsedOutput),
     ...listPodsExpectedFromMessages(parsedOutput),
   ]
-  const missingPod = expectedPods.find((expectedPod) => !isInOutput(expectedPod))
+  const missingPod = expectedPods.find((expectedPod) => !isPodInOutput(expectedPod))
   return missingPod ? createProblem('no-control-plane-pod', missingPod.lineIndex, missingPod.subject) : null
 }
 
@@ -125,9 +125,10 @@ function listPodsExpectedFromTables(
   parsedOutput: OutputWithClusters,
 ): readonly ExpectedPod[] {
   const { evidence, requestedCluster } = parsedOutput
-  const tableRows = objects.filter(
-    ({ object }) => evidence.findSection(object.lineIndex).tableHeading !== null,
-  )
+  const tableRows = objects.filter(({ object }) => {
+    const { tableHeading } = evidence.findSection(object.lineIndex)
+    return tableHeading !== null
+  })
   const unreadyControllers = tableRows
     .filter(isControlPlaneController)
     .filter(({ object }) => object.replicas?.ready === 0)
@@ -154,9 +155,10 @@ function selectPodsInCompleteLists(
   tableRows: readonly ObjectWithCluster[],
   { evidence }: OutputWithClusters,
 ): readonly ObjectWithCluster[] {
-  const hostPods = tableRows.filter(
-    (row) => row.object.kind === 'pod' && row.listedInsideCluster === undefined,
-  )
+  const hostPods = tableRows.filter(({ object, listedInsideCluster }) => {
+    const isListedOnHost = listedInsideCluster === undefined
+    return object.kind === 'pod' && isListedOnHost
+  })
   // Users often paste only the broken pod from a list, so no list counts as complete if a pod is broken.
   const areAllReady = hostPods.every(({ object }) => object.isReady === true)
   if (!areAllReady) return []
@@ -215,8 +217,8 @@ function findControlPlaneOfEmptyList(
   { requestedCluster }: OutputWithClusters,
 ): ObjectOfLine | null {
   const mayBeListOfPods = !command || ['pod', 'all'].includes(command.namedObject.kind)
-  // If the user has stated no namespace, any one may be meant. `default` is the exception, because kubectl
-  // uses it when `--namespace` is forgotten.
+  // If the user has stated no namespace, any namespace may be meant. `default` is the exception, because
+  // kubectl uses it when `--namespace` is forgotten.
   const mayBeRequestedNamespace = requestedCluster?.namespace === undefined && namespace !== 'default'
   const mayHaveControlPlane = cluster !== undefined || mayBeRequestedNamespace
   return mayBeListOfPods && mayHaveControlPlane ? createControlPlaneSubject(cluster, namespace) : null

@@ -1,11 +1,13 @@
 import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 
+// Recognises a command line in pasted terminal output, and parses it into its tool, verb, options and object.
+
 /**
  * A command line in pasted terminal output, such as `$ kubectl get pods -n dev`. It tells a diagnosis what
  * the output below it shows.
  */
 export interface PastedCommand {
-  /** `kubectl`, also if it was called `k`. */
+  /** The program, such as `helm`. The alias `k` becomes `kubectl`. */
   readonly tool: string
   readonly verb: string
   /** The arguments after the verb. */
@@ -51,6 +53,7 @@ const promptPattern = new RegExp(
   ].join('|')})\s+(?=\S)`,
 )
 
+/** Matches the start of a line such as `kubectl get` or `helm upgrade`. */
 const promptlessCommandPattern = new RegExp(
   `^(?:${Object.entries(verbPatternsByTool)
     .map(([tool, verbs]) => `${tool} (?:${verbs})`)

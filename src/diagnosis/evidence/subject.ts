@@ -34,6 +34,13 @@ interface LineInContext {
 /** How far above a line we look for the lines that explain it. */
 const maxLinesAbove = 20
 
+/** Matches the heading of Helm's schema errors, and the name of a chart on the next line. */
+const schemaErrorHeadingPattern = /following chart\(s\):\n[\w-]+:\n/
+/** Matches a chart such as `bitnami/redis`, but not `loft/vcluster`. */
+const otherChartPattern = /^[\w-]+\/(?!vcluster)[\w-]+$/
+/** The syncer, which copies objects to the host cluster, puts this into their names: `db-x-shop-x-dev`. */
+const syncedNameSeparator = '-x-'
+
 /**
  * Finds the object that a line is about. Sources, in order: the line itself, its table row, the described
  * object, and the command.
@@ -78,7 +85,7 @@ function listLinesUpTo(lineIndex: number, output: ParsedOutput): readonly string
 /** Helm prints the name of a chart above its schema errors. */
 function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boolean {
   const textAbove = listLinesUpTo(lineIndex, output).join('\n')
-  return /following chart\(s\):\n[\w-]+:\n/.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
+  return schemaErrorHeadingPattern.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
 }
 
 function findNameInMessage(context: LineInContext, output: ParsedOutput): MentionedObjectName {
@@ -128,9 +135,8 @@ function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean
   const isFromSyncer = /-syncer\b|SyncError/.test(line)
   // For example, `vcluster connect dev -- kubectl get pods`.
   const runsThroughVclusterCli = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
-  return (
-    isFromSyncer || runsThroughVclusterCli || vclusterConnectContextPattern.test(command?.kubeContext ?? '')
-  )
+  if (isFromSyncer || runsThroughVclusterCli) return true
+  return vclusterConnectContextPattern.test(command?.kubeContext ?? '')
 }
 
 function inferKind({ line, rowObject, command }: LineInContext, name: string | undefined): string {
@@ -141,7 +147,9 @@ function inferKind({ line, rowObject, command }: LineInContext, name: string | u
 }
 
 /**
- * Tries an Argo CD Application, the kind of the row, the kubectl context and a Helm command, in this order.
+ * Finds the object's role and virtual cluster from what surrounds the line, or returns null. It tries the
+ * release of a described Argo CD Application, the kind of the row, the kubectl context and a Helm command, in
+ * this order.
  */
 function findMembershipFromContext(
   { line, rowObject, describedObject, command }: LineInContext,
@@ -168,7 +176,7 @@ function findMembershipFromContext(
   if (command?.tool !== 'helm') return null
   // For example, `helm install NAME bitnami/redis`.
   const [releaseName, chart = ''] = command.args
-  const installsOtherChart = name === releaseName && /^[\w-]+\/(?!vcluster)[\w-]+$/.test(chart)
+  const installsOtherChart = name === releaseName && otherChartPattern.test(chart)
   return installsOtherChart && !line.includes('vcluster') ? { role: 'other' } : null
 }
 
@@ -180,7 +188,10 @@ const quotedObjectPattern =
 const syncerFailurePattern =
   /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)/
 
-/** Tries the object's name, then a synced name (`…-x-…`) in the message, then the wording of the message. */
+/**
+ * Finds the object's role and virtual cluster from the line itself. It tries the object's name, then a synced
+ * name (`…-x-…`) in the message, then the wording of the message.
+ */
 function findMembershipFromMessage(
   line: string,
   { name, namespace }: MentionedObjectName,
@@ -193,9 +204,10 @@ function findMembershipFromMessage(
   if (isConclusive) return membership
 
   const quotedName = quotedObjectPattern.exec(line)?.groups?.['name'] ?? ''
-  if (quotedName.includes('-x-')) return findClusterMembership(quotedName, namespace, output, clusters)
+  const isSyncedName = quotedName.includes(syncedNameSeparator)
+  if (isSyncedName) return findClusterMembership(quotedName, namespace, output, clusters)
 
-  // The syncer adds this init container only to the pods of tenants.
+  // The syncer adds the init container `vcluster-rewrite-hosts` only to the pods of tenants.
   const isAboutWorkload =
     syncerFailurePattern.test(line) || line.includes('container: vcluster-rewrite-hosts')
   return isAboutWorkload ? { role: 'workload' } : membership

@@ -20,9 +20,10 @@ import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
 import { isWritableFile } from './values-places.ts'
 
-// Drafts new texts for the user's files. A setting can often be written to several files, such as a Kustomize
-// base or its overlay. `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong,
-// it asks for another draft, which tries the next candidate.
+// Drafts new texts for the user's files. A task (`ClusterEditTask`) holds the changes to one virtual cluster,
+// and a setting can often be written to several files, such as a Kustomize base or its overlay.
+// `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong, it asks for another
+// draft, which tries the next of those files.
 
 /** Why one setting, or the chart version, cannot be written. */
 export interface SettingObstacle {
@@ -62,10 +63,10 @@ const noObstacleToBlame: readonly SettingObstacle[] = []
 
 /** Returns the edited texts for all tasks that can be written, and the reasons why the others cannot. */
 export async function draftEdits(
-  sharing: FileSharing,
+  fileSharing: FileSharing,
   failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
 ): Promise<Draft> {
-  const draft = draftInPlaceEdits(sharing, failedAttemptsByTask)
+  const draft = draftInPlaceEdits(fileSharing, failedAttemptsByTask)
   await unblockTasksByRewriting(draft)
   blockTasksThatExposeSecrets(draft, failedAttemptsByTask.keys())
   return draft
@@ -74,21 +75,21 @@ export async function draftEdits(
 /** Lists the file into which we would write each setting of a task, where there is one. */
 export function suggestFilesForSettings(
   task: ClusterEditTask,
-  sharing: FileSharing,
+  fileSharing: FileSharing,
 ): readonly SuggestedSettingFile[] {
   const failedAttemptCount = 0
-  return chooseTaskEdits(task, sharing, failedAttemptCount).settingFiles
+  return chooseTaskEdits(task, fileSharing, failedAttemptCount).settingFiles
 }
 
 /** Changes only the YAML keys and lines that set the affected values. */
 function draftInPlaceEdits(
-  sharing: FileSharing,
+  fileSharing: FileSharing,
   failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
 ): Draft {
   const draft: Draft = { textByFile: new Map(), obstaclesByBlockedTask: new Map() }
   const editsByFile = new Map<NamedFile, FileEdit[]>()
   for (const [task, failedAttemptCount] of failedAttemptsByTask) {
-    const { edits, obstacles } = chooseTaskEdits(task, sharing, failedAttemptCount)
+    const { edits, obstacles } = chooseTaskEdits(task, fileSharing, failedAttemptCount)
     const isBlocked = failedAttemptCount >= maxAttemptsPerTask || obstacles.length > 0
     if (isBlocked) {
       const hadWrongResult = failedAttemptCount > 0
@@ -107,10 +108,14 @@ function draftInPlaceEdits(
 }
 
 /** Finds either an edit or an obstacle for each changed setting, and for a new chart version. */
-function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, failedAttemptCount: number): TaskEdits {
+function chooseTaskEdits(
+  task: ClusterEditTask,
+  fileSharing: FileSharing,
+  failedAttemptCount: number,
+): TaskEdits {
   const taskEdits: TaskEdits = { edits: [], settingFiles: [], obstacles: [] }
   for (const change of task.changes) {
-    const outcome = chooseSettingEdit(task, change, sharing, failedAttemptCount)
+    const outcome = chooseSettingEdit(task, change, fileSharing, failedAttemptCount)
     if (isObstacle(outcome)) {
       taskEdits.obstacles.push({ path: change.path, reason: outcome })
     } else {
@@ -119,7 +124,7 @@ function chooseTaskEdits(task: ClusterEditTask, sharing: FileSharing, failedAtte
     }
   }
   if (task.newChartVersion !== null) {
-    const outcome = chooseVersionEdit(task, task.newChartVersion, sharing)
+    const outcome = chooseVersionEdit(task, task.newChartVersion, fileSharing)
     if (isObstacle(outcome)) taskEdits.obstacles.push({ path: null, reason: outcome })
     else taskEdits.edits.push(outcome)
   }
@@ -137,7 +142,7 @@ function isObstacle(outcome: FileEdit | EditObstacle): outcome is EditObstacle {
 function chooseSettingEdit(
   task: ClusterEditTask,
   change: PathChange,
-  sharing: FileSharing,
+  fileSharing: FileSharing,
   failedAttemptCount: number,
 ): FileEdit | EditObstacle {
   if (mayBeInUnreadableValues(task, change)) return 'unreadable'
@@ -148,7 +153,7 @@ function chooseSettingEdit(
     cluster: tracedCluster,
     change,
     chartDefaults: task.newChartDefaults,
-    sharing,
+    sharing: fileSharing,
     failedAttemptCount,
   })
 }
@@ -156,13 +161,13 @@ function chooseSettingEdit(
 function chooseVersionEdit(
   task: ClusterEditTask,
   version: string,
-  sharing: FileSharing,
+  fileSharing: FileSharing,
 ): FileEdit | EditObstacle {
   const { tracedCluster } = task.cluster
   if (!tracedCluster) return 'indirect'
   const edit = createVersionEdit(tracedCluster, version)
   if (!edit) return 'indirect'
-  return sharing.canChangeVersionLine(tracedCluster, version) ? edit : 'shared'
+  return fileSharing.canChangeVersionLine(tracedCluster, version) ? edit : 'shared'
 }
 
 /**

@@ -15,15 +15,18 @@ import {
   type TextTemplate,
 } from '../../core/text/shell/template.ts'
 
-// Turns blocks of a plan that differ only in the names of their virtual clusters into one block with
-// variables. It also builds the scripts that set these variables: for each cluster in turn, or for the one
-// that the reader has chosen.
+// An upgrade plan consists of blocks, such as a text or a command. This file turns blocks that differ only in
+// the names of their virtual clusters into one block with shell variables. It also builds the scripts that
+// set these variables: for each cluster in turn, or for the one that the reader has chosen.
 
 /** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
 export type ClusterNames = {
   readonly namespace: string
   readonly name: string
-  /** The name of its Application or HelmRelease. It is only set if it does not follow from the other two. */
+  /**
+   * The name of its Application or HelmRelease. It is only set if it does not follow from `namespace` and
+   * `name`.
+   */
   readonly app?: string
 }
 
@@ -55,7 +58,7 @@ export function formatClusterNames({ namespace, name, app }: ClusterNames): stri
   return app === undefined ? `${namespace}/${name}` : `${namespace}/${name}/${app}`
 }
 
-/** Scripts use the names without quotation marks, so only names of Kubernetes are safe. */
+/** Scripts use the names without quotation marks, so only valid Kubernetes names are safe. */
 export function areNamesSafeUnquoted(names: ClusterNames): boolean {
   return Object.values(names).every((name) => kubernetesNamePattern.test(name))
 }
@@ -77,9 +80,10 @@ export function parameterizeBlock(
 ): RunbookBlock | null {
   const blockWithoutCode = parameterizeExplanations(blocks, clusterNames)
   if (blockWithoutCode?.kind !== 'command') return blockWithoutCode
-  const commands = blocks.filter((block) => block.kind === 'command')
-  const code = parameterizeCommand(commands, clusterNames)
-  return code && { ...blockWithoutCode, text: code.text, programCalls: code.programCalls }
+  const commandBlocks = blocks.filter((block) => block.kind === 'command')
+  const sharedCommand = parameterizeCommand(commandBlocks, clusterNames)
+  if (!sharedCommand) return null
+  return { ...blockWithoutCode, text: sharedCommand.text, programCalls: sharedCommand.programCalls }
 }
 
 /**
@@ -102,8 +106,8 @@ export function buildLoopOverClusters(
     const releaseCheck = buildReleaseExistsGuard({ shellText: '"$namespace"' }, { shellText: '"$name"' })
     scriptLines.push(buildLoop(releaseCheck, stopAfterFailure))
   }
-  const stoppingCommands = commands.flatMap((command) => [command, stopAfterFailure])
-  scriptLines.push(buildLoop(shellCode`echo "== $cluster"`, ...stoppingCommands))
+  const commandsWithFailureChecks = commands.flatMap((command) => [command, stopAfterFailure])
+  scriptLines.push(buildLoop(shellCode`echo "== $cluster"`, ...commandsWithFailureChecks))
   return shellCode`(${indentCommands(scriptLines)})`
 }
 
@@ -181,8 +185,8 @@ function parameterizeShellText(
 }
 
 /**
- * Returns the template that gives each text when the names at the same position are filled in, or null if
- * there is none.
+ * Returns the template that gives each of `texts` when the names of its cluster are filled in, or null if
+ * there is none. `texts` and `clusterNames` have the same order.
  */
 function inferCommonTemplate(
   texts: readonly string[],

@@ -7,7 +7,12 @@ import { createCoverageCheck, platformClusterApiOrK3sPattern } from './covered-f
 import { findRepositoryClusters } from './find-clusters.ts'
 import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
-import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './referenced-paths.ts'
+import {
+  isChartYamlFilePath,
+  isKustomizationFile,
+  listReferencedPaths,
+  findReachablePaths,
+} from './referenced-paths.ts'
 import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
 import type { SkippedPathOrLink } from './unread-files.ts'
@@ -74,32 +79,28 @@ export function evaluateRepository(
   skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
-  const {
-    clusters,
-    unreferencedClusters: uninstalledClusters,
-    appliedFiles,
-    definesWhatIsInstalled,
-  } = findRepositoryClusters(repository)
+  const { clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
+    findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
-  const contributingFiles = new Set([...clusters, ...uninstalledClusters].flatMap(listClusterFilePaths))
-  const unevaluated = findRelevantGaps(repository, contributingFiles)
-  const unevaluatedFiles = new Set(unevaluated.flatMap((gap) => gap.usedFiles ?? []))
+  const contributingFiles = new Set([...clusters, ...unreferencedClusters].flatMap(listClusterFilePaths))
+  const relevantGaps = findRelevantGaps(repository, contributingFiles)
+  const filesInRelevantGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
   return {
     isLocatedLikeUsedFile: createUsedLocationTest(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
-    unreferencedClusters: assignDistinctFiles(uninstalledClusters),
-    relevantGaps: unevaluated,
-    irrelevantGapCount: repository.gaps.length - unevaluated.length,
-    isFileInRelevantGap: (path) => unevaluatedFiles.has(path),
+    unreferencedClusters: assignDistinctFiles(unreferencedClusters),
+    relevantGaps,
+    irrelevantGapCount: repository.gaps.length - relevantGaps.length,
+    isFileInRelevantGap: (path) => filesInRelevantGaps.has(path),
     isChartYamlOfVcluster: (path) =>
-      /(?:^|\/)Chart\.yaml$/.test(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
+      isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
-    definesWhatIsInstalled: definesWhatIsInstalled,
+    definesWhatIsInstalled,
     isFileFullyEvaluated: createCoverageCheck(repository, {
       contributingFiles,
-      appliedFiles: appliedFiles,
-      unevaluatedFiles,
+      appliedFiles,
+      unevaluatedFiles: filesInRelevantGaps,
     }),
   }
 }
@@ -110,7 +111,7 @@ function createUsedLocationTest(
   contributingFiles: ReadonlySet<string>,
 ): (path: string) => boolean {
   const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
-  const usedPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
+  const usedPathPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
 
   const usedKustomizations = [...contributingFiles].filter(isKustomizationFile)
   const includedPaths = findReachablePaths(usedKustomizations, (path) =>
@@ -120,10 +121,14 @@ function createUsedLocationTest(
     (path) => isKustomizationFile(path) && !contributingFiles.has(path),
   )
   const baseFolders = new Set(baseKustomizations.map(getFolderPath))
-  return (path) => usedPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
+  return (path) =>
+    usedPathPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
 }
 
-/** Returns the same pattern for `teams/a/values.yaml` and `teams/b/values.yaml`. */
+/**
+ * Replaces the folder that contains the file with `*`, so that `teams/a/values.yaml` and
+ * `teams/b/values.yaml` give the same pattern.
+ */
 function replaceFolderWithWildcard(path: string): string {
   return path.split('/').toSpliced(-2, 1, '*').join('/')
 }

@@ -33,7 +33,7 @@ const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)$/
 
 /**
  * Lists the existing files and folders that a file refers to, or that a folder contains.
- * @param text a part of the file, if only that is of interest
+ * @param text the text to search: by default the whole file, but a caller may pass only a part of it
  */
 export function listReferencedPaths(
   repository: Repository,
@@ -117,7 +117,8 @@ function listFolderContent(repository: Repository, folder: string): readonly str
 
 /**
  * Takes every word of a kustomization.yaml for a possible path, and for the name of a chart in `chartHome`.
- * That folder itself is left out, because it may also have charts that only others use.
+ * The folder `chartHome` itself is left out, because it may also have charts that only other kustomizations
+ * use.
  */
 function guessKustomizationReferences(text: string, folder: string): readonly string[] {
   const chartHome = chartHomePattern.exec(text)?.groups?.['path']

@@ -49,40 +49,42 @@ export type TracedValue = TracedScalar | TracedList | TracedMap
 export const formatFileLine = ({ file, line }: FileLine): string => `${file}:${line}`
 
 export const createTracedMap = (
-  at: FileLine,
+  location: FileLine,
   entries: Iterable<readonly [string, TracedValue]> = [],
 ): TracedMap => ({
   kind: 'map',
   entries: new Map(entries),
-  location: at,
+  location,
 })
 
 /** Creates a map from an object. Keys without a value are left out. */
 export const createTracedMapFromFields = (
-  at: FileLine,
+  location: FileLine,
   fields: Record<string, TracedValue | null | undefined>,
-): TracedMap =>
-  createTracedMap(
-    at,
-    Object.entries(fields).flatMap(([key, value]) => (value ? [[key, value] as const] : [])),
-  )
+): TracedMap => {
+  const entries: [string, TracedValue][] = []
+  for (const [key, value] of Object.entries(fields)) {
+    if (value) entries.push([key, value])
+  }
+  return createTracedMap(location, entries)
+}
 
 export const isTracedMap = (node: TracedValue): node is TracedMap => node.kind === 'map'
 
 /** Converts a JSON value to a traced one in which every part has the same line. */
-export function traceJson(value: JsonObject, at: FileLine): TracedMap
-export function traceJson(value: Json, at: FileLine): TracedValue
-export function traceJson(value: Json, at: FileLine): TracedValue {
-  if (value === null || typeof value !== 'object') return { kind: 'scalar', value, location: at }
+export function traceJson(value: JsonObject, location: FileLine): TracedMap
+export function traceJson(value: Json, location: FileLine): TracedValue
+export function traceJson(value: Json, location: FileLine): TracedValue {
+  if (value === null || typeof value !== 'object') return { kind: 'scalar', value, location }
   if (Array.isArray(value))
     return {
       kind: 'list',
-      items: (value as readonly Json[]).map((item) => traceJson(item, at)),
-      location: at,
+      items: (value as readonly Json[]).map((item) => traceJson(item, location)),
+      location,
     }
   return createTracedMap(
-    at,
-    Object.entries(value).map(([key, item]) => [key, traceJson(item, at)] as const),
+    location,
+    Object.entries(value).map(([key, item]) => [key, traceJson(item, location)] as const),
   )
 }
 
@@ -171,11 +173,14 @@ export const getStringList = (root: TracedValue | undefined, path: Path): readon
 type Entries = readonly (readonly [key: string, value: TracedValue])[]
 
 /** Returns the entries of a map for those of `keys` that it has. */
-export const pickTracedEntries = (map: TracedMap | null, keys: readonly string[]): Entries =>
-  keys.flatMap((key) => {
+export function pickTracedEntries(map: TracedMap | null, keys: readonly string[]): Entries {
+  const entries: [string, TracedValue][] = []
+  for (const key of keys) {
     const value = map?.entries.get(key)
-    return value ? [[key, value] as const] : []
-  })
+    if (value) entries.push([key, value])
+  }
+  return entries
+}
 
 /** Lists the entries of a map, or the items of a list by their index. */
 export const listTracedChildren = (node: TracedValue): Entries =>
@@ -192,27 +197,28 @@ export type PathWithIndexes = readonly (string | number)[]
  */
 export function setTraced(
   root: TracedValue | undefined,
-  [step, ...rest]: PathWithIndexes,
+  [step, ...remainingSteps]: PathWithIndexes,
   value: TracedValue | undefined,
 ): TracedValue {
   // The line for the parents and nulls that are created. The empty file name stands for an unknown place.
-  const at = value?.location ?? root?.location ?? { file: '', line: 1 }
-  if (step === undefined) return value ?? { kind: 'scalar', value: null, location: at }
-  const removesChild = rest.length === 0 && value === undefined
+  const location = value?.location ?? root?.location ?? { file: '', line: 1 }
+  const isEndOfPath = step === undefined
+  if (isEndOfPath) return value ?? { kind: 'scalar', value: null, location }
+  const shouldRemoveChild = remainingSteps.length === 0 && value === undefined
   if (typeof step === 'number') {
     const items = root?.kind === 'list' ? [...root.items] : []
-    if (removesChild) {
+    if (shouldRemoveChild) {
       items.splice(step, 1)
     } else {
-      while (items.length < step) items.push({ kind: 'scalar', value: null, location: at })
-      items[step] = setTraced(items[step], rest, value)
+      while (items.length < step) items.push({ kind: 'scalar', value: null, location })
+      items[step] = setTraced(items[step], remainingSteps, value)
     }
-    return { kind: 'list', items, location: root?.location ?? at }
+    return { kind: 'list', items, location: root?.location ?? location }
   }
   const entries = new Map(root?.kind === 'map' ? root.entries : [])
-  if (removesChild) entries.delete(step)
-  else entries.set(step, setTraced(entries.get(step), rest, value))
-  return { kind: 'map', entries, location: root?.location ?? at }
+  if (shouldRemoveChild) entries.delete(step)
+  else entries.set(step, setTraced(entries.get(step), remainingSteps, value))
+  return { kind: 'map', entries, location: root?.location ?? location }
 }
 
 /** Like `setTraced`, but ignores a change after which the root would no longer be a map. */
@@ -244,14 +250,14 @@ export function* walkTracedLeaves(
   }
 }
 
-const sizeCache = new WeakMap<TracedValue, number>()
+const sizesByNode = new WeakMap<TracedValue, number>()
 
 /** Counts the values and characters that a tree has when it is written. Shared parts count each time. */
 export function measureTracedSize(node: TracedValue): number {
   if (node.kind === 'scalar') return 1 + String(node.value).length
   const children = node.kind === 'list' ? node.items : [...node.entries.values()]
-  const size = sizeCache.get(node) ?? children.reduce((sum, child) => sum + measureTracedSize(child), 1)
-  sizeCache.set(node, size)
+  const size = sizesByNode.get(node) ?? children.reduce((sum, child) => sum + measureTracedSize(child), 1)
+  sizesByNode.set(node, size)
   return size
 }
 
@@ -261,23 +267,31 @@ type KeyChange = (key: TracedString) => string
 /**
  * Returns the tree with each scalar changed, and optionally each key. Parts that stay the same are shared.
  */
-export function mapScalarsAndKeys(node: TracedMap, change: ScalarChange, changeKey?: KeyChange): TracedMap
-export function mapScalarsAndKeys(node: TracedValue, change: ScalarChange, changeKey?: KeyChange): TracedValue
+export function mapScalarsAndKeys(
+  node: TracedMap,
+  changeScalar: ScalarChange,
+  changeKey?: KeyChange,
+): TracedMap
 export function mapScalarsAndKeys(
   node: TracedValue,
-  change: ScalarChange,
+  changeScalar: ScalarChange,
+  changeKey?: KeyChange,
+): TracedValue
+export function mapScalarsAndKeys(
+  node: TracedValue,
+  changeScalar: ScalarChange,
   changeKey?: KeyChange,
 ): TracedValue {
-  if (node.kind === 'scalar') return change(node)
+  if (node.kind === 'scalar') return changeScalar(node)
   if (node.kind === 'list') {
-    const items = node.items.map((item) => mapScalarsAndKeys(item, change, changeKey))
+    const items = node.items.map((item) => mapScalarsAndKeys(item, changeScalar, changeKey))
     return items.every((item, index) => item === node.items[index]) ? node : { ...node, items }
   }
   let isChanged = false
   const entries = new Map<string, TracedValue>()
   for (const [key, value] of node.entries) {
     const newKey = changeKey?.({ kind: 'scalar', value: key, location: value.location }) ?? key
-    const newValue = mapScalarsAndKeys(value, change, changeKey)
+    const newValue = mapScalarsAndKeys(value, changeScalar, changeKey)
     isChanged ||= newValue !== value || newKey !== key
     entries.set(newKey, newValue)
   }

@@ -11,7 +11,7 @@ import { isSameJson, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
 
 // Finds the lines on which a script or Terraform module sets the name, version and values of a release. Our
-// importer only returns the results, so their lines are found by searching.
+// importer returns those without their lines, so this file searches the text for them.
 
 /**
  * The lines of a command or block in a file. They are counted from 0, while a `FileLine` is counted from 1.
@@ -86,6 +86,7 @@ function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
  * Removes the comment of a line, unless it is the one in which our generated files state their chart version.
  */
 function stripComment(line: string): string {
+  // Without its prefix, which includes the `#`, the version comment is no longer taken for a comment.
   const lineWithVersionAsCode = line.replace(chartVersionCommentPrefix, '')
   const [code = ''] = lineWithVersionAsCode.split(commentStartPattern, 1)
   return code
@@ -102,13 +103,13 @@ export function traceValues(
   installationStart: FileLine,
 ): TracedMap {
   const locateInlineValue = createInlineValueLocator(installation)
-  const findLine: ValueLineFinder = (value, path) => {
+  const findValueLine: ValueLineFinder = (value, path) => {
     const valuesFile = valuesFiles.findLast((candidate) => setsValue(candidate, value, path))
     const position = valuesFile ? valuesFile.locateValue(path) : locateInlineValue(path)
     if (!position) return installationStart
     return { file: valuesFile?.filePath ?? installationStart.file, line: position.startLine }
   }
-  return { kind: 'map', location: installationStart, entries: traceEntries(mergedValues, [], findLine) }
+  return { kind: 'map', location: installationStart, entries: traceEntries(mergedValues, [], findValueLine) }
 }
 
 /**
@@ -117,8 +118,7 @@ export function traceValues(
  */
 function createInlineValueLocator({ valuesOrigin: embeddedYaml, locateNonYamlValue }: Installation): Locator {
   if (!embeddedYaml && locateNonYamlValue) return locateNonYamlValue
-  const usesLegacyNames = false
-  return createImportedValuesLocator(embeddedYaml, { usesLegacyNames })
+  return createImportedValuesLocator(embeddedYaml, { usesLegacyNames: false })
 }
 
 /**
@@ -131,16 +131,16 @@ function setsValue(valuesFile: ReferencedValuesFile, value: Json, path: Path): b
   return isObject(value) ? isObject(valueInFile) : isSameJson(valueInFile, value)
 }
 
-function traceEntries(map: JsonObject, path: Path, findLine: ValueLineFinder): TracedMap['entries'] {
+function traceEntries(map: JsonObject, path: Path, findValueLine: ValueLineFinder): TracedMap['entries'] {
   return new Map(
-    Object.entries(map).map(([key, value]) => [key, traceValue(value, [...path, key], findLine)]),
+    Object.entries(map).map(([key, value]) => [key, traceValue(value, [...path, key], findValueLine)]),
   )
 }
 
-function traceValue(value: Json, path: Path, findLine: ValueLineFinder): TracedValue {
-  const location = findLine(value, path)
-  if (isObject(value)) return { kind: 'map', location, entries: traceEntries(value, path, findLine) }
+function traceValue(value: Json, path: Path, findValueLine: ValueLineFinder): TracedValue {
+  const location = findValueLine(value, path)
+  if (isObject(value)) return { kind: 'map', location, entries: traceEntries(value, path, findValueLine) }
   if (!Array.isArray(value)) return traceJson(value, location)
-  const items = asList(value).map((item, index) => traceValue(item, [...path, String(index)], findLine))
+  const items = asList(value).map((item, index) => traceValue(item, [...path, String(index)], findValueLine))
   return { kind: 'list', location, items }
 }

@@ -22,8 +22,8 @@ interface UpgradeStep extends Pick<RenderedRelease, 'catalog'> {
 export interface UpgradedFile {
   readonly text: string
   /**
-   * `file`: the user's whole file. `values`: only the values, because they cannot be changed where they are
-   * in the file.
+   * With `file`, the text is the user's whole file. With `values`, it has only the values, because they
+   * cannot be changed in the user's file.
    */
   readonly kind: 'file' | 'values'
   /** Whether the text contains the new chart version; otherwise, it must be changed elsewhere. */
@@ -39,15 +39,8 @@ export interface UpgradedFile {
 export async function createUpgradedFile(fileText: string | null, step: UpgradeStep): Promise<UpgradedFile> {
   const { catalog, values, objectsFromOtherFiles = [] } = step
   const version = catalog.chartVersion
-  const rewrittenFile =
-    fileText === null
-      ? null
-      : await updateInstallerFile(fileText, {
-          release: step.releaseName,
-          values,
-          version,
-          objectsFromOtherFiles,
-        })
+  const update = { release: step.releaseName, values, version, objectsFromOtherFiles }
+  const rewrittenFile = fileText === null ? null : await updateInstallerFile(fileText, update)
   const unwrittenParts = rewrittenFile?.unwrittenParts ?? []
   if (rewrittenFile && !unwrittenParts.includes('values')) {
     const text = setHeaderVersion(rewrittenFile.text, version)

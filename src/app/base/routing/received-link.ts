@@ -3,6 +3,9 @@ import type { Notice } from '../state/notices.ts'
 import { useWizard } from '../state/store.ts'
 import type { Config } from '../../../core/index.ts'
 
+// Remembers the link from which the page has loaded its configuration, and tells whether the user has edited
+// that configuration since.
+
 /** A configuration that somebody sent as a link. The user's first edit makes a copy of it. */
 export interface ReceivedLink {
   /** The link itself, without the `#`. */
@@ -21,22 +24,22 @@ export interface ReceivedLink {
   readonly notice: Notice | null
 }
 
-const store = create<{ readonly link: ReceivedLink | null }>()(() => ({ link: null }))
+const useLinkStore = create<{ readonly link: ReceivedLink | null }>()(() => ({ link: null }))
 
 /** Sets the link that the page shows; null once another configuration replaces it. */
-export const setReceivedLink = (link: ReceivedLink | null): void => store.setState({ link })
+export const setReceivedLink = (link: ReceivedLink | null): void => useLinkStore.setState({ link })
 
 /** Returns the link if `config` is still its configuration without edits; otherwise null. */
 export function findUneditedLink(config: Config): ReceivedLink | null {
-  const { link } = store.getState()
+  const { link } = useLinkStore.getState()
   return link?.config === config ? link : null
 }
 
 /** The link that the page shows, or from which the user's copy was made; null if there is none. */
 export function useReceivedLink(): ReceivedLink | null {
-  const link = store((state) => state.link)
-  const isOpen = useWizard(
+  const link = useLinkStore((state) => state.link)
+  const isLinkInUse = useWizard(
     ({ config, undoStack }) => link !== null && (config === link.config || undoStack.includes(link.config)),
   )
-  return isOpen ? link : null
+  return isLinkInUse ? link : null
 }

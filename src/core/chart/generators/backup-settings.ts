@@ -18,12 +18,12 @@ import { formatFlowValue } from '../../text/values/format-value.ts'
 // Reads and edits the settings of the etcd backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.
 
-const templatePath = ['spec', 'jobTemplate', 'spec', 'template']
-const podPath = [...templatePath, 'spec']
-const securityContextPath = [...podPath, 'securityContext']
+const podTemplatePath = ['spec', 'jobTemplate', 'spec', 'template']
+const podSpecPath = [...podTemplatePath, 'spec']
+const securityContextPath = [...podSpecPath, 'securityContext']
 
 /** The settings that are environment variables of the container that saves the backup. */
-const variableNames = {
+const envVariableNamesBySetting = {
   keep: 'KEEP',
   bucket: 'BUCKET',
   endpoint: 'RCLONE_S3_ENDPOINT',
@@ -31,18 +31,19 @@ const variableNames = {
   provider: 'RCLONE_S3_PROVIDER',
 }
 
-type VariableSetting = keyof typeof variableNames
+type VariableSetting = keyof typeof envVariableNamesBySetting
 
 /** Matches the line with `claimName`, unless it is commented out. */
 const claimLinePattern = /^(?! *#).*\bclaimName\b.*/m
 /**
- * Matches ` # size: 20Gi` in that line. The claim is not among the manifests, so only this comment records
- * its size.
+ * Matches ` # size: 20Gi` in the line with `claimName`. The volume claim is not among the manifests, so only
+ * this comment records its size.
  */
 const sizeCommentPattern = / # ?size: *(?<size>\d\S*)/
 
 const fixedUserId = 65532
 
+/** The line that gives the job the node affinity of etcd. */
 const etcdAffinityLine = 'affinity: {nodeAffinity: {{ toJson $etcd.scheduling.affinity.nodeAffinity }}}'
 const affinityKeyPattern = /\baffinity"?:/
 /** Matches the start of the line that gives the job the node selector of etcd. */
@@ -57,7 +58,7 @@ export function isBackupJob(manifest: string): boolean {
   const { kind, object } = readEmbeddedManifest(manifest)
   if (kind !== 'CronJob') return false
   if (!object) return true
-  return readScalar(manifest, [...templatePath, 'metadata', 'labels', 'app']) === backupAppLabel
+  return readScalar(manifest, [...podTemplatePath, 'metadata', 'labels', 'app']) === backupAppLabel
 }
 
 export function readBackupJob(manifest: string): BackupJob {
@@ -78,7 +79,7 @@ export function readBackupJob(manifest: string): BackupJob {
 
 function hasBucketVariable(manifest: string): boolean {
   const canBeParsed = Boolean(readEmbeddedManifest(manifest).object)
-  if (!canBeParsed) return manifest.includes(variableNames.bucket)
+  if (!canBeParsed) return manifest.includes(envVariableNamesBySetting.bucket)
   return hasValue(manifest, findSettingPath(manifest, 'bucket'))
 }
 
@@ -95,7 +96,7 @@ function readSecretName(manifest: string): string {
 
 /** Returns the image that takes the snapshot if the user has replaced etcd's image, and otherwise null. */
 export function findCustomSnapshotImage(manifest: string): string | null {
-  const imagePath = [...findNamedItemPath(manifest, [...podPath, 'initContainers'], 'snapshot'), 'image']
+  const imagePath = [...findNamedItemPath(manifest, [...podSpecPath, 'initContainers'], 'snapshot'), 'image']
   if (isManifestValueComputed(manifest, imagePath)) return null
   return readScalar(manifest, imagePath) || null
 }
@@ -114,9 +115,11 @@ export function isBackupSettingUnreadable(manifest: string, setting: BackupSetti
     const envSources = readList(manifest, path)
     return envSources.length > 1 || envSources.some((source) => !getAtPath(source, ['secretRef']))
   }
+  // The remaining settings are environment variables.
   const isReference = hasValue(manifest, [...path, 'valueFrom'])
+  const envListPath = path.slice(0, -1)
   // Our job always has variables. If none can be read, there is no list to add one to.
-  const hasNoVariables = readList(manifest, path.slice(0, -1)).length === 0
+  const hasNoVariables = readList(manifest, envListPath).length === 0
   return isReference || hasNoVariables
 }
 
@@ -138,8 +141,8 @@ function setVolumeSize(manifest: string, size: string): string {
 
 function setSecretName(manifest: string, name: string): string {
   const envFromPath = findSettingPath(manifest, 'secret')
-  const isRenamed = name !== '' && readSecretName(manifest) !== ''
-  if (isRenamed) return setManifestValue(manifest, [...envFromPath, '0', 'secretRef', 'name'], name)
+  const isOnlyNameChanged = name !== '' && readSecretName(manifest) !== ''
+  if (isOnlyNameChanged) return setManifestValue(manifest, [...envFromPath, '0', 'secretRef', 'name'], name)
   const envSources = name ? [{ secretRef: { name } }] : []
   const preferredYaml = formatSecretEnvSources(name)
   return setManifestValue(manifest, envFromPath, envSources, preferredYaml)
@@ -207,7 +210,7 @@ function readVariable(manifest: string, setting: VariableSetting): string {
 
 function setVariable(manifest: string, setting: VariableSetting, value: string): string {
   return setManifestValue(manifest, findSettingPath(manifest, setting), {
-    name: variableNames[setting],
+    name: envVariableNamesBySetting[setting],
     value,
   })
 }
@@ -216,14 +219,14 @@ function findSettingPath(manifest: string, setting: 'schedule' | 'secret' | Vari
   if (setting === 'schedule') return ['spec', 'schedule']
   const containerPath = findSavingContainerPath(manifest)
   if (setting === 'secret') return [...containerPath, 'envFrom']
-  return findNamedItemPath(manifest, [...containerPath, 'env'], variableNames[setting])
+  return findNamedItemPath(manifest, [...containerPath, 'env'], envVariableNamesBySetting[setting])
 }
 
 /**
  * Finds the container that saves the backup. We name it `store`; if the user renamed it, the first counts.
  */
 function findSavingContainerPath(manifest: string): Path {
-  const containersPath = [...podPath, 'containers']
+  const containersPath = [...podSpecPath, 'containers']
   const namedContainerPath = findNamedItemPath(manifest, containersPath, 'store')
   return hasValue(manifest, namedContainerPath) ? namedContainerPath : [...containersPath, '0']
 }

@@ -30,7 +30,8 @@ function memoizeHostManifests(template: Template): Template {
   let lastRun: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined
   return (context) => {
     const inputs = listHostManifestInputs(context)
-    if (lastRun?.inputs.every((lastInput, index) => lastInput === inputs[index])) return lastRun.objects
+    const areInputsUnchanged = lastRun?.inputs.every((lastInput, index) => lastInput === inputs[index])
+    if (lastRun && areInputsUnchanged) return lastRun.objects
     lastRun = { inputs, objects: template(context) }
     return lastRun.objects
   }

@@ -12,7 +12,7 @@ import { type ValidationContext, checkLabelKeyFormat } from './formats.ts'
 import { explainAlsoRequired, explainNotFound, type Reason } from './reasons.ts'
 
 // Repeats the Kubernetes API server's validation of resource names, requests and limits. Amounts are whole
-// numbers of billionths.
+// numbers of billionths of a unit, so one CPU is 1,000,000,000.
 
 /** The resources with which a quota limits the number of objects. */
 export const objectCountResourceNames = [

@@ -8,7 +8,6 @@ import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Finds the setting that causes an effect on a running virtual cluster, and formats its old and new value.
-// `from` is the running release, and `to` the new one.
 
 interface ValueTexts {
   readonly before: string
@@ -23,22 +22,37 @@ const storeChangePath = splitDottedPath('controlPlane.backingStore')
 const maxValueLength = 48
 
 /** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
-export function describeEffect(from: RenderedRelease, to: RenderedRelease, effect: ChangeEffect): string {
-  const path = findCauseOfEffect(effect, from, to, listUserChangedPaths(from, to))
+export function describeEffect(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  effect: ChangeEffect,
+): string {
+  const path = findCauseOfEffect(
+    effect,
+    runningRelease,
+    newRelease,
+    listUserChangedPaths(runningRelease, newRelease),
+  )
   const summary = summariseEffect(effect.name)
-  if (!path && from.catalog.chartVersion === to.catalog.chartVersion) return summary
-  const { before, after } = formatOldAndNewValue(from, to, path)
+  if (!path && runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion) return summary
+  const { before, after } = formatOldAndNewValue(runningRelease, newRelease, path)
   return before === after ? summary : t`From ${before} to ${after}: ${summary}`
 }
 
 /** Lists the settings that differ, and that the user has set in either release. */
-export function listUserChangedPaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
-  return diffValues(from.effectiveValues, to.effectiveValues)
+export function listUserChangedPaths(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly Path[] {
+  return diffValues(runningRelease.effectiveValues, newRelease.effectiveValues)
     .map(({ path }) => path)
-    .filter((path) => isSetByUser(from, path) || isSetByUser(to, path))
+    .filter((path) => isSetByUser(runningRelease, path) || isSetByUser(newRelease, path))
 }
 
-/** Checks whether the user has set this path, a setting below it, or a value other than a map above it. */
+/**
+ * Checks whether the user has set this path or a setting below it. A parent that the user has set to
+ * something other than a map, such as null, counts too.
+ */
 export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean {
   let node: Json | undefined = overrides
   for (const key of path) {
@@ -51,8 +65,8 @@ export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean
 /** Returns the setting at which an effect is shown, or null if the user changed none that causes it. */
 export function findCauseOfEffect(
   effect: ChangeEffect,
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   changedPaths: readonly Path[],
 ): Path | null {
   const mainPath = effect.paths[0] ?? null
@@ -62,7 +76,7 @@ export function findCauseOfEffect(
   // A new store takes several settings, which are shown as one change. Effects on the pods of etcd keep their
   // own setting.
   const isStoreChange =
-    getReleaseStore(from) !== getReleaseStore(to) &&
+    getReleaseStore(runningRelease) !== getReleaseStore(newRelease) &&
     effect.paths.some((path) => isPathPrefix(storeChangePath, path))
   if (isStoreChange && effect.affectedComponent !== 'etcd') return storeChangePath
 
@@ -73,27 +87,31 @@ export function findCauseOfEffect(
     const cause = changedPaths.find((changedPath) => isPathPrefix(suspectPath, changedPath))
     if (cause) return cause
   }
-  // A setting that a version between the two releases lacks can be the same in both.
+  // A setting is dropped if a chart version between the two releases lacks it. It is then the cause even if
+  // both releases have the same value.
   return effect.name === 'setting-dropped' ? mainPath : null
 }
 
 /** Formats the two values of a setting. Without a path, it returns the two chart versions. */
 export function formatOldAndNewValue(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   path: Path | null,
 ): ValueTexts {
-  if (!path) return { before: from.catalog.chartVersion, after: to.catalog.chartVersion }
+  if (!path) return { before: runningRelease.catalog.chartVersion, after: newRelease.catalog.chartVersion }
   if (path === storeChangePath) {
-    return { before: storeDisplayNames[getReleaseStore(from)], after: storeDisplayNames[getReleaseStore(to)] }
+    return {
+      before: storeDisplayNames[getReleaseStore(runningRelease)],
+      after: storeDisplayNames[getReleaseStore(newRelease)],
+    }
   }
-  const before = formatRedactedSetting(from, path)
-  const after = formatRedactedSetting(to, path)
+  const before = formatRedactedSetting(runningRelease, path)
+  const after = formatRedactedSetting(newRelease, path)
   const areBothSetAndAlike = before === after && before !== t`not set`
   if (!areBothSetAndAlike) return { before, after }
   // Only quotes tell the number 20 from the text "20".
-  const wasText = typeof getAtPath(from.effectiveValues, path) === 'string'
-  const isText = typeof getAtPath(to.effectiveValues, path) === 'string'
+  const wasText = typeof getAtPath(runningRelease.effectiveValues, path) === 'string'
+  const isText = typeof getAtPath(newRelease.effectiveValues, path) === 'string'
   if (wasText === isText) return { before, after }
   return wasText ? { before: `"${before}"`, after } : { before, after: `"${after}"` }
 }

@@ -31,7 +31,7 @@ export interface IntermediateUpgrade extends Upgrade {
 
 /** The charts of an upgrade, and how to render them. */
 export interface UpgradeCharts {
-  /** It also refers to the running chart and the intermediate ones. */
+  /** The chart at the end of the upgrade. It also carries the running chart and the intermediate charts. */
   readonly targetChart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
@@ -132,8 +132,8 @@ export function migrateRunningOverrides(overrides: JsonObject, catalog: Catalog)
 }
 
 /**
- * Joins everything that the intermediate upgrades read from the target release, so that equal keys give equal
- * upgrades.
+ * Joins everything that the intermediate upgrades read from the target release. Two target releases with the
+ * same key therefore have the same intermediate upgrades.
  */
 export function buildIntermediateCacheKey(target: RenderedRelease): string {
   return [
@@ -195,7 +195,7 @@ function planUpgrade(
   const damagePrevention = applyValueCorrections(precedingRelease, releaseAfterRuleCorrections, render)
 
   const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
-  const effects = [...listDetourEffects(version, precedingRelease), ...upgrade.effects]
+  const effects = [...listIntermediateOnlyEffects(version, precedingRelease), ...upgrade.effects]
   const helmRejectionEffects = effects.filter(({ name }) => name === 'chart-refuses')
   return {
     ...upgrade,
@@ -210,7 +210,7 @@ function planUpgrade(
  * Lists the effects that only an intermediate version has: it is an extra patch release, or it lacks some
  * settings.
  */
-function listDetourEffects(
+function listIntermediateOnlyEffects(
   version: IntermediateVersion,
   precedingRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
@@ -260,13 +260,13 @@ export function correctPinnedImageTag(
 ): readonly ValueCorrection[] {
   const pinnedTag = read.string(overrides, imageTagPath)
   const { prefix, version, minor, suffix } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
-  if (minor === catalog.minor) {
-    // Within a minor version, an image of another patch release than the running chart's is deliberate.
-    const isPinnedToRunningChart = version === runningRelease.catalog.chartVersion
-    if (!isPinnedToRunningChart || version === catalog.chartVersion) return []
-  } else if (minor !== runningRelease.catalog.minor) {
-    return []
-  }
+  const isPinnedToRunningChart = version === runningRelease.catalog.chartVersion
+  const hasMinorOfThisChart = minor === catalog.minor
+  // Within a minor version, an image of another patch release than the running chart's is deliberate.
+  const isTagOutdated = hasMinorOfThisChart
+    ? isPinnedToRunningChart && version !== catalog.chartVersion
+    : minor === runningRelease.catalog.minor
+  if (!isTagOutdated) return []
   const newTag = `${prefix}${catalog.chartVersion}${suffix}`
   return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value: newTag })
 }

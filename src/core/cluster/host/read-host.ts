@@ -86,12 +86,13 @@ function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
   }
   for (const part of parts) {
     if (part.kind === 'line') {
-      addLine(state, part)
+      recordKindCompleteness(state, part)
     } else if (part.kind === 'table') {
       if (hasTooManyRows(part)) return null
       addTable(state, readTable(part.lines, cutLineWidth))
     } else {
-      addDocument(state, part.kind === 'json' ? (parseJson(part.text) ?? null) : parseYamlOrNull(part.text))
+      const document = part.kind === 'json' ? (parseJson(part.text) ?? null) : parseYamlOrNull(part.text)
+      addDocument(state, document)
     }
     if (state.objects.size > limits.objects) return null
   }
@@ -117,7 +118,7 @@ function collectCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'Virt
   return completeKinds
 }
 
-/** Returns `Node` and `Pod` for `nodes,pods`. Kinds without facts are left out. */
+/** Returns `Node` and `Pod` for `nodes,pods`. Kinds from which we read no host facts are left out. */
 function parseKindsArgument(kindsArgument: string): readonly HostKind[] {
   return kindsArgument
     .split(',')
@@ -126,7 +127,7 @@ function parseKindsArgument(kindsArgument: string): readonly HostKind[] {
 }
 
 /** Records what a command or an error message says about the completeness of the output. */
-function addLine(state: ParsingState, line: LinePart): void {
+function recordKindCompleteness(state: ParsingState, line: LinePart): void {
   for (const kind of findCompletelyListedKinds(line)) state.completeKinds.add(kind)
   const forbiddenKind = findHostKind(forbiddenErrorPattern.exec(line.text)?.groups?.['kind'] ?? '')
   if (forbiddenKind) state.forbiddenKinds.add(forbiddenKind)

@@ -14,8 +14,9 @@ import { getAtPath } from '../../text/values/tree.ts'
 export const leftOutTodoText = 'a value that the address lacks'
 
 /**
- * Marks that the URL left out values of the release that runs now. Although it is no check, it is stored in
- * `confirmedChecks`, where it outlasts every edit of the file.
+ * Marks that the URL left out values of the release that runs now. The marker is stored among the IDs in
+ * `Config.confirmedChecks`, although it is not a check, because that list outlasts every edit of the values
+ * file.
  */
 export const incompletePreviousValuesMarker = 'running-values-partial'
 
@@ -26,15 +27,15 @@ const incompleteCommentPattern =
 interface LeftOutSetting {
   readonly path: Path
   /**
-   * Whether the URL had a part of its value. It then counts as complete only after the user deletes its
-   * comment.
+   * Whether the URL had a part of the value. Such a setting counts as complete only after the user deletes
+   * its comment.
    */
   readonly isPartial: boolean
 }
 
 /**
  * Builds the comment for a setting of which the URL had only a part. It cannot be a to-do comment, because
- * the next edit removes those from settings that have a value.
+ * the next edit removes the to-do comments of settings that have a value.
  */
 export const buildIncompleteSettingComment = (dottedPath: string): string =>
   `# Incomplete: the address lacks a part of\n# ${dottedPath}\n`
@@ -62,8 +63,10 @@ export function listSettingsMissingFromUrl(
  * Whether a change to a running virtual cluster cannot be judged, because the old or the new values are
  * incomplete.
  */
-export function isChangeImpactUnknown({ cluster, confirmedChecks, text, overrides }: Config): boolean {
-  if (cluster.previous === null) return false
+export function isChangeImpactUnknown(config: Config): boolean {
+  const { cluster, confirmedChecks, text: valuesText, overrides } = config
+  const hasRunningRelease = cluster.previous !== null
+  if (!hasRunningRelease) return false
   const areOldValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
-  return areOldValuesIncomplete || listSettingsMissingFromUrl(text, overrides).length > 0
+  return areOldValuesIncomplete || listSettingsMissingFromUrl(valuesText, overrides).length > 0
 }

@@ -4,8 +4,8 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 // Reads the settings of vCluster's scheduled snapshots from the values.
 
 /**
- * Returns the path of the section that schedules snapshots, or undefined if there is none. The section before
- * 0.32 must also be enabled.
+ * Returns the path of the section that schedules snapshots, or undefined if there is none. The legacy
+ * section, which charts before 0.32 use, counts only if it is enabled.
  */
 export function findSnapshotSectionPath(values: JsonObject): Path | undefined {
   const sectionPath = splitDottedPath('snapshots.auto')
@@ -22,7 +22,10 @@ export const snapshotLocationKeysByStorageType: ReadonlyMap<string, string> = ne
   ['container', 'volume.name'],
 ])
 
-/** Lists the settings that must still say where snapshots go, such as `snapshots.auto.storage.s3.url`. */
+/**
+ * Lists the settings for the location of snapshots that are required but still empty, such as
+ * `snapshots.auto.storage.s3.url`.
+ */
 export function listMissingSnapshotLocationPaths(values: JsonObject): readonly Path[] {
   const sectionPath = findSnapshotSectionPath(values)
   if (!sectionPath) return []

@@ -99,10 +99,10 @@ export function deriveTopology(values: JsonObject, chartMinor: string): Topology
 }
 
 function listEnabledStores(values: JsonObject, minorNumber: number): readonly Store[] {
-  const hasSwitch = (store: Store): boolean =>
+  const doesChartHaveSwitch = (store: Store): boolean =>
     store !== 'external-etcd' || minorNumber >= firstMinorWithExternalEtcdSwitch
   return storeSwitches
-    .filter(({ store, path }) => hasSwitch(store) && read.isTrue(values, path))
+    .filter(({ store, path }) => doesChartHaveSwitch(store) && read.isTrue(values, path))
     .map(({ store }) => store)
 }
 
@@ -136,14 +136,16 @@ function resolveStoreBehindSqlite(values: JsonObject, minorNumber: number): Stor
   const isK3s =
     minorNumber < firstMinorWithoutK3s &&
     read.isTrue(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
-  const k3sListPath = isK3s ? findK3sDatastorePath(values) : null
-  const k3sEndpoints = k3sListPath ? readK3sEndpoints(values, k3sListPath) : []
+  const k3sDatastorePath = isK3s ? findK3sDatastorePath(values) : null
+  const k3sEndpoints = k3sDatastorePath ? readK3sEndpoints(values, k3sDatastorePath) : []
   const dataSource = read.string(values, [...valuePaths.embeddedDatabase, 'dataSource'])
   const endpoints = [dataSource, ...k3sEndpoints].map(stripDatastoreFlag)
 
-  const hasEndpoint = k3sListPath !== null || endpoints.some((endpoint) => endpoint !== '')
-  if (!hasEndpoint || endpoints.some((endpoint) => endpoint.startsWith('sqlite:'))) return 'sqlite'
-  return endpoints.some((endpoint) => httpUrlPattern.test(endpoint)) ? 'external-etcd' : 'external-database'
+  const hasEndpoint = k3sDatastorePath !== null || endpoints.some((endpoint) => endpoint !== '')
+  const hasSqliteEndpoint = endpoints.some((endpoint) => endpoint.startsWith('sqlite:'))
+  if (!hasEndpoint || hasSqliteEndpoint) return 'sqlite'
+  const hasEtcdEndpoint = endpoints.some((endpoint) => httpUrlPattern.test(endpoint))
+  return hasEtcdEndpoint ? 'external-etcd' : 'external-database'
 }
 
 /**

@@ -4,8 +4,8 @@ import type { ScalarField, ObjectFieldReader } from './object-fields.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 
 // Reproduces how Argo CD turns an Application into a Helm call: the release name, build variables and
-// parameters. Each `Field` is an object with the field's `value` as a string. For an Application from a
-// repository, it also has the line that sets it.
+// parameters. The type parameter `Field` stands for a scalar of the Application, with its `value` as a
+// string. If the Application is from a repository, a field also knows the line that sets it.
 
 /** An Application, and one of its sources. */
 export interface ArgoSource<Field extends ScalarField = ScalarField> {

@@ -29,7 +29,9 @@ import type { InlineFileContent } from './inline-files.ts'
 /** A command that installs vCluster, with its position in the text. */
 export type FoundCommand = ShellCommand & InstallCommand
 
+/** The pasted text that contains the command, and the files that it writes. */
 interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
+  /** Whether the commands are embedded in YAML. */
   readonly isYaml: boolean
 }
 
@@ -46,6 +48,7 @@ interface MergedFiles {
   readonly values: JsonObject
   /** What was merged, in order. */
   readonly layers: readonly ValuesLayerSource[]
+  /** The texts that the script writes into the merged files. */
   readonly usedWrites: readonly InlineFileContent[]
   readonly notes: readonly ImportNote[]
 }
@@ -91,7 +94,7 @@ export function buildCommandRelease(
       lastLine: command.lastLineIndex,
     },
     usedFileContents: usedWrites,
-    externalValuesFailure: reportExternalValues(command, usedWrites),
+    externalValuesFailure: createFailureIfValuesAreExternal(command, usedWrites),
   }
 }
 
@@ -190,7 +193,7 @@ function createMissingBackslashNote(continuationLineIndex: number): ImportNote {
 }
 
 /** Returns a failure if the command takes values only from files that the script does not write. */
-function reportExternalValues(
+function createFailureIfValuesAreExternal(
   command: FoundCommand,
   usedWrites: readonly InlineFileContent[],
 ): ImportFailure | null {

@@ -14,7 +14,8 @@ interface KindSignature {
   readonly kind: string
   readonly apiVersion: string
   /**
-   * Each of these fields identifies the kind, also without its outer levels. The key `0` stands for a list.
+   * Each of these fields identifies the kind, even if the first keys of its path are cut off. The key `0`
+   * stands for the first item of a list.
    */
   readonly fields: readonly Path[]
   /** Many other kinds have these fields too, so they do not count if the text names another kind. */
@@ -97,17 +98,17 @@ export function findReleaseInExcerpt(
   otherObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {
   if (typeof excerpt !== 'object' || excerpt === null) return null
-  const rebuilt = rebuildObject(excerpt)
-  if (!rebuilt) return null
+  const rebuiltExcerpt = rebuildObject(excerpt)
+  if (!rebuiltExcerpt) return null
   // The fields are read from the rebuilt object, but their positions from the document as it was pasted.
-  const objectInDocument: ObjectInDocument = { ...rebuilt, path: [], document, documentValue: excerpt }
+  const objectInDocument: ObjectInDocument = { ...rebuiltExcerpt, path: [], document, documentValue: excerpt }
   const [result] = findReleasesInObjects([objectInDocument], otherObjects)
   if (!result) return null
   if (!result.ok) return result
   // Unrelated documents can have fields of the same names, so a match needs a chart or values.
   const hasChartOrValues = result.chart.name !== null || Object.keys(result.values).length > 0
   if (!hasChartOrValues) return null
-  return { ...result, notes: [createAssumedKindNote(excerpt, rebuilt.object), ...result.notes] }
+  return { ...result, notes: [createAssumedKindNote(excerpt, rebuiltExcerpt.object), ...result.notes] }
 }
 
 /**
@@ -119,13 +120,13 @@ function rebuildObject(excerpt: Json): RebuiltObject | null {
   const possibleSignatures = kindSignatures.filter((signature) => isSignaturePossible(signature, kindInText))
   // An object with a `kind` starts at its top level.
   const levelLimit = kindInText === null ? maxMissingLevels : 0
-  for (let missingLevels = 0; missingLevels <= levelLimit; missingLevels++) {
+  for (let missingLevelCount = 0; missingLevelCount <= levelLimit; missingLevelCount++) {
     for (const { kind, apiVersion, fields } of possibleSignatures) {
-      const fieldPath = fields.find((path) => hasIdentifyingField(excerpt, path, missingLevels))
+      const fieldPath = fields.find((path) => hasIdentifyingField(excerpt, path, missingLevelCount))
       if (!fieldPath) continue
-      const object = wrapInKeys(excerpt, fieldPath.slice(0, missingLevels))
+      const object = wrapInKeys(excerpt, fieldPath.slice(0, missingLevelCount))
       if (!isObject(object)) return null
-      return { object: { ...object, apiVersion, kind }, omittedOuterLevels: missingLevels }
+      return { object: { ...object, apiVersion, kind }, omittedOuterLevels: missingLevelCount }
     }
   }
   return null
@@ -137,12 +138,12 @@ function isSignaturePossible(signature: KindSignature, kindInText: string | null
 }
 
 /** Checks whether an excerpt has a field, assuming that the first keys of the field's path were cut off. */
-function hasIdentifyingField(excerpt: Json, fieldPath: Path, missingLevels: number): boolean {
-  const pathInExcerpt = fieldPath.slice(missingLevels)
+function hasIdentifyingField(excerpt: Json, fieldPath: Path, missingLevelCount: number): boolean {
+  const pathInExcerpt = fieldPath.slice(missingLevelCount)
   // A single key is too little to identify a kind.
   if (pathInExcerpt.length < 2) return false
   // If an excerpt starts with `spec`, that is taken for the `spec` of the object, and not for a nested one.
-  const startsAtNestedSpec = missingLevels > 0 && pathInExcerpt[0] === 'spec'
+  const startsAtNestedSpec = missingLevelCount > 0 && pathInExcerpt[0] === 'spec'
   return !startsAtNestedSpec && hasContent(getAtPath(excerpt, pathInExcerpt))
 }
 

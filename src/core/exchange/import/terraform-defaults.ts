@@ -12,14 +12,16 @@ import { listSiblingFiles } from './references.ts'
 export type TerraformValuesByName = ReadonlyMap<string, Json>
 
 /** Matches `variable "name" {` or `locals {`. */
-const declarationHeader = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
+const declarationHeaderPattern = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
 /** Matches a text that is only one reference, such as `${var.values}`. */
+/** Matches each reference such as `${var.chart}` or `${local.version}` in a text. */
+const referencePattern = /\$\{(?<name>(?:var|local)\.[\w-]+)\}/g
 const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
 
 /** Reads the default values of variables, and the locals of a Terraform file. */
 function readVariablesAndLocals(text: string): TerraformValuesByName {
   const valuesByName = new Map<string, Json>()
-  for (const header of text.matchAll(declarationHeader)) {
+  for (const header of text.matchAll(declarationHeaderPattern)) {
     const bodyStart = header.index + header[0].length
     const attributes = parseHclBody(text, bodyStart)?.body.attributes ?? {}
     const variableName = header.groups?.['variableName']
@@ -35,17 +37,19 @@ function readVariablesAndLocals(text: string): TerraformValuesByName {
 }
 
 /** Reads the values of variables in a `.tfvars` file. */
-const readTfvars = (text: string): TerraformValuesByName =>
-  new Map(
-    // The parser reads the body of a block, so it needs a closing brace.
-    Object.entries(parseHclBody(`${text}\n}`, 0)?.body.attributes ?? {}).map(([key, value]) => [
-      `var.${key}`,
-      value,
-    ]),
-  )
+function readTfvars(text: string): TerraformValuesByName {
+  // The parser reads the body of a block, so it needs a closing brace.
+  const attributes = parseHclBody(`${text}\n}`, 0)?.body.attributes ?? {}
+  return toVariableValues(attributes)
+}
 
-/** Each file is read once for all others in its folder. */
-const cache = new WeakMap<JsonObject, TerraformValuesByName>()
+/** Turns `{ chart: 'x' }` into a map with the key `var.chart`. */
+function toVariableValues(attributes: JsonObject): TerraformValuesByName {
+  return new Map(Object.entries(attributes).map(([key, value]) => [`var.${key}`, value]))
+}
+
+/** Caches the values of each file, because every other file in its folder needs them. */
+const valuesByFileObject = new WeakMap<JsonObject, TerraformValuesByName>()
 
 /**
  * Returns the variables and locals of a Terraform text, from itself and the files next to it.
@@ -55,40 +59,44 @@ const cache = new WeakMap<JsonObject, TerraformValuesByName>()
  */
 export function collectVariablesAndLocals(
   text: string,
-  path: string | undefined,
+  filePath: string | undefined,
   otherFiles: readonly JsonObject[],
   inputs: JsonObject = {},
 ): TerraformValuesByName {
-  const siblings = path === undefined ? [] : listSiblingFiles(otherFiles, path)
+  const siblings = filePath === undefined ? [] : listSiblingFiles(otherFiles, filePath)
   const readSiblings = (
     namePattern: RegExp,
-    reader: typeof readVariablesAndLocals,
+    readValues: (fileText: string) => TerraformValuesByName,
   ): readonly TerraformValuesByName[] =>
     siblings
       .filter((file) => namePattern.test(file.name))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
       .map((file) => {
-        const variables = cache.get(file.object) ?? reader(file.text)
-        cache.set(file.object, variables)
+        const variables = valuesByFileObject.get(file.object) ?? readValues(file.text)
+        valuesByFileObject.set(file.object, variables)
         return variables
       })
-  const sources = [
+  const sourcesByRisingPriority = [
     ...readSiblings(/\.tf$/, readVariablesAndLocals),
     readVariablesAndLocals(text),
     ...readSiblings(/(?:^|\/)terraform\.tfvars$/, readTfvars),
     ...readSiblings(/\.auto\.tfvars$/, readTfvars),
-    new Map(Object.entries(inputs).map(([key, value]) => [`var.${key}`, value])),
+    toVariableValues(inputs),
   ]
-  return new Map(sources.flatMap((source) => [...source]))
+  return new Map(sourcesByRisingPriority.flatMap((source) => [...source]))
 }
 
 /**
  * Reads the `.tfvars` file next to a file, whatever its name. The result is empty unless there is exactly
  * one.
  */
-export function readSoleTfvarsFile(path: string, otherFiles: readonly JsonObject[]): TerraformValuesByName {
-  const [file, other] = listSiblingFiles(otherFiles, path).filter(({ name }) => name.endsWith('.tfvars'))
-  return file && !other ? readTfvars(file.text) : new Map()
+export function readSoleTfvarsFile(
+  filePath: string,
+  otherFiles: readonly JsonObject[],
+): TerraformValuesByName {
+  const tfvarsFiles = listSiblingFiles(otherFiles, filePath).filter(({ name }) => name.endsWith('.tfvars'))
+  const soleFile = tfvarsFiles.length === 1 ? tfvarsFiles[0] : undefined
+  return soleFile ? readTfvars(soleFile.text) : new Map()
 }
 
 /**
@@ -108,7 +116,8 @@ export function resolveWholeValueReferences(
     const knownValue = getKnownValues().get(name) ?? null
     // An empty default only makes the variable optional. Numbers and booleans have no keys, so they count as
     // empty.
-    if (knownValue === null || Object.keys(knownValue).length === 0) return value
+    const isEmpty = knownValue === null || Object.keys(knownValue).length === 0
+    if (isEmpty) return value
     usedNames.add(name)
     return knownValue
   }
@@ -124,16 +133,17 @@ const maxSubstitutionRounds = 3
  */
 export function fillTerraformVariables(
   text: string,
-  defaults: TerraformValuesByName,
+  knownValues: TerraformValuesByName,
 ): { readonly text: string; readonly names: readonly string[] } {
   const names: string[] = []
-  let filled = text
-  for (let round = 0; round < maxSubstitutionRounds; round++)
-    filled = filled.replaceAll(/\$\{((?:var|local)\.[\w-]+)\}/g, (match, name: string) => {
-      const value = defaults.get(name) ?? null
-      if (value === null || typeof value === 'object') return match
+  let filledText = text
+  for (let round = 0; round < maxSubstitutionRounds; round++) {
+    filledText = filledText.replaceAll(referencePattern, (reference, name: string) => {
+      const value = knownValues.get(name) ?? null
+      if (value === null || typeof value === 'object') return reference
       names.push(name)
       return String(value)
     })
-  return { text: filled, names }
+  }
+  return { text: filledText, names }
 }

@@ -9,6 +9,7 @@ const valueByCharacter = new Map(Array.from(alphabet, (character, value) => [cha
 const bitsPerByte = 8
 const bitsPerCharacter = 6
 const characterMask = 0b111111
+const byteMask = 0xff
 /** Base64 turns each group of 3 bytes (24 bits) into 4 characters. */
 const bytesPerGroup = 3
 const charactersPerGroup = 4
@@ -55,7 +56,7 @@ export function fromBase64url(text: string): Uint8Array | null {
     unwrittenBitCount += bitsPerCharacter
     if (unwrittenBitCount < bitsPerByte) continue
     unwrittenBitCount -= bitsPerByte
-    bytes[byteCount++] = (bitBuffer >> unwrittenBitCount) & 255
+    bytes[byteCount++] = (bitBuffer >> unwrittenBitCount) & byteMask
   }
   return bytes
 }
@@ -65,8 +66,8 @@ const bytesPerInputChunk = 1024
 
 /**
  * Inflates raw deflate data and stops when the output exceeds `maxBytes`, because a short link can expand to
- * gigabytes. Returns null if the data is too long, damaged or truncated. `dictionary`: the one used for
- * compression.
+ * gigabytes. Returns null if the data is too long, damaged or truncated.
+ * @param dictionary the dictionary that was used for compression
  */
 export function inflate(bytes: Uint8Array, maxBytes: number, dictionary?: Uint8Array): Uint8Array | null {
   const outputChunks: Uint8Array[] = []

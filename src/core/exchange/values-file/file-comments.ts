@@ -4,10 +4,12 @@ import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
+// Defines the comments that a starting point (a ready-made configuration) writes into the values file, each
+// with the condition under which it is true.
+
 /**
- * A comment that a starting point (a ready-made configuration) writes into the values file, above the key
- * that it explains. If the user changes the values so that it is no longer true, it is updated or removed. It
- * is in English, like the keys.
+ * A comment above the key that it explains. If the user changes the values so that it is no longer true, it
+ * is updated or removed. It is in English, like the keys.
  */
 export interface FileComment {
   /** The path of the key above which the comment stands. */
@@ -191,17 +193,17 @@ const formerComments: readonly FileComment[] = [
 
 /** Earlier versions of the wizard put these comments above a section that contains their key. */
 const commentsAtFormerPositions: readonly FileComment[] = [
-  moveComment(fileComments.onePerNode, statefulSetPath),
-  moveComment(fileComments.embeddedEtcdMembers, statefulSetPath),
-  moveComment(fileComments.deployedEtcd, 'controlPlane.backingStore'),
-  moveComment(fileComments.embeddedEtcd, 'controlPlane.backingStore'),
-  moveComment(fileComments.apiRequestLimit, 'controlPlane.distro.k8s.apiServer'),
-  moveComment(fileComments.nodeAccess, 'controlPlane.service'),
-  moveComment(fileComments.databaseSecret, persistencePath),
-  moveComment(fileComments.etcdSecret, persistencePath),
-  moveComment(fileComments.pullSecret, 'controlPlane.advanced.serviceAccount'),
-  moveComment(fileComments.nonRoot, securityPath),
-  moveComment(fileComments.openshiftUser, securityPath),
+  copyCommentToPath(fileComments.onePerNode, statefulSetPath),
+  copyCommentToPath(fileComments.embeddedEtcdMembers, statefulSetPath),
+  copyCommentToPath(fileComments.deployedEtcd, 'controlPlane.backingStore'),
+  copyCommentToPath(fileComments.embeddedEtcd, 'controlPlane.backingStore'),
+  copyCommentToPath(fileComments.apiRequestLimit, 'controlPlane.distro.k8s.apiServer'),
+  copyCommentToPath(fileComments.nodeAccess, 'controlPlane.service'),
+  copyCommentToPath(fileComments.databaseSecret, persistencePath),
+  copyCommentToPath(fileComments.etcdSecret, persistencePath),
+  copyCommentToPath(fileComments.pullSecret, 'controlPlane.advanced.serviceAccount'),
+  copyCommentToPath(fileComments.nonRoot, securityPath),
+  copyCommentToPath(fileComments.openshiftUser, securityPath),
 ]
 
 /** All comments that any version of the wizard has written above a key. */
@@ -230,7 +232,7 @@ function createOnePerNodeComment(workloadPath: string): FileComment {
   )
 }
 
-function moveComment({ getText }: FileComment, dottedPath: string): FileComment {
+function copyCommentToPath({ getText }: FileComment, dottedPath: string): FileComment {
   return { keyPath: splitDottedPath(dottedPath), getText }
 }
 

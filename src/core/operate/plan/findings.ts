@@ -31,7 +31,8 @@ export interface PlanReportFindings {
   readonly warnings: readonly PlanReportWarning[]
 }
 
-const rulesWithoutSteps: ReadonlySet<string> = new Set([
+/** The findings of these rules do not affect the steps of the plan. */
+const ruleIdsIgnoredBySteps: ReadonlySet<string> = new Set([
   // An intermediate version runs only briefly, and the report says how long the new version is supported.
   'version-eol',
   'version-support-ends',
@@ -81,17 +82,18 @@ export function collectFindingsForReport(
   newRelease: RenderedRelease,
   intermediateReleases: readonly RenderedRelease[] = [],
 ): PlanReportFindings {
-  const findings = [newRelease, ...intermediateReleases].flatMap((release) =>
-    lintRelease(input, release)
-      .filter(({ rule }) => release === newRelease || rule === 'version-defect')
-      .map((finding) => ({ ...finding, chart: release.catalog.chartVersion })),
-  )
+  const findings = [newRelease, ...intermediateReleases].flatMap((release) => {
+    const isIntermediateRelease = release !== newRelease
+    return lintRelease(input, release)
+      .filter(({ rule }) => !isIntermediateRelease || rule === 'version-defect')
+      .map((finding) => ({ ...finding, chart: release.catalog.chartVersion }))
+  })
   // This saves the time to lint the running release.
   if (findings.length === 0) return { errors: [], warnings: [] }
 
-  const runningKeys = new Set(lintRelease(input, input.runningRelease).map(getKeyWithPaths))
-  const addedFindings = findings.filter((finding) => !runningKeys.has(getKeyWithPaths(finding)))
-  const repeatedIndexes = findDuplicateIndexes(addedFindings, getKeyWithPaths)
+  const runningKeys = new Set(lintRelease(input, input.runningRelease).map(getSimilarityKeyWithPaths))
+  const addedFindings = findings.filter((finding) => !runningKeys.has(getSimilarityKeyWithPaths(finding)))
+  const repeatedIndexes = findDuplicateIndexes(addedFindings, getSimilarityKeyWithPaths)
   return {
     errors: addedFindings.filter(({ severity }) => severity === 'error'),
     warnings: addedFindings
@@ -101,9 +103,9 @@ export function collectFindingsForReport(
 }
 
 /**
- * Findings are similar if they have the same rule and severity. Some rules report unrelated things, such as
- * two different unknown flags. For these, the first sentence must be the same too, so that an old flag does
- * not hide a new one.
+ * Returns a key that similar findings share: those with the same rule and severity. Some rules report
+ * unrelated things, such as two different unknown flags. For these rules, the first sentence must be the same
+ * too, so that an old flag does not hide a new one.
  */
 function getSimilarityKey({ rule, severity, message }: Finding): string {
   const isFlagError = severity === 'error' && flagRulePattern.test(rule)
@@ -112,13 +114,13 @@ function getSimilarityKey({ rule, severity, message }: Finding): string {
   return [rule, severity, firstSentence].join(' ')
 }
 
-/** Is the same for findings that are similar and concern the same settings. */
-function getKeyWithPaths(finding: Finding): string {
+/** Returns a key that findings share if they are similar and concern the same settings. */
+function getSimilarityKeyWithPaths(finding: Finding): string {
   return JSON.stringify([getSimilarityKey(finding), finding.paths])
 }
 
 function lintForSteps(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
-  return lintRelease(input, release).filter(({ rule }) => !rulesWithoutSteps.has(rule))
+  return lintRelease(input, release).filter(({ rule }) => !ruleIdsIgnoredBySteps.has(rule))
 }
 
 /** Returns the errors and warnings that `lint` has for a release. Each release of a plan is linted once. */

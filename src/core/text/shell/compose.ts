@@ -18,15 +18,19 @@ export const isCommand = (part: PrintedCommand | ShellWord): part is PrintedComm
  * interpolated strings are quoted.
  */
 export const shellCode = (
-  syntax: TemplateStringsArray,
+  literalParts: TemplateStringsArray,
   ...parts: readonly (PrintedCommand | ShellWord)[]
 ): PrintedCommand => ({
-  text: String.raw(syntax, ...parts.map((part) => (isCommand(part) ? part.text : formatShellWord(part)))),
+  text: String.raw(
+    literalParts,
+    ...parts.map((part) => (isCommand(part) ? part.text : formatShellWord(part))),
+  ),
   programCalls: parts.filter(isCommand).flatMap(({ programCalls }) => programCalls),
 })
 
 /**
- * Wraps ready-made shell text. Its programs are unknown, so the caller states the most that it can change.
+ * Wraps ready-made shell text. Its programs are unknown, so the caller states in `changeScope` what it can
+ * change at most.
  */
 export function wrapRawShellText(
   text: string,

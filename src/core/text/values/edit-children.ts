@@ -20,7 +20,9 @@ export interface TextReplacement {
 export interface PatchState {
   readonly document: ValuesDocument
   readonly replacements: TextReplacement[]
-  /** Differences at this depth or deeper are rewritten as a whole. */
+  /**
+   * A changed value at this depth or deeper is written anew as a whole, instead of being edited part by part.
+   */
   readonly wholeRewriteDepth: number
   /**
    * Whether the comments of a removed key move to its column. Below a block scalar, they would otherwise
@@ -32,7 +34,10 @@ export interface PatchState {
   hasChangedAnchors: boolean
 }
 
-/** A value with its surroundings in the text. */
+/**
+ * A value with its surroundings in the text. Its "indicator" is the colon of its key, or the dash of its list
+ * item.
+ */
 export interface ValuePlace {
   readonly node: YamlNode
   /** The offset after the colon or dash. */
@@ -41,6 +46,7 @@ export interface ValuePlace {
   readonly hasColon: boolean
   /** The column of the key or dash. */
   readonly column: number
+  /** Whether it is an item of a block list, and therefore follows a dash. */
   readonly isItem: boolean
   /** Whether it is inside braces or brackets. */
   readonly isInFlow: boolean
@@ -115,17 +121,18 @@ export function removeBlockChildren(
 ): void {
   const [firstChild] = node.children
   const firstKeptChild = node.children.find((child) => !removedChildren.has(child))
-  const removesChildAfterDash =
+  // A first child that does not start its line follows the dash of a list item, like `a` in `- a: 1`.
+  const isChildAfterDashRemoved =
     firstChild &&
     firstKeptChild &&
     removedChildren.has(firstChild) &&
     !isFirstOnLine(state.document.source, firstChild.start)
-  if (removesChildAfterDash) moveChildUpToDash(state, firstChild, firstKeptChild)
+  if (isChildAfterDashRemoved) moveChildUpToDash(state, firstChild, firstKeptChild)
   for (const child of removedChildren) {
-    const isAlreadyRemoved = removesChildAfterDash && child.start < firstKeptChild.start
+    const isAlreadyRemoved = isChildAfterDashRemoved && child.start < firstKeptChild.start
     if (!isAlreadyRemoved) removeChildLines(state, child)
   }
-  const topChild = removesChildAfterDash ? firstKeptChild : firstChild
+  const topChild = isChildAfterDashRemoved ? firstKeptChild : firstChild
   if (topChild && state.shouldAlignComments) alignComments(state, node, topChild)
 }
 
@@ -237,13 +244,13 @@ export function removeFlowChildren(
   for (const [index, child] of node.children.entries()) {
     if (!removedChildren.has(child)) continue
     const nextChild = node.children[index + 1]
-    if (nextChild && child.start < lastKeptChild.start) removeLeadingChild(state, child, nextChild)
+    if (nextChild && child.start < lastKeptChild.start) removeChildUpToNext(state, child, nextChild)
   }
   if (lastKeptChild !== lastChild) removeTrailingChildren(state, lastKeptChild, lastChild)
 }
 
 /** Removes a child up to the next one, which moves to its place. */
-function removeLeadingChild(
+function removeChildUpToNext(
   { document, replacements }: PatchState,
   child: YamlChild,
   nextChild: YamlChild,

@@ -49,7 +49,7 @@ const emptyBuild: Build = { resources: [], configuration: noConfiguration, hasUn
 
 /**
  * A build with more objects is not evaluated. Folders that include each other several times could multiply
- * them.
+ * the number of objects.
  */
 const maxObjects = 20_000
 /** Folders that include each other more deeply would overflow the stack. */
@@ -226,7 +226,10 @@ function applyComponent(context: BuildContext, entry: TracedString, build: Build
   return { ...build, hasUnknownObjects: true }
 }
 
-/** @param parentBuild the objects that a component changes; left out for a folder under `resources` */
+/**
+ * Builds the kustomization of a folder that is listed under `resources` or `components`.
+ * @param parentBuild the objects that a component changes; left out for a folder under `resources`
+ */
 function buildIncludedFolder(
   { repository, folderStack }: BuildContext,
   folder: string,

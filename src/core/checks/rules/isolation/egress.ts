@@ -31,7 +31,7 @@ const firstMinorWithExtraRules = 25
 export const firstMinorWithPolicySections = 31
 
 /**
- * Checks whether the chart's network policies are enabled, and no other policy comes with them. A
+ * Checks whether the chart's network policies are enabled, and the values add no other policy. A
  * NetworkPolicy among the host manifests (extra objects that the chart creates) might allow anything.
  */
 export function areOnlyChartPoliciesActive({ values }: RuleContext): boolean {

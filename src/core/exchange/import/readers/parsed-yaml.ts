@@ -38,7 +38,7 @@ const readDocumentsCached = memoizeRecent(
     const contents = readDocuments(documents)
     return {
       contents,
-      objectResults: findReleasesInObjects(contents.kubernetesObjects, objectsFromOtherFiles),
+      releasesInObjects: findReleasesInObjects(contents.kubernetesObjects, objectsFromOtherFiles),
     }
   },
 )
@@ -49,21 +49,21 @@ export function parseYamlReleases(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ParsedYaml {
-  const { contents, objectResults } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
+  const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
   const plainDocuments = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
   const plainValuesRelease = mergeVclusterMapsIntoRelease(text, plainDocuments, knownSettings)
 
-  const readableReleases = objectResults.filter((result) => result.ok)
+  const readableReleases = releasesInObjects.filter((result) => result.ok)
   const candidates = omitUsedTemplates(readableReleases, options)
   if (plainValuesRelease) candidates.push(plainValuesRelease)
-  const selection = candidates.length > 0 ? chooseRelease(candidates, knownSettings, options) : null
-  const arePlainValuesSelected = selection === plainValuesRelease
+  const selectedRelease = candidates.length > 0 ? chooseRelease(candidates, knownSettings, options) : null
+  const arePlainValuesSelected = selectedRelease === plainValuesRelease
   return {
     ...contents,
-    releasesInObjects: objectResults,
+    releasesInObjects,
     canBeValuesFile,
-    selectedRelease: selection,
+    selectedRelease,
     selectedPlainValues: arePlainValuesSelected ? plainValuesRelease : null,
   }
 }

@@ -13,6 +13,7 @@ interface CompiledRegex {
 interface RegexMatch {
   readonly start: number
   readonly end: number
+  /** The start and end offset of each group in turn. Group 0 is the whole match. */
   readonly groupOffsets: MatchOffsets
 }
 
@@ -118,7 +119,8 @@ export class GoRegex {
     return replacement.replace(groupReferencePattern, (reference) => {
       if (reference === '$$') return '$'
       const name = reference.replaceAll(/[${}]/g, '')
-      const groupIndex = /^\d+$/.test(name) ? Number(name) : this.compiledRegex.groupNames.indexOf(name)
+      const isGroupNumber = /^\d+$/.test(name)
+      const groupIndex = isGroupNumber ? Number(name) : this.compiledRegex.groupNames.indexOf(name)
       if (groupIndex < 0) return ''
       const start = match.groupOffsets[groupIndex * 2]
       const end = match.groupOffsets[groupIndex * 2 + 1]
