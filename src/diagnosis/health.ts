@@ -17,13 +17,13 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 // cluster is healthy, or proves nothing.
 
 /**
- * Matches the last line of a control plane's start, and the message of the vCluster CLI once it has
- * connected.
+ * Matches the last line that a control plane logs during startup, and the message of the vCluster CLI once it
+ * has connected.
  */
-const startFinishedPattern =
+const startupFinishedPattern =
   /Successfully started vCluster controllers|\bdone\b.{0,20}vCluster is up and running/
 /** The control plane logs this first whenever it starts. */
-const startBeginningText = '\tvCluster version\t'
+const firstStartupLogText = '\tvCluster version\t'
 const finishedPodStatusPattern = /^(?:Completed|Succeeded)$/
 
 /** A harmless message is described without the object that it is about. */
@@ -130,12 +130,12 @@ function hasSuccessfulStartInLog(
   parsedOutput: OutputWithClusters,
 ): boolean {
   const lines = parsedOutput.evidence.faultCandidateLines
-  const successLineIndex = lines.findLastIndex((line) => startFinishedPattern.test(line))
+  const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false
   // A symptom that escalates after some time is a message about waiting.
   const waitingMatches = symptomMatches.filter(({ symptom }) => symptom.escalation)
   const isWaitingAgain = waitingMatches.some(({ lastLineIndex }) => lastLineIndex > successLineIndex)
-  const isStartingAgain = lines.findLastIndex((line) => line.includes(startBeginningText)) > successLineIndex
+  const isStartingAgain = lines.findLastIndex((line) => line.includes(firstStartupLogText)) > successLineIndex
   if (isWaitingAgain || isStartingAgain) return false
   return mayLineBeOfRequestedCluster(successLineIndex, parsedOutput)
 }

@@ -35,7 +35,7 @@ interface RowsInputProps {
   readonly rowNoun: string
   readonly columns: readonly InputColumn[]
   readonly rows: readonly InputRow[]
-  /** Rows keep any other properties that they have. */
+  /** The rows that it receives keep any further properties that the caller has put on `rows`. */
   readonly onChange: (rows: readonly InputRow[]) => void
   /** Whether the rows show the default value of the whole map or list. */
   readonly isDefault: boolean

@@ -19,14 +19,14 @@ export function useInstallerReport(): InstallerReport | null | undefined {
   const [report, setReport] = useState<InstallerReport | null>()
   useEffect(() => {
     if (!changeAnalysis) return undefined
-    let isCurrent = true
-    const storeIfCurrent = (newReport: InstallerReport | null): void => {
-      if (isCurrent) setReport(newReport)
+    let isLatestRequest = true
+    const storeIfLatest = (newReport: InstallerReport | null): void => {
+      if (isLatestRequest) setReport(newReport)
     }
-    // Tracking makes the Copy and Download buttons wait for the report.
-    holdExportsDuringLoad(buildCurrentInstallerReport(files)).then(storeIfCurrent, reportLoadFailure)
+    // The Copy and Download buttons wait for the report.
+    holdExportsDuringLoad(buildCurrentInstallerReport(files)).then(storeIfLatest, reportLoadFailure)
     return () => {
-      isCurrent = false
+      isLatestRequest = false
     }
   }, [changeAnalysis, files])
   return report

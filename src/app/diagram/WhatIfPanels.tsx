@@ -142,20 +142,23 @@ function CopyableCommand({ command }: { readonly command: string }): React.JSX.E
  * Warns if no scheduling rule keeps the pods on different nodes or in different zones, and offers to add one.
  */
 export function SpreadRuleAdvice(): React.JSX.Element | null {
-  // The page usually simulates the worst placement, but only the probable one shows whether a rule can help.
+  // The page usually simulates the worst placement of the pods. This advice uses the probable placement
+  // instead, because only that shows whether a rule can help.
   const plannedInstallation = usePlannedInstallation()
   const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
   if (!plannedInstallation) return null
-  const unspreadLevel = findUnspreadDomainKind(plannedInstallation)
-  if (!unspreadLevel) return null
+  const unspreadDomainKind = findUnspreadDomainKind(plannedInstallation)
+  if (!unspreadDomainKind) return null
   const addSpreadRule = (): void => {
     const { config, view } = getWizardState()
-    dispatchEdit(buildSpreadConstraintPatch(unspreadLevel, plannedInstallation, config, view.effectiveValues))
+    dispatchEdit(
+      buildSpreadConstraintPatch(unspreadDomainKind, plannedInstallation, config, view.effectiveValues),
+    )
   }
   return (
     <p className={styles['advice']}>
       <Icon name="warning" size={15} />
-      <span>{explainMissingSpread(plannedInstallation, unspreadLevel)}</span>
+      <span>{explainMissingSpread(plannedInstallation, unspreadDomainKind)}</span>
       {hasRealFailure ? (
         <span>{messages.addSpreadRuleLater()}</span>
       ) : (
@@ -169,12 +172,12 @@ export function SpreadRuleAdvice(): React.JSX.Element | null {
 
 function explainMissingSpread(
   { workloads, nodes }: InstallationModel,
-  unspreadLevel: 'node' | 'zone',
+  unspreadDomainKind: 'node' | 'zone',
 ): string {
   if (workloads.some((workload) => isBlockedByTaintedNodes(workload, nodes)))
     return messages.taintedNodesBlockPods()
   const placementRules = workloads.flatMap((workload) => workload.placementRules)
   const hasRequiredZoneRule = placementRules.some((rule) => rule.isRequired && rule.domainKind === 'zone')
-  if (unspreadLevel === 'zone' && hasRequiredZoneRule) return messages.podMayLeaveZone()
-  return messages.noSpreadRule[unspreadLevel]()
+  if (unspreadDomainKind === 'zone' && hasRequiredZoneRule) return messages.podMayLeaveZone()
+  return messages.noSpreadRule[unspreadDomainKind]()
 }

@@ -22,7 +22,7 @@ interface AcceptDialogProps {
   readonly onClose: () => void
 }
 
-/** The page could not load a longer reason again from a saved draft or a share link. */
+/** A longer reason would be rejected when the page loads a saved draft or a share link. */
 const maxReasonLength = 500
 
 /** The reason must not be blank. `until` is a date, or empty for no end. */
@@ -62,7 +62,7 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
 }
 
 function acceptFinding(finding: Finding, reason: string, endDate: string | null): void {
-  // The page ignores such comments until the check that evaluates them is switched on.
+  // The page ignores comments that accept findings until the check that evaluates them is switched on.
   startCheckingAcceptanceComments()
   const { valuesYaml } = getWizardState().view
   const pathsPerFinding = [finding.paths]

@@ -22,7 +22,7 @@ export function suggestImportMinor(imported: ImportedRelease, currentMinor: stri
   if (declaredChart) return declaredChart.minor
 
   // Chart defaults reveal their version, so the import has recognised it.
-  if (includedChartDefaults(imported)) return minorChosenByImport
+  if (hadChartDefaults(imported)) return minorChosenByImport
 
   // A minor is compatible if it accepts every key of the values.
   if (compatibleMinors.includes(currentMinor)) return currentMinor
@@ -38,7 +38,7 @@ export function suggestImportMinor(imported: ImportedRelease, currentMinor: stri
  * Checks whether the input had all values, including the chart defaults. The import has no field for this. It
  * reduces such values to the overrides, says so in a note that has no path, and drops the original text.
  */
-function includedChartDefaults({ kind, valuesFileText, notes }: ImportedRelease): boolean {
+function hadChartDefaults({ kind, valuesFileText, notes }: ImportedRelease): boolean {
   const wasTextDropped = valuesFileText === null
   const hasNoteAboutAllValues = notes.some((note) => note.kind === 'changed' && note.path.length === 0)
   return kindsFromCluster.has(kind) && wasTextDropped && hasNoteAboutAllValues

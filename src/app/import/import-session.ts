@@ -17,7 +17,7 @@ import { showClusters } from './show-clusters.ts'
 interface ImportAnswers {
   readonly chart: string | null
   readonly distro: LegacyDistro | null
-  /** Selected virtual cluster if the text contains several. */
+  /** The virtual cluster that the user has selected, if the text contains several. */
   readonly release: string | null
 }
 
@@ -110,7 +110,10 @@ export function openFromFiles(
   void parseAgain({ shouldOpen: true })
 }
 
-/** The running minor version, if the text states it. A range of versions or a header comment does not. */
+/**
+ * Returns the running minor version if the text states it, or else null. A range of versions or a header
+ * comment does not count.
+ */
 export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRelease): string | null {
   if (!declaredChart || declaredChart.isFromHeader || exactChartVersion === null) return null
   return declaredChart.minor
@@ -123,18 +126,22 @@ export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRe
 async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
   const stateAtStart = useImportState.getState()
   // The parser and `open-release.ts` are loaded over the network on first use, which may fail.
-  const results = await Promise.all([parseText(stateAtStart), import('./open-release.ts')]).catch(() => null)
-  if (!hasSameInput(useImportState.getState(), stateAtStart)) return
-  if (!results) return useImportState.setState({ ...noResult, readError: messages.importCodeNotLoaded() })
+  const loadResults = await Promise.all([parseText(stateAtStart), import('./open-release.ts')]).catch(
+    () => null,
+  )
+  const hasInputChanged = !hasSameInput(useImportState.getState(), stateAtStart)
+  if (hasInputChanged) return
+  if (!loadResults) return useImportState.setState({ ...noResult, readError: messages.importCodeNotLoaded() })
 
-  const [outcome, { openRunningRelease }] = results
+  const [outcome, { openRunningRelease }] = loadResults
   if (shouldOpen && outcome.parsedRelease && canOpenWithoutQuestions(outcome.parsedRelease.imported)) {
     clearImport()
     openRunningRelease(outcome.parsedRelease)
     return
   }
   const hasSeveralReleases = outcome.parseFailure?.reason === 'several'
-  if (shouldOpen && hasSeveralReleases && gitOpsKindPattern.test(stateAtStart.text)) {
+  const shouldShowClusterTable = shouldOpen && hasSeveralReleases && gitOpsKindPattern.test(stateAtStart.text)
+  if (shouldShowClusterTable) {
     clearImport()
     await openClusterTable(stateAtStart)
     return
@@ -151,8 +158,8 @@ async function parseText(state: ImportState): Promise<Partial<ParseState>> {
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)
-  // The first attempt shows which chart version fits. If that is another one, the text is parsed again for
-  // it.
+  // The first attempt shows which chart version fits. If the attempt was made for another version, the text
+  // is parsed again.
   const firstAttempt = await importText(text, options)
   if (!firstAttempt.ok) return { parseFailure: firstAttempt, parsedRelease: null }
   const minor = answeredMinor ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)

@@ -61,8 +61,9 @@ const blockStartPattern = /:\s*$/
 const listIndexPattern = /^\d+$/
 
 /**
- * Compares two values files line by line. `priorityTests` select the main change: it is a changed setting
- * that passes the earliest possible test, or else any changed setting.
+ * Compares two values files line by line. `priorityTests` choose the main change, the most important test
+ * first: it is a changed setting that passes the first test, or else the second, and so on, or else any
+ * changed setting.
  */
 export function compareValuesTexts(
   oldText: string,

@@ -2,7 +2,8 @@ import { use } from 'react'
 import { type Lifetime, loadSettingLifetimes, loadLifetimeLookup, type Path } from '../../core/index.ts'
 import type { LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 
-// Loads the range of chart versions that have each setting. The core calls such a range a `Lifetime`.
+// Loads the range of chart versions that have each setting. Elsewhere in the code, such a range is called a
+// `Lifetime`.
 
 interface SettingVersionRanges {
   /** Covers the settings of all chart versions. */

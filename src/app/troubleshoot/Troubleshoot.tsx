@@ -26,13 +26,13 @@ const resultPageHash = '#broken/answer'
 
 export default function Troubleshoot(): React.JSX.Element {
   const stage = useDiagnosisState((state) => state.stage)
-  const values = useWizard(({ config }) => config.overrides)
+  const overrides = useWizard(({ config }) => config.overrides)
   useEffect(() => {
     document.title = messages.pageTitle()
   }, [])
   useEffect(diagnoseHandedOverText, [])
   useEffect(() => registerViewDropHandler(diagnoseDropped), [])
-  useEffect(refreshDiagnosis, [values])
+  useEffect(refreshDiagnosis, [overrides])
   useUrlForStage(stage)
   return (
     <div className={styles['page']}>
@@ -68,9 +68,9 @@ function useUrlForStage(stage: string): void {
 function CurrentPage(): React.JSX.Element {
   const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
   const cause = recognisedMessage?.answers[causeIndex]
-  const isCauseShown = stage === 'answer'
+  const hasFoundCause = stage === 'answer'
   const needsMoreOutput = stage === 'more'
-  if (isCauseShown && recognisedMessage && cause) {
+  if (hasFoundCause && recognisedMessage && cause) {
     return (
       <CausePage
         key={resultCount}

@@ -77,8 +77,8 @@ function assertFixOptionsFit(options: LintOptions, filesAndFolders: readonly str
   if (hasHelmSetOption) throw new UsageError('--fix changes the file, so it takes no --set')
 
   const inputPaths = [...filesToMerge, ...filesAndFolders]
-  const canSaveInputs = inputPaths.length > 0 && !inputPaths.includes('-')
-  if (shouldWrite && !canSaveInputs) throw new UsageError('--write needs a file')
+  const readsStandardInput = inputPaths.length === 0 || inputPaths.includes('-')
+  if (shouldWrite && readsStandardInput) throw new UsageError('--write needs a file')
   if (!shouldWrite && output !== 'text') {
     throw new UsageError(`--output ${output} with --fix needs --write, because the values are printed`)
   }

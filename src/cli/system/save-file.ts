@@ -31,10 +31,12 @@ export async function saveFile(filePath: string, newText: string, expectedText: 
   const oldBytes = await readFile(realPath)
   if (decodeFile(oldBytes)?.text !== expectedText)
     throw new Error(`${filePath} was changed by another program`)
-  const bytes = encodeText(newText, oldBytes)
+  const newBytes = encodeText(newText, oldBytes)
   const hasHardLinks = stats.nlink > 1
   await deferSignals(() =>
-    hasHardLinks ? overwriteInPlace(realPath, bytes, oldBytes) : replaceAtomically(realPath, bytes, stats),
+    hasHardLinks
+      ? overwriteInPlace(realPath, newBytes, oldBytes)
+      : replaceAtomically(realPath, newBytes, stats),
   )
 }
 
@@ -42,13 +44,13 @@ export async function saveFile(filePath: string, newText: string, expectedText: 
  * Writes into the existing file. That is needed for hard links, whose other names would keep the old text
  * after a rename.
  */
-async function overwriteInPlace(realPath: string, bytes: Buffer, oldBytes: Buffer): Promise<void> {
+async function overwriteInPlace(realPath: string, newBytes: Buffer, oldBytes: Buffer): Promise<void> {
   const write = async (content: Buffer): Promise<void> => {
     await writeFile(realPath, content, { flag: 'r+', flush: true })
     await truncate(realPath, content.length)
   }
   try {
-    await write(bytes)
+    await write(newBytes)
   } catch (error) {
     // Put the old text back. Even on a full disk, its blocks are still allocated.
     await write(oldBytes)
@@ -56,16 +58,16 @@ async function overwriteInPlace(realPath: string, bytes: Buffer, oldBytes: Buffe
   }
 }
 
-async function replaceAtomically(realPath: string, bytes: Buffer, stats: Stats): Promise<void> {
+async function replaceAtomically(realPath: string, newBytes: Buffer, stats: Stats): Promise<void> {
   const temporaryPath = join(dirname(realPath), `.${randomUUID()}.tmp`)
   try {
     const file = await open(temporaryPath, 'wx', stats.mode)
     try {
-      await writeWithAttributes(file, bytes, stats)
+      await writeWithAttributes(file, newBytes, stats)
     } finally {
       await file.close()
     }
-    if (!bytes.equals(await readFile(temporaryPath)))
+    if (!newBytes.equals(await readFile(temporaryPath)))
       throw new Error(`${realPath} could not be saved completely`)
     await rename(temporaryPath, realPath)
   } catch (error) {
@@ -76,10 +78,10 @@ async function replaceAtomically(realPath: string, bytes: Buffer, stats: Stats):
 
 async function writeWithAttributes(
   file: FileHandle,
-  bytes: Buffer,
+  newBytes: Buffer,
   { mode, uid, gid }: Stats,
 ): Promise<void> {
-  await file.writeFile(bytes)
+  await file.writeFile(newBytes)
   const newStats = await file.stat()
   // Only root may give a file to another user.
   if (newStats.uid !== uid || newStats.gid !== gid) await file.chown(uid, gid).catch(() => undefined)

@@ -21,7 +21,7 @@ import { resolveHostlessMode } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
-// `fastEncodings` is optional everywhere, and only speeds up the rendering.
+// The optional parameter `fastEncodings`, which many functions pass on, only speeds up the rendering.
 
 /** Caches the rendered running release, which most edits do not affect. */
 const runningReleaseCache = new WeakMap<

@@ -7,8 +7,8 @@ export interface EventDetails {
   readonly isWarning: boolean
   readonly reason: string
   /**
-   * The seconds since the event last occurred; NaN if unknown. If the output has a date instead, this is the
-   * age as of 1970: it is negative, but later events still have smaller numbers.
+   * The seconds since the event last occurred; NaN if unknown. If the output has a date instead of an age,
+   * this is the date's Unix time with a minus sign. Either way, a later event has a smaller number.
    */
   readonly ageSeconds: number
   /** For `kubectl describe`, this includes the columns Age and From in front of the message. */

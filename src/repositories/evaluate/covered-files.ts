@@ -52,7 +52,7 @@ export function createCoverageCheck(repository: Repository, fileUse: FileUse): (
   const kustomizationFiles = [...files.keys()].filter(isKustomizationFile)
   const listWords = (filePath: string): readonly string[] =>
     files.get(filePath)?.match(fileNameWordPattern) ?? []
-  const index: CoverageIndex = {
+  const coverageIndex: CoverageIndex = {
     ...fileUse,
     repository,
     filesMatchingGenerators: new Set(
@@ -63,30 +63,35 @@ export function createCoverageCheck(repository: Repository, fileUse: FileUse): (
     ),
     wordsInContributingFiles: new Set([...fileUse.contributingFiles].flatMap(listWords)),
   }
-  return (filePath) => isFileCovered(filePath, index)
+  return (filePath) => isFileCovered(filePath, coverageIndex)
 }
 
-/** A file with invalid YAML mostly counts as not covered, because the evaluation could not look into it. */
-function isFileCovered(filePath: string, index: CoverageIndex): boolean {
-  const { repository } = index
-  if (index.contributingFiles.has(filePath)) return true
+/**
+ * Apart from contributing files, templates and parameter files, a file with invalid YAML is not covered,
+ * because the evaluation could not look into it.
+ */
+function isFileCovered(filePath: string, coverageIndex: CoverageIndex): boolean {
+  const { repository } = coverageIndex
+  if (coverageIndex.contributingFiles.has(filePath)) return true
   // The templates and the Chart.yaml of a Helm chart mean nothing without the rest of the chart.
   if (isTemplateFile(repository, filePath)) return true
   if (isChartYamlFilePath(filePath)) return repository.isValidYaml(filePath)
 
   const text = repository.files.get(filePath) ?? ''
-  // The pattern of a generator may match more than its parameter files.
-  const isParameterFile = index.filesMatchingGenerators.has(filePath) && !valuesOrObjectKeyPattern.test(text)
+  // A generator's pattern may also match values files and Kubernetes objects, which are not its parameter
+  // files.
+  const isParameterFile =
+    coverageIndex.filesMatchingGenerators.has(filePath) && !valuesOrObjectKeyPattern.test(text)
   if (isParameterFile) return true
   const needsSeparateReading =
-    index.unevaluatedFiles.has(filePath) || platformClusterApiOrK3sPattern.test(text)
+    coverageIndex.unevaluatedFiles.has(filePath) || platformClusterApiOrK3sPattern.test(text)
   if (needsSeparateReading) return false
 
   const wasEvaluated =
-    index.appliedFiles.has(filePath) ||
-    index.kustomizePatchFiles.has(filePath) ||
+    coverageIndex.appliedFiles.has(filePath) ||
+    coverageIndex.kustomizePatchFiles.has(filePath) ||
     isKustomizationFile(filePath) ||
-    isOverriddenValuesFile(filePath, index)
+    isOverriddenValuesFile(filePath, coverageIndex)
   return wasEvaluated && repository.isValidYaml(filePath)
 }
 

@@ -12,8 +12,9 @@ import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
 import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
 
-// Defines how actions see a question of the wizard, such as "Which backing store?": as a pair of functions
-// that read the answer from the config and write a new one.
+// Defines a question of the wizard, such as "Which backing store?", for the actions that edit the config. It
+// is mainly a pair of functions that read the answer from the config and write a new one. `changeAnswer`,
+// which the comments mention, is the action that runs when the user picks an answer.
 
 /** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
 export interface LoadedCharts {
@@ -52,13 +53,13 @@ export interface Question {
   /** Saved drafts contain this ID and the IDs of the answers, so neither may be renamed. */
   readonly id: string
   /** Returns the current answer; null if the values match none. */
-  readonly read: (input: FormState) => string | null
-  readonly applyAnswer: (input: FormState, answer: string, charts: LoadedCharts) => Config
+  readonly read: (formState: FormState) => string | null
+  readonly applyAnswer: (formState: FormState, answer: string, charts: LoadedCharts) => Config
   /**
    * Checks whether later edits have changed settings that the current answer wrote and relies on. Giving that
    * answer again then writes them again, where it would normally do nothing.
    */
-  readonly isAnswerOutdated?: (input: FormState) => boolean
+  readonly isAnswerOutdated?: (formState: FormState) => boolean
   /** Lists the charts that must be loaded for an answer, if the current chart is not enough. */
   readonly listRequiredCharts?: (config: Config, answer: string) => readonly string[]
   /**
@@ -91,24 +92,24 @@ const customAnswer = 'custom'
 /** Converts a question as it is declared in a wizard step to a `Question`. */
 export const buildQuestionFromEntry = (entry: QuestionEntry): Question => ({
   id: entry.questionId,
-  read: (input) => entry.read(input) ?? customAnswer,
-  applyAnswer: (input, answer) =>
-    applyEditsToConfig(input, answer === customAnswer ? [] : entry.applyAnswer(input, answer)),
+  read: (formState) => entry.read(formState) ?? customAnswer,
+  applyAnswer: (formState, answer) =>
+    applyEditsToConfig(formState, answer === customAnswer ? [] : entry.applyAnswer(formState, answer)),
 })
 
 /**
  * Lists the answers to offer. An answer that stands for the user's own settings, such as "Custom", is offered
  * only while it is selected or has saved values to restore.
  */
-export function listOfferedAnswers(entry: QuestionEntry, input: FormState): readonly AnswerOption[] {
-  const currentAnswer = buildQuestionFromEntry(entry).read(input)
+export function listOfferedAnswers(entry: QuestionEntry, formState: FormState): readonly AnswerOption[] {
+  const currentAnswer = buildQuestionFromEntry(entry).read(formState)
   const isInUse = (answer: string): boolean =>
     answer === currentAnswer ||
-    listSavedAnswers(input.config, entry.questionId).some(
+    listSavedAnswers(formState.config, entry.questionId).some(
       (saved) => saved.answer === answer && hasSavedValues(saved),
     )
   const customOption: AnswerOption = { value: customAnswer, title: t`Custom`, isUserDefined: true }
-  return [...entry.answers(input), customOption].filter(
+  return [...entry.answers(formState), customOption].filter(
     ({ value, isUserDefined }) => !isUserDefined || isInUse(value),
   )
 }

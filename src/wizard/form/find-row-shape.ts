@@ -189,8 +189,8 @@ const rowShapes: readonly RowShape[] = [
       { title: () => t`target port`, property: 'targetPort', isNumeric: true },
       { title: () => t`node port`, property: 'nodePort', format: 'port', isNumeric: true },
     ],
-    // A port with a `protocol` still fits into a row. None needs to be added: the API is served over TCP,
-    // which is the default.
+    // Listing `protocol` here lets a port that has one still fit into a row. `add` adds no protocol, because
+    // the API is served over TCP, which is the default.
     derivedProperties: { properties: ['protocol'], add: (item) => item },
   },
   {

@@ -50,6 +50,7 @@ function downloadChunks(): void {
  */
 async function importSequentially(chunkUrls: readonly string[]): Promise<void> {
   for (const chunkUrl of chunkUrls) {
-    await import(/* @vite-ignore */ new URL(chunkUrl, location.href).href).then(yieldToEventLoop, () => {})
+    const absoluteUrl = new URL(chunkUrl, location.href).href
+    await import(/* @vite-ignore */ absoluteUrl).then(yieldToEventLoop, () => {})
   }
 }

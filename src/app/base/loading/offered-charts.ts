@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import { t } from '../../../i18n/index.ts'
 
-// The part of the support for chart packages (.tgz) that the page needs before the code for packages has
-// loaded: their entries in the version list, the callback for finished renderings, and their messages.
-// Packages are opened by the user or deployed with the site.
+// Besides its built-in charts, the page offers chart packages (.tgz) that the user opens or that are deployed
+// with the site. The code that reads packages is loaded late. This file has what the page needs before that:
+// the entries in the version list, the callback for finished renderings, and the messages.
 
 interface OfferedChart {
   readonly id: string
@@ -22,8 +22,9 @@ export const useOfferedCharts = create<readonly OfferedChart[]>()(() => [])
 
 /** Adds charts to the top of the version list. */
 export function addToVersionList(...charts: readonly OfferedChart[]): void {
-  const others = useOfferedCharts.getState().filter(({ id }) => !charts.some((chart) => chart.id === id))
-  useOfferedCharts.setState([...charts, ...others], true)
+  const otherCharts = useOfferedCharts.getState().filter(({ id }) => !charts.some((chart) => chart.id === id))
+  const shouldReplaceState = true
+  useOfferedCharts.setState([...charts, ...otherCharts], shouldReplaceState)
 }
 
 let renderedHandler = (): void => {}

@@ -35,12 +35,12 @@ interface TabState {
 export function readTabState(): TabState | null {
   const stored = parseStoredObject(readSessionStorage(tabStateKey))
   if (!stored) return null
-  const { config, past, link, inputs } = stored
+  const { config, past: undoSteps, link: linkFragment, inputs: invalidInputs } = stored
   return {
     config,
-    undoSteps: Array.isArray(past) ? (past as readonly Json[]) : [],
-    uneditedLinkFragment: typeof link === 'string' ? link : null,
-    invalidInputs: isObject(inputs) ? inputs : {},
+    undoSteps: Array.isArray(undoSteps) ? (undoSteps as readonly Json[]) : [],
+    uneditedLinkFragment: typeof linkFragment === 'string' ? linkFragment : null,
+    invalidInputs: isObject(invalidInputs) ? invalidInputs : {},
   }
 }
 
@@ -49,7 +49,8 @@ export function trySaveTabState(): boolean {
   const state = collectTabState()
   if (writeTabState(state)) return true
   // The state may be too large. The undo steps matter less than the rest.
-  if (writeTabState({ ...state, past: undefined })) return true
+  const stateWithoutUndoSteps = { ...state, past: undefined }
+  if (writeTabState(stateWithoutUndoSteps)) return true
   // A reload prefers the tab state to the draft in local storage, so an outdated state must not remain.
   writeSessionStorage(tabStateKey, null)
   const hasNothingToSave = state.config === undefined && state.inputs === undefined

@@ -118,13 +118,17 @@ function listOrigins(
     narrowTraceToLine(trace, manifestPath, effectiveValues),
   )
   const [_objectIndex, topLevelField] = manifestPath
-  if (topLevelField !== 'kind') {
-    return origins.filter((trace) => trace.manifestPath.length > objectPathLength || trace.role === 'value')
-  }
+  const isKindLine = topLevelField === 'kind'
+  if (!isKindLine) return origins.filter((trace) => !isSwitchOfWholeObject(trace))
   const startsWithWholeObjectTrace = origins[0]?.manifestPath.length === objectPathLength
   if (startsWithWholeObjectTrace) return origins
   const wholeObjectTraces = findTraces(manifestPath.slice(0, objectPathLength))
   return [...wholeObjectTraces, ...origins]
+}
+
+/** Checks whether a setting affects an object as a whole, without supplying its content. */
+function isSwitchOfWholeObject(trace: SettingTrace): boolean {
+  return trace.manifestPath.length <= objectPathLength && trace.role !== 'value'
 }
 
 /**
@@ -154,8 +158,9 @@ function findExistingPrefix(values: JsonObject, path: Path): Path {
 }
 
 /**
- * The runs of consecutive lines that a setting decides, workloads first. If its present value shows up only
- * in `config.yaml`, the `kind` line of each object that its traces name is included.
+ * Returns the runs of consecutive lines that a setting decides, workloads first. If the setting decides no
+ * line outside `config.yaml`, the result also has the `kind` line of each object that is traced to the
+ * setting.
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter(({ origins }) =>

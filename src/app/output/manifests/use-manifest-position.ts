@@ -56,7 +56,8 @@ export function useManifestPosition(
   const setPosition = (position: ManifestPosition): void => setStoredPosition({ objects, position })
   const showSetting = useEffectEvent((settingPath: Path) => setPosition(buildSettingPosition(settingPath)))
   useEffect(() => {
-    // The request has been read above, and must not apply again when the tab is next opened.
+    // `readRequestedPosition` has used the requested setting, which must not apply again when the tab is next
+    // opened.
     useRevealedSetting.setState({ path: null })
     return subscribeToUserFieldFocus((settingPath) => showSetting(settingPath))
   }, [])

@@ -17,7 +17,7 @@ interface DraftProps {
 }
 
 export default function SharedLinkFooter({ userDraft }: DraftProps): React.JSX.Element {
-  // The footer of a phone has room for only one button, so the summary shows the other one there.
+  // On a phone the footer has room for only one button, so the summary itself shows `KeepMyDraftButton`.
   const isPhone = useIsNarrowScreen()
 
   function continueWithLinkVersion(): void {
@@ -51,8 +51,8 @@ export function KeepMyDraftButton({ userDraft }: DraftProps): React.JSX.Element 
  */
 function continueWithConfig(chosenConfig: Config, { stepId }: { readonly stepId: string }): void {
   const { config: linkConfig, undoStack } = getWizardState()
-  // The config object of a link is recognised by its identity, and is never saved as a draft. A copy is
-  // saved.
+  // The wizard never saves the config object of a link as a draft, and recognises that object by identity. We
+  // therefore continue with a copy, which does get saved.
   const workingCopy = { ...chosenConfig }
   initialiseState(workingCopy, { undoStack: [...undoStack, linkConfig], redoStack: [] })
     .then(() => {

@@ -65,7 +65,8 @@ const nodeLocalDnsAddress = '169.254.20.10/32'
 export const allowNothingCidr = '127.0.0.1/32'
 
 /**
- * The egress rule for platforms whose DNS may not be the kube-dns pods, which are all that the chart allows.
+ * The chart allows DNS traffic only to the kube-dns pods. These egress rules are for platforms whose DNS may
+ * answer elsewhere.
  *
  * - EKS Auto Mode answers on the node, at the tenth address of the Service range. That range is private, with
  *   both IPv4 and IPv6.

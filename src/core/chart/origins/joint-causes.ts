@@ -15,8 +15,8 @@ export interface JointCause {
 }
 
 /**
- * Limits the search to about 6 times the time of `derive`. For the fields that it does not reach, it reports
- * no settings.
+ * Limits the search to about 6 times as long as one full evaluation of the config (`derive`) takes. For the
+ * fields that the search does not reach, it reports no settings.
  */
 export const maxJointTrials = 150
 
@@ -88,8 +88,8 @@ function listGoneRbacRules(difference: TrialDifference): readonly TrialDifferenc
 function* findMinimalGroup(search: FieldSearch, userSettings: readonly Path[]): Pausable<readonly Path[]> {
   let group = userSettings
   let chunkSize = group.length
-  // Dropping one setting can make another needless that an earlier step had to keep. So the rounds go on
-  // until one of them has tried each single setting and dropped none.
+  // Dropping one setting can make another one needless, even if an earlier round had to keep it. So the
+  // rounds go on until one of them has tried each single setting and dropped none.
   while (true) {
     chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
     const round = yield* dropNeedlessChunks(search, group, chunkSize)
@@ -147,7 +147,8 @@ function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonOb
 }
 
 /**
- * Returns a function that tells what a trial did to a field. A field shares the fate of the blocks around it.
+ * Returns a function that tells what a trial did to a field. If a block around the field was altered or is
+ * ambiguous, so is the field.
  */
 function indexOutcomes(differences: readonly TrialDifference[]): GetOutcome {
   const alteredBlocks = new PathSet(differences.filter(isAlteration).map(({ path }) => path))

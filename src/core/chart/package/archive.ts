@@ -24,7 +24,9 @@ interface ByteRange {
 
 const bytesPerMiB = 1024 ** 2
 
-/** Helm's own limits are 100 MiB and 5 MiB. */
+/**
+ * These limits apply to the unpacked package and to each file in it. Helm's own limits are 100 MiB and 5 MiB.
+ */
 const maxArchiveBytes = 50 * bytesPerMiB
 const maxFileBytes = 5 * bytesPerMiB
 const chunkBytes = 65_536
@@ -50,9 +52,11 @@ const byteOrderMark = [0xef, 0xbb, 0xbf]
 /** Unpacks a chart package. The names of the files are relative to its single top-level folder. */
 export function readTgz(data: Uint8Array): ChartPackageFile[] {
   const files: ChartPackageFile[] = []
+  // A path that is too long for the header comes from the previous entry. It is empty if there is none.
   let longPath = ''
   for (const entry of readTarEntries(gunzip(data))) {
-    if (regularFileFlags.includes(entry.typeFlag)) files.push(toChartFile(entry, longPath || entry.shortPath))
+    const filePath = longPath || entry.shortPath
+    if (regularFileFlags.includes(entry.typeFlag)) files.push(toChartFile(entry, filePath))
     longPath = readLongPathOfNextEntry(entry)
   }
   return files

@@ -28,7 +28,7 @@ function coalesceInPlace(chart: ParsedChart, values: MutableValues, nullHandling
     if (!Object.hasOwn(values, subchart.name)) setOwnProperty(values, subchart.name, {})
     const subchartValues = values[subchart.name]
     if (!isMutableMap(subchartValues)) throw new ChartRejection(`type mismatch on ${subchart.name}`)
-    passGlobals(values, subchartValues)
+    passGlobalsToSubchart(values, subchartValues)
     coalesceInPlace(subchart, subchartValues, nullHandling)
   }
 }
@@ -75,12 +75,12 @@ export function addMissingValues(
 }
 
 /** Merges the section `global` of the outer chart into that of the subchart. */
-function passGlobals(parentValues: MutableValues, subchartValues: MutableValues): void {
+function passGlobalsToSubchart(parentValues: MutableValues, subchartValues: MutableValues): void {
   const parentGlobals = Object.hasOwn(parentValues, 'global') ? parentValues['global'] : {}
   const subchartGlobals = Object.hasOwn(subchartValues, 'global') ? subchartValues['global'] : {}
   if (!isObject(parentGlobals) || !isMutableMap(subchartGlobals)) return
   for (const key of Object.keys(parentGlobals)) {
-    passGlobal(subchartGlobals, key, parentGlobals[key] ?? null)
+    mergeGlobalValue(subchartGlobals, key, parentGlobals[key] ?? null)
   }
   subchartValues['global'] = subchartGlobals
 }
@@ -89,7 +89,7 @@ function passGlobals(parentValues: MutableValues, subchartValues: MutableValues)
  * The parent's value wins, and two maps are merged. If only one of the two is a map, the subchart's value
  * stays.
  */
-function passGlobal(subchartGlobals: MutableValues, key: string, parentValue: Json): void {
+function mergeGlobalValue(subchartGlobals: MutableValues, key: string, parentValue: Json): void {
   const subchartValue = subchartGlobals[key]
   if (!isObject(parentValue)) {
     if (!isObject(subchartValue)) setOwnProperty(subchartGlobals, key, parentValue)

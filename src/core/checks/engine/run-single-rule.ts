@@ -32,9 +32,9 @@ export function runSingleRule(rule: Rule, context: RuleContext): readonly Findin
   const chooseSeverity = createSeverityChooser(rule, context)
   return prefixComponentNames(rawFindings).map((rawFinding, index) => {
     const mayOfferFixes = index < maxFixesPerRule
-    const ownFields = mayOfferFixes ? rawFinding : omitFixes(rawFinding)
+    const findingFields = mayOfferFixes ? rawFinding : omitFixes(rawFinding)
     const title = rawFinding.title ?? ruleFields.title
-    return { ...ownFields, ...ruleFields, title, ...chooseSeverity(rawFinding) }
+    return { ...findingFields, ...ruleFields, title, ...chooseSeverity(rawFinding) }
   })
 }
 

@@ -58,8 +58,8 @@ function* checkMappingsOfKind(
 }
 
 /**
- * Checks that both references have a slash, and that a whole namespace is mapped to a whole namespace.
- * Returns null if so.
+ * Returns the problem if a reference lacks a slash, or if a whole namespace is mapped to a single object.
+ * Returns null if the format is valid.
  */
 function describeInvalidFormat(hostReference: string, virtualReference: string): string | null {
   // An empty key stands for the namespace in which the virtual cluster runs, and `/NAME` for an object in it.
@@ -75,8 +75,8 @@ function describeInvalidFormat(hostReference: string, virtualReference: string):
 }
 
 /**
- * Checks that each reference consists of a valid namespace and at most one valid name. Returns null if so.
- * Only the host's namespace may be empty.
+ * Returns the problem unless each reference consists of a valid namespace and at most one valid name; null if
+ * both are valid. Only the host's namespace may be empty.
  */
 function describeInvalidNames(hostReference: string, virtualReference: string): string | null {
   const [hostNamespace = '', hostName = '', ...extraHostParts] = hostReference.split('/')

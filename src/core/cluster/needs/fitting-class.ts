@@ -46,7 +46,13 @@ const hyperdiskType = hyperdiskTypeAndClassName
 const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
 
 /** Kinds of storage for a database, the best first. Null stands for an unknown kind. */
-const kindsFromBest: readonly (StorageKind | null)[] = ['ssd', 'ssd-burst', 'net-block', null, 'local']
+const storageKindsBestFirst: readonly (StorageKind | null)[] = [
+  'ssd',
+  'ssd-burst',
+  'net-block',
+  null,
+  'local',
+]
 /** The kind of storage counts most. Each other criterion outweighs all criteria below it together. */
 const scorePoints = {
   perKindRank: 20,
@@ -57,17 +63,20 @@ const scorePoints = {
 }
 
 /**
- * Returns the best existing class other than `replacedName`, or the platform's usual one if classes were not
- * read. Returns null if there is none.
+ * Returns the name of the best class on the host cluster, other than the class that is to be replaced. If the
+ * classes were not read, returns the platform's usual fast class. Returns null if there is none.
  */
-export function recommendStorageClass(knownHost: StatedAndReadHostFacts, replacedName = ''): string | null {
+export function recommendStorageClass(
+  knownHost: StatedAndReadHostFacts,
+  replacedClassName = '',
+): string | null {
   const { host, cluster } = knownHost
   if (!host?.storageClasses) return guessFastClass(knownHost)
   let bestName: string | null = null
   let bestScore = 0
   for (const storageClass of host.storageClasses) {
-    if (storageClass.name === replacedName) continue
-    const score = scoreClass(storageClass, cluster.platform, replacedName)
+    if (storageClass.name === replacedClassName) continue
+    const score = scoreClass(storageClass, cluster.platform, replacedClassName)
     if (score > bestScore && isStorageClassUsable(storageClass, host)) {
       bestName = storageClass.name
       bestScore = score
@@ -92,16 +101,16 @@ function guessFastClass({ host, cluster }: StatedAndReadHostFacts): string | nul
 function scoreClass(
   storageClass: HostStorageClass,
   platform: StatedClusterFacts['platform'],
-  replacedName: string,
+  replacedClassName: string,
 ): number {
   const { name, isDefault } = storageClass
   const storageKind = storageClass.disk ?? classifyStorageClass(name, platform)?.kind ?? null
-  if (!kindsFromBest.includes(storageKind)) return 0
-  const kindRank = kindsFromBest.length - kindsFromBest.indexOf(storageKind)
+  if (!storageKindsBestFirst.includes(storageKind)) return 0
+  const kindRank = storageKindsBestFirst.length - storageKindsBestFirst.indexOf(storageKind)
   let score = scorePoints.perKindRank * kindRank
   // A class with a similar name usually has the same purpose.
   const hasSimilarName =
-    replacedName !== '' && (replacedName.startsWith(name) || name.startsWith(replacedName))
+    replacedClassName !== '' && (replacedClassName.startsWith(name) || name.startsWith(replacedClassName))
   if (hasSimilarName) score += scorePoints.similarName
   if (name === getPlatformFacts(platform).fastStorageClass) score += scorePoints.platformFastClass
   else if (name === gkePremiumClassName) score += scorePoints.gkePremiumClass
@@ -137,14 +146,13 @@ export function findHostStorageClass(
   return matchingClasses[0] ?? null
 }
 
-/**
- * Checks whether the default class is known to work: it was read, or that of the platform fits all machines.
- */
+/** Checks whether the default storage class is known to work on the nodes of the host cluster. */
 export function hasUsableDefaultClass({ cluster, host }: StatedAndReadHostFacts): boolean {
+  // If the classes were not read, we trust the default class on all platforms but EKS and GKE.
   if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
   const defaultClass = findHostStorageClass(unspecifiedClassName, host)
   if (defaultClass === null || !isStorageClassUsable(defaultClass, host)) return false
-  const dependsOnMachineType = getGoogleDiskType(defaultClass).startsWith('pd-')
+  const dependsOnMachineType = isPersistentDiskType(getGoogleDiskType(defaultClass))
   // The default tables of kubectl do not show machine types.
   const areMachineTypesKnown = host.nodes?.some(({ machine }) => machine) === true
   return !dependsOnMachineType || areMachineTypesKnown
@@ -177,7 +185,10 @@ function getCsiDriver({ provisioner }: HostStorageClass): string {
   return csiDriversByInTreePlugin[provisioner ?? ''] ?? provisioner ?? ''
 }
 
-/** Returns the driver for new volumes on EKS, or null if nothing tells or the cluster has both drivers. */
+/**
+ * Returns the CSI driver for new volumes on EKS, or null if it is unknown or the cluster has both EBS
+ * drivers.
+ */
 export function detectEbsDriver(
   host: StatedAndReadHostFacts['host'],
   classNamesInValues: readonly string[] = [],
@@ -202,18 +213,26 @@ export function detectEbsDriver(
 export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts): IncompatibleMachines {
   const candidateNodes = (nodes ?? []).filter((node) => node.runsControlPlane !== false)
   const machineTypes = [...new Set(candidateNodes.map((node) => node.machine ?? ''))]
-  const isCertain = (machineType: string): boolean => isCertainlyIncompatible(machineType, diskType)
-  const isProbable = (machineType: string): boolean =>
-    diskType.startsWith('pd-') && googleMachineTypePatterns.probablyNoPersistentDisk.test(machineType)
+  const certainlyCannotAttach = (machineType: string): boolean =>
+    isCertainlyIncompatible(machineType, diskType)
+  const probablyCannotAttach = (machineType: string): boolean =>
+    isPersistentDiskType(diskType) && googleMachineTypePatterns.probablyNoPersistentDisk.test(machineType)
   return {
-    machines: machineTypes.filter((machineType) => isCertain(machineType) || isProbable(machineType)),
-    affectsAllNodes: machineTypes.length > 0 && machineTypes.every(isCertain),
+    machines: machineTypes.filter(
+      (machineType) => certainlyCannotAttach(machineType) || probablyCannotAttach(machineType),
+    ),
+    affectsAllNodes: machineTypes.length > 0 && machineTypes.every(certainlyCannotAttach),
   }
 }
 
 function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
-  if (diskType.startsWith('pd-')) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
+  if (isPersistentDiskType(diskType)) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
   return diskType === hyperdiskType && googleMachineTypePatterns.noHyperdisk.test(machineType)
+}
+
+/** Checks for a type of Google's Persistent Disk, such as `pd-ssd`, as opposed to Hyperdisk. */
+function isPersistentDiskType(diskType: string): boolean {
+  return diskType.startsWith('pd-')
 }
 
 /**

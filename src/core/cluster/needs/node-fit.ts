@@ -55,8 +55,8 @@ function createUnfitReasonFinder(
   const tolerations = read.objectList(podTemplate.podSpec, ['tolerations'])
   const alternativeSelectors = listNodeLabelAlternatives(podTemplate.podSpec)
   const requests = sumPodRequests(podTemplate)
-  // The facts lack the label kubernetes.io/hostname. It usually equals the node's name, so a pin that matches
-  // no name is ignored.
+  // A pod is pinned to a node by the label kubernetes.io/hostname, which the host facts lack. That label
+  // usually equals the node's name, so we compare names, and ignore a pin that matches none.
   const pinnedNodeName = findPinnedNodeName(podTemplate)
   const pinnedNode = nodes.find(({ name }) => name === pinnedNodeName)
   return (node) => {
@@ -77,14 +77,19 @@ function describeUnusableState({ ready, schedulable, os }: HostNode): string | n
   return os === 'windows' ? 'Windows' : null
 }
 
-/** Values of taints are not known, so a toleration for any value counts. */
-export const isTolerated = ({ key, effect }: Taint, tolerations: readonly JsonObject[]): boolean =>
-  tolerations.some(
-    (toleration) =>
-      // A toleration without a key or an effect matches all.
-      ['', key].includes(read.string(toleration, ['key'])) &&
-      ['', effect].includes(read.string(toleration, ['effect'])),
-  )
+/**
+ * Checks whether a toleration matches a taint. The values of taints are not known, so they are not compared.
+ */
+export function isTolerated(taint: Taint, tolerations: readonly JsonObject[]): boolean {
+  return tolerations.some((toleration) => {
+    const key = read.string(toleration, ['key'])
+    const effect = read.string(toleration, ['effect'])
+    // A toleration without a key matches every key, and one without an effect matches every effect.
+    const matchesKey = key === '' || key === taint.key
+    const matchesEffect = effect === '' || effect === taint.effect
+    return matchesKey && matchesEffect
+  })
+}
 
 /** Names the taint that keeps the pods away, or returns null if there is none. */
 function describeBlockingTaint(
@@ -92,8 +97,11 @@ function describeBlockingTaint(
   tolerations: readonly JsonObject[],
   hasWorkers: boolean,
 ): string | null {
-  // If taints were not read, a control-plane node of the host is assumed to have its usual one.
-  if (!taints) return isControlPlane && hasWorkers && tolerations.length === 0 ? 'control-plane' : null
+  if (!taints) {
+    // If taints were not read, a control-plane node of the host is assumed to have its usual one.
+    const isProbablyBlocked = isControlPlane && hasWorkers && tolerations.length === 0
+    return isProbablyBlocked ? 'control-plane' : null
+  }
   const taint = taints.find(
     (nodeTaint) => nodeTaint.effect !== 'PreferNoSchedule' && !isTolerated(nodeTaint, tolerations),
   )
@@ -121,15 +129,18 @@ function describeMissingResources(
   node: HostNode,
   requests: Readonly<Record<'cpu' | 'memory', number>>,
 ): string | null {
-  if (requests.cpu > (quantityToNumber(node.cpu ?? undefined) ?? Infinity))
-    return t`fewer than ${requests.cpu} CPUs`
-  // Rounded up to one decimal.
-  const memory = `${Math.ceil((requests.memory / bytesPerGibibyte) * 10) / 10}Gi`
-  return requests.memory > (quantityToNumber(node.memory ?? undefined) ?? Infinity)
-    ? t`less than ${memory} of memory`
-    : null
+  // An unknown amount counts as enough.
+  const nodeCpuCount = quantityToNumber(node.cpu ?? undefined) ?? Infinity
+  if (requests.cpu > nodeCpuCount) return t`fewer than ${requests.cpu} CPUs`
+  const nodeMemoryBytes = quantityToNumber(node.memory ?? undefined) ?? Infinity
+  // The text is rounded up to one decimal.
+  const requestedMemoryText = `${Math.ceil((requests.memory / bytesPerGibibyte) * 10) / 10}Gi`
+  return requests.memory > nodeMemoryBytes ? t`less than ${requestedMemoryText} of memory` : null
 }
 
-/** Whether no node can ever match the selector together with the affinity. */
+/**
+ * Checks whether the node selector and the node affinity of a pod contradict each other, so that no node can
+ * ever match.
+ */
 export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
   listNodeLabelAlternatives(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)

@@ -18,7 +18,9 @@ const anyName = ''
 interface RenderedRbac {
   readonly manifests: readonly Manifest[]
   readonly effectiveValues: JsonObject
-  /** The result of `needsDisabledClusterRole`. */
+  /**
+   * Whether the control plane needs a ClusterRole that the values disable; see `needsDisabledClusterRole`.
+   */
   readonly lacksClusterRole?: boolean
 }
 
@@ -38,10 +40,8 @@ export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Rel
   if (isRoleDisabled && !hasUserBinding(manifests, 'RoleBinding', serviceAccount)) {
     checks.push(buildRoleBindingCheck(serviceAccount, namespace))
   }
-  if (
-    rendered.lacksClusterRole === true &&
-    !hasUserBinding(manifests, 'ClusterRoleBinding', serviceAccount)
-  ) {
+  const lacksClusterRole = rendered.lacksClusterRole === true
+  if (lacksClusterRole && !hasUserBinding(manifests, 'ClusterRoleBinding', serviceAccount)) {
     checks.push(buildClusterRoleBindingCheck(serviceAccount))
   }
   return checks

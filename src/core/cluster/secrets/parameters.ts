@@ -29,7 +29,7 @@ interface Parameter {
   readonly start: number
   readonly valueStart: number
   readonly valueEnd: number
-  /** The value with its quotes or braces, or '' if it has none. */
+  /** The whole value, including its quotes or braces. It is empty for an unquoted value. */
   readonly quotedValue: string
 }
 
@@ -78,6 +78,7 @@ const semicolonFormatPattern = new RegExp(
   'i',
 )
 
+/** Matches a well-known parameter of libpq, the client library of PostgreSQL, such as `host=`. */
 const libpqParameterPattern = /(?:^|\s)(?:host|hostaddr|dbname|user|port|sslmode) ?=/
 const parameterAfterSpacePattern = /\s\w+ ?=/
 
@@ -88,18 +89,19 @@ const parameterAfterSpacePattern = /\s\w+ ?=/
 export function findParameterSecrets(text: string, format: ParameterFormat): SecretSpan[] {
   const parameters = parseParameters(text, format)
   const spans: SecretSpan[] = []
-  let lastIndexInSecret = -1
+  let lastIndexOfPreviousSecret = -1
   for (const [index, parameter] of parameters.entries()) {
-    if (index <= lastIndexInSecret || !isSecretParameter(text, parameter, format)) continue
+    const isPartOfPreviousSecret = index <= lastIndexOfPreviousSecret
+    if (isPartOfPreviousSecret || !isSecretParameter(text, parameter, format)) continue
     if (isValueFullyQuoted(parameter)) {
       // The quotes are not part of the secret.
       spans.push(createUrlPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
       continue
     }
     const mayContainSeparator = format !== 'web-query' || doesNameSuggestPassword(parameter.name)
-    const continuation = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
-    lastIndexInSecret = index + continuation.length
-    spans.push(createUnquotedSecretSpan(text, parameter, continuation))
+    const continuingParameters = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
+    lastIndexOfPreviousSecret = index + continuingParameters.length
+    spans.push(createUnquotedSecretSpan(text, parameter, continuingParameters))
   }
   return spans
 }
@@ -172,11 +174,11 @@ function takeUntilHarmlessName(parameters: readonly Parameter[], firstIndex: num
 function createUnquotedSecretSpan(
   text: string,
   first: Parameter,
-  continuation: readonly Parameter[],
+  continuingParameters: readonly Parameter[],
 ): SecretSpan {
-  const last = continuation.at(-1) ?? first
+  const last = continuingParameters.at(-1) ?? first
   const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
-  const isCertain = [first, ...continuation].some(({ name }) => isCredentialParameterName(name))
+  const isCertain = [first, ...continuingParameters].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
   return { ...span, prefixOfGuessedSecret: text.slice(first.start, first.valueStart) }
 }

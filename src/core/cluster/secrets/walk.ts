@@ -42,7 +42,9 @@ interface NodeContext {
   readonly name: string
   /** The name of the map that contains it. */
   readonly parentName: string
-  /** The reason to report if the node turns out to be a secret. */
+  /**
+   * The reason to report if the node turns out to be a secret. If it is null, the reason is the node's name.
+   */
   readonly reason: SecretReason | null
 }
 
@@ -97,8 +99,8 @@ function findSecretReason({ name, parentName, reason }: NodeContext, text: strin
   if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
   if (isAnnotationNamingSecretObject(parentName, name, text)) return null
 
-  // A value that is empty, a template or already redacted is judged by its name alone. Callers can then
-  // search the comment or the template that is there.
+  // A value that is empty, a template or already redacted is judged by its name alone, so that callers can
+  // still search its template or its comment for a secret.
   const isSecret = couldBeLiteralSecret(text) ? isSecretGivenItsName(name, text) : doesNameSuggestSecret(name)
   if (!isSecret) return null
   return reason ?? 'name says secret'
@@ -179,6 +181,7 @@ function holdsSecretData(key: string, parentContext: NodeContext, siblingFacts: 
   return key === 'stringData'
 }
 
+/** The key `<<` merges another map into this one in YAML. */
 function isListItemOrMergedMap(key: string): boolean {
   return key === '' || key === '<<' || listIndexPattern.test(key)
 }

@@ -37,7 +37,10 @@ export function listEnabledProFeatures(context: VersionedValues): readonly Featu
   return enabledFeatures
 }
 
-/** A connector is enabled by its name. Other features have a switch, or a list or map that is not empty. */
+/**
+ * A database connector is enabled by setting its name. Other features have a switch, or a list or map that is
+ * not empty.
+ */
 function isSettingEnabled(pathPattern: Path, value: Json): boolean {
   if (pathPattern.at(-1) === 'connector') return Boolean(value)
   if (typeof value === 'object' && value !== null) return Object.keys(value).length > 0

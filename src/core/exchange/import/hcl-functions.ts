@@ -10,9 +10,12 @@ import { getAtPath } from '../../text/values/tree.ts'
  */
 export type HclValueOrUnknown = Json | undefined
 
+/** Matches the start of an interpolation (`${`) or of a template directive (`%{`). */
+const templateStartPattern = /[$%]\{/
+
 /** Checks whether a value is a string without a `${...}` or `%{...}` that is still to be evaluated. */
 export const isKnownHclString = (value: HclValueOrUnknown): value is string =>
-  typeof value === 'string' && !/[$%]\{/.test(value)
+  typeof value === 'string' && !templateStartPattern.test(value)
 
 /** Marks the lists that are sets. When Terraform iterates over a set, each item is also its key. */
 const listsThatAreSets = new WeakSet<readonly Json[]>()
@@ -27,14 +30,15 @@ const isMapWithKnownKeys = (value: HclValueOrUnknown): value is JsonObject =>
 export function listHclEntries(
   value: HclValueOrUnknown,
 ): readonly (readonly [string | number, Json])[] | undefined {
-  if (isList(value))
-    return value.map((item, index) => [
-      listsThatAreSets.has(value) && isKnownHclString(item) ? item : index,
-      item,
-    ])
-  return isMapWithKnownKeys(value)
-    ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))
-    : undefined
+  if (isList(value)) {
+    const isSet = listsThatAreSets.has(value)
+    return value.map((item, index) => {
+      const key = isSet && isKnownHclString(item) ? item : index
+      return [key, item]
+    })
+  }
+  if (!isMapWithKnownKeys(value)) return undefined
+  return Object.entries(value).toSorted(([keyA], [keyB]) => (keyA < keyB ? -1 : 1))
 }
 
 export function toHclSet(items: HclValueOrUnknown): HclValueOrUnknown {

@@ -62,7 +62,7 @@ export function findHelmRecordNamespace(
   release: Pick<Release, 'namespace'>,
 ): string | null {
   const { names: traits, operations } = installerSupportById[installer.tool]
-  // Argo CD only renders the chart for every release. With other installers, Kustomize may render this one.
+  // Argo CD never does more than render the chart. With another installer, Kustomize may render this release.
   const isOnlyRendered = traits.onlyRenders || installer.isRendered
   if (isOnlyRendered) return null
   const defaultNamespace = operations.storesHelmRecordInObjectNamespace

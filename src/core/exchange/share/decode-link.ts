@@ -36,8 +36,8 @@ export type DecodedLink =
   | OpenedLink
   | { readonly ok: false; readonly problem: LinkProblem; readonly message: string }
 
-/** Names of a link's parts in messages. */
-const partNames: Readonly<Record<string, () => string>> = {
+/** The names that messages use for the parts of a link, by their one-letter keys. */
+const partNamesByKey: Readonly<Record<string, () => string>> = {
   c: () => t`chart version`,
   r: () => t`release`,
   k: () => t`host cluster`,
@@ -46,7 +46,7 @@ const partNames: Readonly<Record<string, () => string>> = {
   p: () => t`step`,
   n: () => t`note`,
 }
-/** Number of secrets named in a note; others are counted. */
+/** A warning names this many secrets, and only counts the rest. */
 const maxNamedSecrets = 3
 /** Matches `VERSION.PAYLOAD`, where the version is that of the codec. */
 const fragmentPattern = /^(?<version>\d{1,9})\.(?<payload>.*)$/s
@@ -95,18 +95,21 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     s: notSecretPaths = [],
     p: place = {},
     n: { note = '', file: valuesFileText = '' } = {},
-    x: missingContent,
+    x: rawMissingContent,
   } = result.data
   const chart = findNearestMinor(linkChart, offeredMinors)
   if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
   // A link has either the values, or a whole values file with its comments.
-  const parsed =
-    valuesFileText === '' ? { ok: true as const, values: linkValues } : readValues(valuesFileText)
-  if (!parsed.ok || !isWithinLinkSizeLimits(parsed.values))
+  const hasValuesFile = valuesFileText !== ''
+  const parsed = hasValuesFile ? readValues(valuesFileText) : { ok: true as const, values: linkValues }
+  if (!parsed.ok || !isWithinLinkSizeLimits(parsed.values)) {
     return createFailure('invalid', describeInvalidValues())
+  }
   // The sender can mark a value as "Not a secret". The marks are rebuilt from paths alone, so they can cover
   // only values that the link contains anyway.
-  const notSecret = notSecretPaths.flatMap((path) => createNotSecretMark(parsed.values, path) ?? [])
+  const notSecret = notSecretPaths
+    .map((path) => createNotSecretMark(parsed.values, path))
+    .filter((mark) => mark !== null)
   const config = completeNotSecretMarks({
     chart,
     release: { ...base.release, ...releaseFields } as Release,
@@ -121,18 +124,20 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     aside: [],
     ...(notSecret.length > 0 && { notSecret }),
   })
-  const missing = missingContent && normalizeOmittedContent(missingContent)
+  const missingContent = rawMissingContent && normalizeOmittedContent(rawMissingContent)
+  const warnings = [
+    ...(missingContent ? listIncompleteUrlWarnings(missingContent, config) : []),
+    ...explainChartChange(linkChart, chart),
+    ...explainOmittedSecrets(config),
+  ]
+  const senderNote = note.trim()
   return {
     ok: true,
     config,
     place: place as LinkPlace,
-    ...(note.trim() && { senderNote: note.trim() }),
-    ...(missing && { missingContent: missing }),
-    warnings: [
-      ...(missing ? listIncompleteUrlWarnings(missing, config) : []),
-      ...explainChartChange(linkChart, chart),
-      ...explainOmittedSecrets(config),
-    ],
+    ...(senderNote !== '' && { senderNote }),
+    ...(missingContent && { missingContent }),
+    warnings,
   }
 }
 
@@ -143,8 +148,12 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
 function findNearestMinor(minor: string, offeredMinors: readonly string[]): string | null {
   // Instead of a version, a config can name the user's own chart package. The recipient has to provide it.
   if (offeredMinors.includes(minor) || isUploadedChartId(minor)) return minor
-  const sorted = offeredMinors.toSorted(compareMinors)
-  return sorted.find((candidate) => compareMinors(candidate, minor) > 0) ?? sorted.at(-1) ?? null
+  const minorsOldestFirst = offeredMinors.toSorted(compareMinors)
+  return (
+    minorsOldestFirst.find((candidate) => compareMinors(candidate, minor) > 0) ??
+    minorsOldestFirst.at(-1) ??
+    null
+  )
 }
 
 const createFailure = (problem: LinkProblem, message: string): DecodedLink => ({
@@ -159,15 +168,15 @@ const describeInvalidValues = (): string =>
 /** Names the invalid part. Keys of the values are not repeated, because they come from a stranger. */
 function describeSchemaIssue(issue: z.core.$ZodIssue | undefined): string {
   const [partKey, ...innerPath] = issue?.path.map(String) ?? []
-  const name =
-    partKey === undefined || !Object.hasOwn(partNames, partKey) ? undefined : partNames[partKey]?.()
-  if (name === undefined) return t`The link does not contain a valid configuration.`
+  const isKnownPart = partKey !== undefined && Object.hasOwn(partNamesByKey, partKey)
+  const partName = isKnownPart ? partNamesByKey[partKey]?.() : undefined
+  if (partName === undefined) return t`The link does not contain a valid configuration.`
   const isInValues = partKey === 'v'
   if (isInValues) return describeInvalidValues()
   // The inner key of the silenced rules (`m`) is not named either, because the sender has chosen it.
   const isInSilencedRules = partKey === 'm'
   const fieldHint = isInSilencedRules || innerPath.length === 0 ? '' : ` (${innerPath[0] ?? ''})`
-  return t`The link was not opened: invalid ${name}${fieldHint}.`
+  return t`The link was not opened: invalid ${partName}${fieldHint}.`
 }
 
 function explainChartChange(requestedChart: string, openedChart: string): readonly string[] {
@@ -180,7 +189,7 @@ function explainChartChange(requestedChart: string, openedChart: string): readon
 function explainOmittedSecrets({ overrides }: Config): readonly string[] {
   const paths = findOmittedSecrets(overrides)
   if (paths.length === 0) return []
-  const list = paths.slice(0, maxNamedSecrets).map((path) => formatPath(path))
-  if (paths.length > maxNamedSecrets) list.push(t`${paths.length - maxNamedSecrets} more`)
-  return [t`Secrets were replaced in the link. Fill them in: ${list.join(', ')}.`]
+  const secretNames = paths.slice(0, maxNamedSecrets).map((path) => formatPath(path))
+  if (paths.length > maxNamedSecrets) secretNames.push(t`${paths.length - maxNamedSecrets} more`)
+  return [t`Secrets were replaced in the link. Fill them in: ${secretNames.join(', ')}.`]
 }

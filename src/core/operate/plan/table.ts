@@ -50,7 +50,7 @@ interface Column {
 }
 
 /** With fewer upgrades, a table is not shorter. */
-const minRows = 3
+const minTableRowCount = 3
 
 /**
  * Returns the steps for display: upgrades that differ only in their version become one table with one
@@ -64,7 +64,7 @@ export function mergeUpgradesIntoTables(
   return entries.map((entry, index) => {
     if (!isTable(entry)) return entry
     const earlierEntries = entries.slice(0, index)
-    return buildTableStep(input, entry, findNumberOfSameStep(earlierEntries, entry.blocks))
+    return buildTableStep(input, entry, findIdenticalStepNumber(earlierEntries, entry.blocks))
   })
 }
 
@@ -88,7 +88,8 @@ function chooseVariablesByKind(steps: readonly MergeableStep[]): VariablesByKind
   const variablesByKind = new Map<TableKind, CommandVariables>()
   for (const kind of ['chart', 'kubernetes'] as const) {
     const upgradesOfKind = upgrades.filter(({ upgrade }) => getTableKind(upgrade) === kind)
-    if (upgradesOfKind.length >= minRows) variablesByKind.set(kind, chooseVariables(kind, upgradesOfKind))
+    if (upgradesOfKind.length >= minTableRowCount)
+      variablesByKind.set(kind, chooseVariables(kind, upgradesOfKind))
   }
   return variablesByKind
 }
@@ -137,9 +138,9 @@ function groupIntoTables(
   const entries: StepOrTable[] = []
   let backupNumberForNextRow: number | null = null
   for (const [index, step] of steps.entries()) {
-    const rowSource = findRowSource(step, variablesByKind)
-    if (rowSource) {
-      const { kind, variables, upgrade, buildCommands } = rowSource
+    const rowData = findTableRowData(step, variablesByKind)
+    if (rowData) {
+      const { kind, variables, upgrade, buildCommands } = rowData
       const rows = [{ upgrade, backupStepNumber: backupNumberForNextRow }]
       appendOrMergeTable(entries, {
         firstStep: step,
@@ -151,15 +152,17 @@ function groupIntoTables(
       backupNumberForNextRow = null
       continue
     }
-    const isNextStepRow = findRowSource(steps[index + 1], variablesByKind) !== null
-    backupNumberForNextRow = isNextStepRow ? findNumberOfSameBackup(entries, step) : null
-    if (backupNumberForNextRow === null) entries.push(step)
+    const isFollowedByRow = findTableRowData(steps[index + 1], variablesByKind) !== null
+    const earlierBackupNumber = isFollowedByRow ? findIdenticalBackupNumber(entries, step) : null
+    const isRepeatedBackup = earlierBackupNumber !== null
+    if (!isRepeatedBackup) entries.push(step)
+    backupNumberForNextRow = earlierBackupNumber
   }
   return entries
 }
 
 /** Returns what is needed to make a step a row of a table; null if it stays a step. */
-function findRowSource(
+function findTableRowData(
   step: MergeableStep | undefined,
   variablesByKind: VariablesByKind,
 ): (UpgradeWithCommands & Pick<Table, 'kind' | 'variables'>) | null {
@@ -185,20 +188,20 @@ function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
   else entries.push(table)
 }
 
-function findNumberOfSameBackup(
+function findIdenticalBackupNumber(
   entries: readonly StepOrTable[],
   { isBackup, blocks }: MergeableStep,
 ): number | null {
   // A backup without commands would match any other step without commands.
   if (!isBackup || listProgramCalls(blocks).length === 0) return null
-  return findNumberOfSameStep(entries, blocks)
+  return findIdenticalStepNumber(entries, blocks)
 }
 
 /**
  * Returns the number, from 1, of the first entry that has the same commands as `blocks`; null if there is
  * none.
  */
-function findNumberOfSameStep(
+function findIdenticalStepNumber(
   entries: readonly StepOrTable[],
   blocks: readonly RunbookBlock[],
 ): number | null {
@@ -210,15 +213,15 @@ function findNumberOfSameStep(
 /**
  * Turns a table into a step: the table, the notes of its rows, the instructions for each row, and the
  * commands.
- * @param sameStepNumber an earlier step with the same commands, which are then not printed again
+ * @param identicalStepNumber an earlier step with the same commands, which are then not printed again
  */
-function buildTableStep(input: PlanInput, table: Table, sameStepNumber: number | null): PlanStep {
+function buildTableStep(input: PlanInput, table: Table, identicalStepNumber: number | null): PlanStep {
   const blocks = [
     buildTableBlock(input, table),
     ...runbookBlock.list(collectNotes(table)),
-    runbookBlock.introduction(describeRowProcedure(input, table, sameStepNumber)),
+    runbookBlock.introduction(describeRowProcedure(input, table, identicalStepNumber)),
   ]
-  if (sameStepNumber === null) blocks.push(...table.blocks)
+  if (identicalStepNumber === null) blocks.push(...table.blocks)
   const step = { id: table.firstStep.id, title: formatTableTitle(table), blocks }
   return table.firstStep.isOptional ? markStepOptional(step) : step
 }
@@ -234,7 +237,7 @@ function formatTableTitle({ rows }: Table): string {
 function describeRowProcedure(
   input: PlanInput,
   { kind, variables }: Table,
-  sameStepNumber: number | null,
+  identicalStepNumber: number | null,
 ): string {
   const sentences = [t`For each row:`]
   const needsManualFileEdit = kind === 'chart' && !canPlanPassValuesFile(input)
@@ -248,7 +251,9 @@ function describeRowProcedure(
   if (Object.keys(variables).length > 0) sentences.push(t`Paste its variables into your shell.`)
   if (isGitOps(input.installer)) sentences.push(t`Commit each row on its own.`)
   sentences.push(
-    sameStepNumber === null ? t`Then continue as follows.` : t`Then continue as in step ${sameStepNumber}.`,
+    identicalStepNumber === null
+      ? t`Then continue as follows.`
+      : t`Then continue as in step ${identicalStepNumber}.`,
   )
   return sentences.join(' ')
 }

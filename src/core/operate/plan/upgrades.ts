@@ -56,7 +56,7 @@ export function planChartUpgrades(
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
     const { file = getNewStateFile(input), addedFileName } = files.perUpgrade[index] ?? {}
-    const laterReleases = upgrades.slice(index + 1).map(({ to }) => to)
+    const laterReleases = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     const notes: string[] = []
     if (convertsLegacyFormat) {
@@ -128,7 +128,7 @@ function needsNote({ name, severity }: ChangeEffect): boolean {
 
 /**
  * Describes how an upgrade changes the values: the settings that move or are dropped in the new chart, and
- * the plan's own edits (`corrections`).
+ * the plan's own edits (`valueCorrections`).
  */
 function describeValueChanges(
   input: PlanInput,
@@ -148,7 +148,7 @@ function describeValueChanges(
   ]
 }
 
-/** A setting that is not set counts as null. */
+/** Checks whether an edit gives a setting another value. A setting that is not set counts as null. */
 function changesValue({ overrides }: RenderedRelease, edit: Edit): boolean {
   const oldValue = getAtPath(overrides, edit.path) ?? null
   const newValue = edit.op === 'set' ? edit.value : null
@@ -179,7 +179,7 @@ export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
 /**
  * Chooses the evidence by which the user verifies that `to` has replaced `from`. The result has one field:
  * - `isPatchUpgrade` if the chart version changes; it is true if the minor version stays.
- * - `kubernetes`, the new image tag, if only the Kubernetes version changes.
+ * - `kubernetesTag`, the new image tag, if only the Kubernetes version changes.
  * - `shouldCheckPodAge` otherwise; it is true if the pods are replaced, so that their age is the evidence.
  */
 export function chooseDeploymentEvidence(

@@ -75,7 +75,10 @@ export function buildInstallerApplyBlocks(change: AppliedChange): readonly Runbo
   return [...applyBlocks, ...convertToolStepsToBlocks(pruneSteps)]
 }
 
-/** Turns a step into an introduction and its commands. A step with an empty note gets no note at all. */
+/**
+ * Turns an installer's step into an introduction and its commands. A step without a note gets `defaultNote`,
+ * and a step whose note is empty gets none.
+ */
 function buildApplyStepBlocks(step: InstallerStep, defaultNote: string | undefined): readonly RunbookBlock[] {
   const { note = defaultNote, ...stepWithoutNote } = step
   const introduction = runbookBlock.introduction(step.text)

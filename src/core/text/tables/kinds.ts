@@ -59,7 +59,7 @@ const apiGroupPattern = /\..*/s
 /**
  * Returns the kind and name of the object in a row. The kind comes from `kind/name`, else from the columns,
  * else from `statedKind`. It is empty if none of these shows it.
- * @param statedKind the kind that a command or heading above the table has
+ * @param statedKind the kind that a command or heading above the table names
  */
 export function identifyTableRow(
   nameCell: string,

@@ -17,7 +17,7 @@ export interface DecodedFile {
 
 type ByteOrder = 'little-endian' | 'big-endian'
 
-const firstSpecialByte = 0x80
+const firstByteInCodePointTable = 0x80
 /**
  * The Unicode code points of the bytes 0x80 to 0x9f in Windows-1252. An unassigned byte gets 0, a control
  * character, so that a file with it counts as binary.
@@ -97,7 +97,7 @@ function decodeUtf8OrWindows(bytes: Uint8Array): DecodedFile {
 
 function decodeWindows1252Byte(byte: number): string {
   // Any byte outside the table has the same number as its character in Unicode.
-  const specialCodePoint = windows1252CodePoints[byte - firstSpecialByte]
+  const specialCodePoint = windows1252CodePoints[byte - firstByteInCodePointTable]
   return String.fromCharCode(specialCodePoint ?? byte)
 }
 

@@ -49,7 +49,8 @@ function findLongestMatch(roots: readonly YamlNode[], path: Path): readonly Yaml
 
 /**
  * Returns the range from the key to the end of the value. A list item has no key, so its range starts at its
- * value. An empty value has the offsets -1, so the range is then empty, and lies at the key or dash.
+ * value. The parser gives an empty value the offset -1; `Math.max` then gives an empty range at the key or
+ * dash.
  */
 function getChildRange(child: YamlChild): OffsetRange {
   const { keyNode, value } = child

@@ -158,8 +158,8 @@ function createScalar(value: string): TracedScalar {
 }
 
 /**
- * Adds the generator's own `values`, which can use the other parameters. In a matrix, those of the first
- * generator win.
+ * Adds the generator's own `values`, whose templates can use the other parameters. Inside a matrix generator,
+ * they can also use the parameters of the matrix's first generator, which win in a conflict.
  */
 function addGeneratorValues(
   parameters: TracedMap,

@@ -92,10 +92,10 @@ function readReferencedText(
   const entryLocation = entry?.location ?? release.location
   const namespace = getStringOrEmpty(release, metadataNamespacePath)
   const object = store.findReferencedObject({ ...reference, namespace }, { referrer: release })
-  const content = object && readTracedDataKey(object, reference.key)
-  if (content) {
+  const referencedText = object && readTracedDataKey(object, reference.key)
+  if (referencedText) {
     // An encrypted text cannot be edited, so its location is the entry that refers to it.
-    return isOnlyPlaceholder(content) ? { ...content, location: entryLocation } : content
+    return isOnlyPlaceholder(referencedText) ? { ...referencedText, location: entryLocation } : referencedText
   }
   // An ExternalSecret gets its keys from another system, so even an optional key may exist.
   const isFilledExternally = object !== undefined && isExternalSecret(object)
@@ -110,38 +110,43 @@ function readReferencedText(
 function mergeReferencedText(
   state: MergeState,
   reference: ValuesReference,
-  content: TracedString | null,
+  referencedText: TracedString | null,
   repository: Repository,
 ): void {
-  // This flag keeps secret values out of our output. It is not needed for placeholders, which reveal nothing.
-  if (reference.kind === 'Secret' && !hasUnreadablePart(content)) state.hasValuesFromSecret = true
-  if (!content) return
+  // `hasValuesFromSecret` keeps secret values out of our output. A placeholder reveals nothing, so it needs
+  // no protection.
+  if (reference.kind === 'Secret' && !hasUnreadablePart(referencedText)) state.hasValuesFromSecret = true
+  if (!referencedText) return
   if (reference.targetPath !== null) {
-    state.values = setAtTargetPath(state.values, content, {
+    state.values = setAtTargetPath(state.values, referencedText, {
       targetPath: reference.targetPath,
       isLiteral: reference.isLiteral,
     })
     return
   }
   // A ConfigMap that Kustomize generates has a whole file as its text.
-  const filePath = content.location.file
-  const isWholeFile = reference.kind === 'ConfigMap' && repository.files.get(filePath) === content.value
+  const filePath = referencedText.location.file
+  const isWholeFile =
+    reference.kind === 'ConfigMap' && repository.files.get(filePath) === referencedText.value
   if (isWholeFile) state.gitOpsValuesFiles.push(filePath)
 
-  const parsedValues = parseValuesText(content, repository)
+  const parsedValues = parseValuesText(referencedText, repository)
   if (parsedValues) {
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    state.unreadableValues.push({ name, encryptedText: content.encryptedText || null })
+    state.unreadableValues.push({ name, encryptedText: referencedText.encryptedText || null })
   }
 }
 
-/** Returns null if the text is only a placeholder, or if it is not valid, which is reported. */
-function parseValuesText(content: TracedString, repository: Repository): TracedMap | null {
-  if (isOnlyPlaceholder(content)) return null
-  const result = parseEmbeddedValues(content)
-  if (result.ok) return replaceEncryptedValues(result.values, content.encryptedText)
+/**
+ * Parses a text as values. Returns null if the text is only a placeholder. An invalid text is reported as a
+ * gap, and gives null too.
+ */
+function parseValuesText(referencedText: TracedString, repository: Repository): TracedMap | null {
+  if (isOnlyPlaceholder(referencedText)) return null
+  const result = parseEmbeddedValues(referencedText)
+  if (result.ok) return replaceEncryptedValues(result.values, referencedText.encryptedText)
   repository.reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
   return null
 }
@@ -149,27 +154,28 @@ function parseValuesText(content: TracedString, repository: Repository): TracedM
 /** Sets the value at a `targetPath`, which Flux reads like Helm's `--set`. */
 function setAtTargetPath(
   baseValues: TracedMap,
-  content: TracedString,
+  referencedText: TracedString,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
-  const isTakenVerbatim = isLiteral || hasUnreadablePart(content) || hasEncryptedPlaceholder(content.value)
-  const setOption = buildTargetPathOption(targetPath, content.value, isTakenVerbatim)
+  const isTakenVerbatim =
+    isLiteral || hasUnreadablePart(referencedText) || hasEncryptedPlaceholder(referencedText.value)
+  const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
     // A verbatim text is one value, so its lines need no locations of their own.
     const tracedValue = isTakenVerbatim
-      ? { ...content, locateLine: undefined }
-      : traceJson(value, content.location)
+      ? { ...referencedText, locateLine: undefined }
+      : traceJson(value, referencedText.location)
     values = setInTracedMap(values, pathSegments, tracedValue)
   }
   return values
 }
 
 /** Checks whether a text is a placeholder, or contains one. Only such texts have an `encryptedText`. */
-function hasUnreadablePart(content: TracedString | null): boolean {
-  return content?.encryptedText !== undefined
+function hasUnreadablePart(referencedText: TracedString | null): boolean {
+  return referencedText?.encryptedText !== undefined
 }
 
-function isOnlyPlaceholder(content: TracedString): boolean {
-  return hasUnreadablePart(content) && singlePlaceholderPattern.test(content.value)
+function isOnlyPlaceholder(referencedText: TracedString): boolean {
+  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
 }

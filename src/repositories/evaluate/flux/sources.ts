@@ -19,16 +19,15 @@ import { type ClosestFolderObjectFinder, createClosestFolderObjectFinder } from 
  */
 interface SourceIndex {
   /**
-   * A source can have several Git repositories, because host clusters may use one name for different ones.
+   * A Git name is the last part of a repository's URL, such as `fleet`. A source can have several, because
+   * host clusters may use one source name for different repositories.
    */
   readonly gitNamesBySource: ReadonlyMap<string, ReadonlySet<string>>
   /** The sources from which Flux is bootstrapped. We assume that they are this repository. */
   readonly bootstrapSources: ReadonlySet<string>
   /** The names of the Git repositories behind `bootstrapSources`. */
   readonly bootstrapGitNames: ReadonlySet<string>
-  /**
-   * A source is in here if some Kustomization takes a subfolder from it that also exists in this repository.
-   */
+  /** The sources from which some Kustomization takes a subfolder that also exists in this repository. */
   readonly sourcesWithLocalFolders: ReadonlySet<string>
   /** Finds an artifact: a source that an ArtifactGenerator builds by copying folders from other sources. */
   readonly findArtifact: ClosestFolderObjectFinder

@@ -88,8 +88,8 @@ function applyPatch(patch: TracedValue, entry: TracedValue, run: PatchRun): void
 }
 
 /**
- * Without a `target`, a merge patch applies to the object that has its kind and name, and a JSON patch gives
- * null.
+ * Returns the selector for the objects to patch. Without a `target`, a merge patch selects the object that
+ * has its kind and name. A JSON patch needs a target, so the result is then null.
  */
 function createPatchSelector(target: TracedValue | undefined, patch: TracedValue): Selector | null {
   if (target) return parseKustomizeSelector(target, 'patch')
@@ -136,8 +136,8 @@ function patchResource(
   if (patch.kind === 'list')
     return updateResource(resource, applyJsonPatch(object, patch.items, editableNodes))
 
-  // After a merge, two parents may share one clone. Editing it in place would change both, so later JSON
-  // patches must clone again.
+  // After a merge, one cloned map or list may occur in two places. Editing it in place would change both, so
+  // later JSON patches must clone again.
   editableNodes.clear()
   let mergedObject = applyStrategicMerge(object, patch)
   if (!mergedObject) return null

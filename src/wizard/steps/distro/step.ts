@@ -136,15 +136,15 @@ const versionRows: readonly FormRow[] = [
  * Builds the fields for the variables of a distribution, and for the resources of the init container that
  * copies its binaries.
  */
-const buildEnvAndResourceFields = (path: string): readonly FieldEntry[] => [
+const buildEnvAndResourceFields = (distroPath: string): readonly FieldEntry[] => [
   {
-    path: `${path}.env`,
+    path: `${distroPath}.env`,
     title: 'Environment variables',
     help: 'Passed to all Kubernetes components.',
     example: yamlExamples.distroEnv,
   },
   {
-    path: `${path}.resources`,
+    path: `${distroPath}.resources`,
     title: 'Init container resources',
     help: 'If too low, pods start slowly or not at all.',
     example: yamlExamples.distroResources,

@@ -13,7 +13,7 @@ import type { ConfigWithView } from '../../form/step.ts'
 // a node.
 
 /** Models the pods on a host cluster that has enough nodes. Returns null if the chart is not rendered. */
-function modelWithEnoughNodes({ config, view }: ConfigWithView): InstallationModel | null {
+function buildModelWithEnoughNodes({ config, view }: ConfigWithView): InstallationModel | null {
   // With unknown counts, the model assumes as many nodes as the pods need.
   const cluster = { ...config.cluster, nodes: null, zones: null }
   return buildInstallationModel({ chart: config.chart, cluster }, view)
@@ -21,7 +21,7 @@ function modelWithEnoughNodes({ config, view }: ConfigWithView): InstallationMod
 
 /** Returns how many failed nodes the API and DNS survive, if there are enough nodes. */
 export function countToleratedFailures(state: ConfigWithView): number | null {
-  const installation = modelWithEnoughNodes(state)
+  const installation = buildModelWithEnoughNodes(state)
   return installation ? judgeWorstCaseSurvival(installation).toleratedNodeFailures : null
 }
 
@@ -33,7 +33,7 @@ export const toleratedFailuresAnswers = ['none', 'one', 'two'] as const
  * control-plane replicas, that is at least one, even if etcd or CoreDNS has a single pod. Returns null if the
  * control plane has no replicas.
  */
-function countIntendedFailures(installation: InstallationModel): number | null {
+function countFailuresMeantToSurvive(installation: InstallationModel): number | null {
   const workloads = listApiAndDnsWorkloads(installation)
   const controlPlaneReplicas =
     workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
@@ -48,35 +48,35 @@ function countIntendedFailures(installation: InstallationModel): number | null {
  * if the control plane cannot run, because it has no replicas or several with SQLite.
  */
 export function readToleratedFailuresAnswer(state: ConfigWithView): string | null {
-  const installation = modelWithEnoughNodes(state)
+  const installation = buildModelWithEnoughNodes(state)
   if (!installation) return null
-  const intendedFailures = countIntendedFailures(installation)
-  if (intendedFailures === null) return null
-  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && intendedFailures > 0
+  const intendedTolerance = countFailuresMeantToSurvive(installation)
+  if (intendedTolerance === null) return null
+  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && intendedTolerance > 0
   if (hasSqliteWithSeveralReplicas) return null
-  return toleratedFailuresAnswers[intendedFailures] ?? null
+  return toleratedFailuresAnswers[intendedTolerance] ?? null
 }
 
 /**
  * Returns the intended number of failed nodes if the worst placement survives fewer. Otherwise, returns null.
  */
 export function findMissedFailureTolerance(installation: InstallationModel): number | null {
-  const intendedFailures = countIntendedFailures(installation)
-  if (intendedFailures === null) return null
+  const intendedTolerance = countFailuresMeantToSurvive(installation)
+  if (intendedTolerance === null) return null
   const { toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
-  return toleratedNodeFailures < intendedFailures ? intendedFailures : null
+  return toleratedNodeFailures < intendedTolerance ? intendedTolerance : null
 }
 
 /** Checks whether the config survives fewer failures than intended, even if there are enough nodes. */
 export function isFailureToleranceMissed(state: ConfigWithView): boolean {
-  const installation = modelWithEnoughNodes(state)
+  const installation = buildModelWithEnoughNodes(state)
   return installation !== null && findMissedFailureTolerance(installation) !== null
 }
 
 /**
  * Returns a text such as "One, not guaranteed". The list of steps, the summary and the diagram all use it.
  */
-export function describeMissedFailureTolerance(intendedFailures: number): string {
-  if (intendedFailures === 1) return t`One, not guaranteed`
-  return intendedFailures === 2 ? t`Two, not guaranteed` : t`${intendedFailures}, not guaranteed`
+export function describeMissedFailureTolerance(intendedTolerance: number): string {
+  if (intendedTolerance === 1) return t`One, not guaranteed`
+  return intendedTolerance === 2 ? t`Two, not guaranteed` : t`${intendedTolerance}, not guaranteed`
 }

@@ -129,7 +129,8 @@ function getPodLabels(appLabel: string | null, config: Config): JsonObject {
 }
 
 /**
- * A chart without a version number gets the labels of the newest one. They do not include the release name.
+ * Returns the labels of the CoreDNS pods, which do not include the release name. A chart without a version
+ * number counts as the newest.
  */
 function getDnsPodLabels({ chart }: Config): JsonObject {
   return getCorednsLabels(parseMinorNumber(chart) ?? Infinity)

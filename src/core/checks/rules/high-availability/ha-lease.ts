@@ -47,15 +47,15 @@ export const leaderElectionRules: readonly Rule[] = [
     check: checkLeaseOutlastsDeadline,
     examples: {
       bad: [
-        electionExample({ leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
-        electionExample({ leaseDuration: 30 }),
-        electionExample({ replicas: 2, leaseDuration: 1, renewDeadline: 1, retryPeriod: 1 }),
+        buildElectionExample({ leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 30 }),
+        buildElectionExample({ replicas: 2, leaseDuration: 1, renewDeadline: 1, retryPeriod: 1 }),
       ],
       good: [
-        electionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
-        electionExample({}),
-        electionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
-        electionExample({ leaseDuration: 41, renewDeadline: 40, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
+        buildElectionExample({}),
+        buildElectionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 41, renewDeadline: 40, retryPeriod: 15 }),
       ],
     },
   },
@@ -78,14 +78,14 @@ export const leaderElectionRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        electionExample({ retryPeriod: 0 }),
-        electionExample({ leaseDuration: null }),
-        electionExample({ replicas: 2, retryPeriod: 0 }),
+        buildElectionExample({ retryPeriod: 0 }),
+        buildElectionExample({ leaseDuration: null }),
+        buildElectionExample({ replicas: 2, retryPeriod: 0 }),
       ],
       good: [
-        electionExample({}),
-        electionExample({ retryPeriod: 1 }),
-        electionExample({ replicas: 1, retryPeriod: 0 }),
+        buildElectionExample({}),
+        buildElectionExample({ retryPeriod: 1 }),
+        buildElectionExample({ replicas: 1, retryPeriod: 0 }),
       ],
     },
   },
@@ -106,11 +106,14 @@ export const leaderElectionRules: readonly Rule[] = [
       return [{ paths: [valuePaths.leaseDuration], message, fix: buildTimingsFix(fastFailoverTimings) }]
     },
     examples: {
-      bad: [electionExample({ leaseDuration: 300 }), electionExample({ replicas: 2, leaseDuration: 121 })],
+      bad: [
+        buildElectionExample({ leaseDuration: 300 }),
+        buildElectionExample({ replicas: 2, leaseDuration: 121 }),
+      ],
       good: [
-        electionExample({}),
-        electionExample({ leaseDuration: 120 }),
-        electionExample({ replicas: 1, leaseDuration: 121 }),
+        buildElectionExample({}),
+        buildElectionExample({ leaseDuration: 120 }),
+        buildElectionExample({ replicas: 1, leaseDuration: 121 }),
       ],
     },
   },
@@ -120,21 +123,21 @@ export const leaderElectionRules: readonly Rule[] = [
     title: 'A slow host API server can restart the controllers',
     why: 'A leader that cannot renew its lease in time exits. With so little room, one slow answer is enough.',
     docs: leaderElectionSources,
-    check: checkRoomForSlowAnswers,
+    check: checkTightTimings,
     examples: {
       bad: [
-        electionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
-        electionExample({ leaseDuration: 8, renewDeadline: 6, retryPeriod: 2 }),
-        electionExample({ replicas: 2, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
-        electionExample({ leaseDuration: 10, renewDeadline: 3, retryPeriod: 1 }),
+        buildElectionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 8, renewDeadline: 6, retryPeriod: 2 }),
+        buildElectionExample({ replicas: 2, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        buildElectionExample({ leaseDuration: 10, renewDeadline: 3, retryPeriod: 1 }),
       ],
       good: [
-        electionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
-        electionExample({}),
-        electionExample({ leaseDuration: 10, renewDeadline: 8, retryPeriod: 5 }),
-        electionExample({ replicas: 1, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
-        electionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
-        electionExample({ leaseDuration: 8, renewDeadline: 8, retryPeriod: 2 }),
+        buildElectionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
+        buildElectionExample({}),
+        buildElectionExample({ leaseDuration: 10, renewDeadline: 8, retryPeriod: 5 }),
+        buildElectionExample({ replicas: 1, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        buildElectionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 8, renewDeadline: 8, retryPeriod: 2 }),
       ],
     },
   },
@@ -147,11 +150,11 @@ export const leaderElectionRules: readonly Rule[] = [
     check: ({ values }) => timingPaths.flatMap((path) => checkTimingType(values, path)),
     examples: {
       bad: [
-        electionExample({ leaseDuration: '60s' }),
-        electionExample({ retryPeriod: '15' }),
-        electionExample({ leaseDuration: '1m' }),
+        buildElectionExample({ leaseDuration: '60s' }),
+        buildElectionExample({ retryPeriod: '15' }),
+        buildElectionExample({ leaseDuration: '1m' }),
       ],
-      good: [electionExample({})],
+      good: [buildElectionExample({})],
     },
   },
   {
@@ -174,8 +177,8 @@ export const leaderElectionRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [electionExample({ replicas: 1, leaseDuration: 90 })],
-      good: [electionExample({ leaseDuration: 90 }), {}],
+      bad: [buildElectionExample({ replicas: 1, leaseDuration: 90 })],
+      good: [buildElectionExample({ leaseDuration: 90 }), {}],
     },
   },
   {
@@ -187,14 +190,14 @@ export const leaderElectionRules: readonly Rule[] = [
     check: checkRetryFitsDeadline,
     examples: {
       bad: [
-        electionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
-        electionExample({ retryPeriod: 40 }),
-        electionExample({ replicas: 2, leaseDuration: 2, renewDeadline: 1, retryPeriod: 1 }),
+        buildElectionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        buildElectionExample({ retryPeriod: 40 }),
+        buildElectionExample({ replicas: 2, leaseDuration: 2, renewDeadline: 1, retryPeriod: 1 }),
       ],
       good: [
-        electionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
-        electionExample({}),
-        electionExample({ replicas: 1, leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        buildElectionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
+        buildElectionExample({}),
+        buildElectionExample({ replicas: 1, leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
       ],
     },
   },
@@ -221,7 +224,7 @@ function checkLeaseOutlastsDeadline({ values, topology }: RuleContext): readonly
 /**
  * Reports timings that are valid, but so tight that one slow answer of the host API server costs the lease.
  */
-function checkRoomForSlowAnswers({ values, topology }: RuleContext): readonly RawFinding[] {
+function checkTightTimings({ values, topology }: RuleContext): readonly RawFinding[] {
   const timings = readTimings(values)
   const { leaseDuration, renewDeadline, retryPeriod } = timings
   const slackSeconds = computeRetrySlackSeconds(timings)
@@ -307,7 +310,7 @@ function buildTimingsFix({ leaseDuration, renewDeadline, retryPeriod }: Timings)
 /**
  * Builds an example with deployed etcd and, unless the settings say otherwise, three control-plane replicas.
  */
-function electionExample(settings: JsonObject): RuleExample {
+function buildElectionExample(settings: JsonObject): RuleExample {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
   return ruleExample.storeAndStatefulSet(
     { etcd: { deploy } },

@@ -41,8 +41,8 @@ const addOnPaths = [
 const systemNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
 /**
- * Kubernetes ignores the namespace of a cluster-scoped object, so only kinds that are known to have one
- * count.
+ * The kinds that are known to have a namespace. Other kinds are not checked, because Kubernetes ignores the
+ * namespace of a cluster-scoped object.
  */
 const namespacedKinds = new Set([
   'ConfigMap',
@@ -122,7 +122,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
   {
     id: 'manifest-kind-undefined',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: rateMissingDependency,
+    severity: getMissingDependencySeverity,
     title: 'A manifest has no CustomResourceDefinition',
     why: 'A virtual cluster does not have the custom resources of its host cluster. On an unknown kind, the control plane exits; before 0.22, it retries forever.',
     docs: [startupSource],
@@ -147,7 +147,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
   {
     id: 'manifest-namespace-missing',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: rateMissingDependency,
+    severity: getMissingDependencySeverity,
     title: 'The namespace of a manifest is missing',
     why: 'The manifests are applied before any chart creates its namespace. Without the namespace, the control plane exits; before 0.22, it retries forever.',
     docs: [startupSource],
@@ -182,7 +182,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
     why: 'All kinds are looked up first, and the objects are then created in order. The control plane exits on a failure, and succeeds after its restart.',
     docs: [startupSource, 'loft-sh/vcluster pkg/util/applier/direct.go@v0.36.1'],
     check({ values }) {
-      const [objectBeforeItsNamespace] = findEarlyObjects(values).whoseNamespaceComesLater
+      const [objectBeforeItsNamespace] = findObjectsLackingNamespace(values).whoseNamespaceComesLater
       const object = objectBeforeItsNamespace ?? findInitObjectWithOwnDefinition(values)
       if (!object) return []
       const message = t`A new control plane usually exits once, because the namespace or definition for the ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet.`
@@ -205,7 +205,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
 ]
 
 function checkMissingNamespaces(context: RuleContext): readonly RawFinding[] {
-  const objects = findEarlyObjects(context.values).whoseNamespaceNeverComes
+  const objects = findObjectsLackingNamespace(context.values).whoseNamespaceNeverComes
   const [firstObject] = objects
   if (!firstObject) return []
   const missingNamespaces = new Set(objects.map(({ namespace }) => namespace))
@@ -218,7 +218,10 @@ function checkMissingNamespaces(context: RuleContext): readonly RawFinding[] {
   ]
 }
 
-/** Builds a fix that puts the namespaces in front of the manifests, as the user wrote them. */
+/**
+ * Builds a fix that puts the namespaces in front of the manifests. The text of the manifests stays as the
+ * user wrote it.
+ */
 function buildAddNamespacesFix(context: RuleContext, namespaces: readonly string[]): Fix {
   const writtenValues = context.overridesAsWritten ?? context.values
   const existingText = read.string(writtenValues, initManifestPaths.manifests).replace(/^---\n/, '')
@@ -229,19 +232,24 @@ function buildAddNamespacesFix(context: RuleContext, namespaces: readonly string
 }
 
 /** Finds the objects that are applied while their namespace does not exist. */
-function findEarlyObjects(values: JsonObject) {
+function findObjectsLackingNamespace(values: JsonObject) {
   const existingNamespaces = new Set(systemNamespaces)
-  const earlyObjects: InitObject[] = []
+  const objectsLackingNamespace: InitObject[] = []
   for (const object of listInitObjects(values)) {
     if (object.kind === 'Namespace') {
       existingNamespaces.add(object.name)
     } else if (hasKnownNamespace(object) && !existingNamespaces.has(object.namespace)) {
-      earlyObjects.push(object)
+      objectsLackingNamespace.push(object)
     }
   }
+  // At this point, `existingNamespaces` has all namespaces that the manifests create.
   return {
-    whoseNamespaceComesLater: earlyObjects.filter(({ namespace }) => existingNamespaces.has(namespace)),
-    whoseNamespaceNeverComes: earlyObjects.filter(({ namespace }) => !existingNamespaces.has(namespace)),
+    whoseNamespaceComesLater: objectsLackingNamespace.filter(({ namespace }) =>
+      existingNamespaces.has(namespace),
+    ),
+    whoseNamespaceNeverComes: objectsLackingNamespace.filter(
+      ({ namespace }) => !existingNamespaces.has(namespace),
+    ),
   }
 }
 
@@ -252,7 +260,7 @@ function hasKnownNamespace(object: InitObject): boolean {
 }
 
 /** A missing namespace or definition is an error, unless something that we cannot see may create it. */
-function rateMissingDependency(context: RuleContext): 'error' | 'warning' {
+function getMissingDependencySeverity(context: RuleContext): 'error' | 'warning' {
   const mayExist =
     mayHaveOtherInstallers(context) ||
     mayPlaceholderEnableAddOn(context) ||

@@ -134,7 +134,7 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
   }
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
-  return [attachFix(reportPossibleFailure(severity, message), updateFix)]
+  return [attachFix(buildPossibleFailureFinding(severity, message), updateFix)]
 }
 
 function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
@@ -159,12 +159,16 @@ function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean
   return !isSubstitutionDisabled && variableSources.some((source) => read.isTrue(source, ['optional']))
 }
 
-/** The current job calls only etcdctl, which is in all images that we know. */
+/**
+ * Reports an unknown image. The job that this tool writes today calls only etcdctl, which is in all images
+ * that we know.
+ */
 function checkEtcdctlImage(values: JsonObject, job: ConfiguredJob): readonly RawFinding[] {
   const image = resolveJobImage(values, job)
-  if (listImagePrograms(image)) return []
+  const isKnownImage = Boolean(listImagePrograms(image))
+  if (isKnownImage) return []
   return [
-    reportPossibleFailure(
+    buildPossibleFailureFinding(
       'info',
       t`The backup job needs etcdctl in ${image}. Try the backup after installing.`,
     ),
@@ -172,7 +176,8 @@ function checkEtcdctlImage(values: JsonObject, job: ConfiguredJob): readonly Raw
 }
 
 /**
- * Checks a job that version 1.1.0 of this tool wrote, which calls etcdutl. The fix is always the current job.
+ * Checks a job that version 1.1.0 of this tool wrote, which calls etcdutl for a trial restore. The fix
+ * replaces it by the job that this tool writes today.
  */
 function checkEtcdutlJob(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
   const finding = findEtcdutlJobFailure(job, resolveJobImage(context.values, job))
@@ -186,11 +191,11 @@ function findEtcdutlJobFailure({ settings }: ConfiguredJob, image: string): RawF
     // The only remaining weakness of this job is how it uploads to S3.
     if (settings.storage !== 's3') return null
     const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
-    return reportPossibleFailure('info', message)
+    return buildPossibleFailureFinding('info', message)
   }
   if (!knownPrograms) {
     const message = t`The backup job stores nothing unless ${image} contains /usr/local/bin/etcdutl.`
-    return reportPossibleFailure('warning', message)
+    return buildPossibleFailureFinding('warning', message)
   }
   const message = t`The backup job calls etcdutl, which ${image} does not contain, so it never stores a backup.`
   return { paths: [manifestsPath], message }
@@ -234,7 +239,7 @@ function isInManifestsTemplate(values: JsonObject, { manifest }: ConfiguredJob):
   return read.string(values, manifestsPath).includes(manifest.trim())
 }
 
-function reportPossibleFailure(severity: 'warning' | 'info', message: string): RawFinding {
+function buildPossibleFailureFinding(severity: 'warning' | 'info', message: string): RawFinding {
   return { paths: [manifestsPath], title: t`Scheduled backups may fail`, severity, message }
 }
 

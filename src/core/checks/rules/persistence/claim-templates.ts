@@ -27,8 +27,8 @@ export const claimTemplateRules: readonly Rule[] = [
     check: (context) =>
       listClaimsWithTemplates(context).flatMap((claim) => checkDataTemplate(context, claim)),
     examples: {
-      bad: [claimTemplateExample([exampleTemplate('other')])],
-      good: [claimTemplateExample([exampleTemplate('data')]), {}],
+      bad: [buildExampleWithTemplates([buildExampleTemplate('other')])],
+      good: [buildExampleWithTemplates([buildExampleTemplate('data')]), {}],
     },
   },
   {
@@ -41,8 +41,11 @@ export const claimTemplateRules: readonly Rule[] = [
     check: (context) =>
       listClaimsWithTemplates(context).flatMap((claim) => checkIgnoredSettings(context, claim)),
     examples: {
-      bad: [claimTemplateExample([exampleTemplate('data')], { size: '10Gi' })],
-      good: [claimTemplateExample([exampleTemplate('data')]), ruleExample.volumeClaim({ size: '10Gi' })],
+      bad: [buildExampleWithTemplates([buildExampleTemplate('data')], { size: '10Gi' })],
+      good: [
+        buildExampleWithTemplates([buildExampleTemplate('data')]),
+        ruleExample.volumeClaim({ size: '10Gi' }),
+      ],
     },
   },
 ]
@@ -81,11 +84,14 @@ function checkIgnoredSettings(
   ]
 }
 
-function claimTemplateExample(volumeClaimTemplates: JsonArray, volumeClaim: JsonObject = {}): RuleExample {
+function buildExampleWithTemplates(
+  volumeClaimTemplates: JsonArray,
+  volumeClaim: JsonObject = {},
+): RuleExample {
   return ruleExample.statefulSet({ persistence: { volumeClaimTemplates, volumeClaim } })
 }
 
-function exampleTemplate(name: string): JsonObject {
+function buildExampleTemplate(name: string): JsonObject {
   return {
     metadata: { name },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '5Gi' } } },

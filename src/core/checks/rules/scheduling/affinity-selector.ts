@@ -81,7 +81,8 @@ function isAntiAffinityToOtherPods(term: AffinityTerm): boolean {
 }
 
 /**
- * An entry of the required list has the selector itself, and one of the preferred list has it a level deeper.
+ * Returns where the label selector is within a list entry. A preferred term has it one level deeper than a
+ * required term.
  */
 function getSelectorPathInEntry({ isRequired }: AffinityTerm): Path {
   return isRequired ? ['labelSelector'] : ['podAffinityTerm', 'labelSelector']
@@ -96,8 +97,8 @@ function describeMismatch({ podAffinityTerm, workload }: AffinityTerm): string {
 }
 
 /**
- * Checks whether the host cluster is known to have too few nodes for the term, once that selects the right
- * pods.
+ * Checks whether the fix would leave pods pending: the corrected term would require one node for each pod,
+ * and the host cluster is known to have fewer nodes.
  */
 function wouldLeavePodsPending({ cluster }: RuleContext, term: AffinityTerm): boolean {
   const nodeCount = cluster.nodes

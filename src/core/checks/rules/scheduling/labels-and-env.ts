@@ -63,7 +63,7 @@ function listEnvValuePaths({ values }: RuleContext): readonly Path[] {
 function checkStringValue(context: RuleContext, path: Path): readonly RawFinding[] {
   const value = getAtPath(context.values, path)
   if (typeof value !== 'number' && typeof value !== 'boolean') return []
-  // Only the file tells `1.10` from `1.1`.
+  // Parsing turns `1.10` into `1.1`, so the spelling is taken from the file if possible.
   const valueText = context.findScalarSpelling?.(path, value) ?? JSON.stringify(value)
   // The message does not repeat the `value` of an environment variable, which may be a password.
   const mayBePassword = path.at(-1) === 'value'

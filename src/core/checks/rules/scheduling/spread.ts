@@ -25,7 +25,7 @@ import {
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zoneKey = 'topology.kubernetes.io/zone'
 
-// Data for the examples of the rules.
+/** The examples of the rules use this selector. */
 const controlPlaneSelector = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
 
 export const spreadConstraintRules: readonly Rule[] = [
@@ -217,14 +217,14 @@ function hasTooFewDomains(constraint: SpreadConstraint, domainCount: number): bo
  * Checks whether the pods can meet each of their spread constraints and anti-affinity terms alone, but not
  * all of them together.
  */
-const hasConflictingPlacements = cachePerWorkload((context, workload): boolean => {
+const hasConflictingPlacementRules = cachePerWorkload((context, workload): boolean => {
   const wantedPodCount = capSimulatedReplicas(workload.replicas)
-  const canRunAllPods = (placements: readonly PlacementRule[]): boolean =>
-    findWorstPlacement(context, workload, placements).runningPodCount >= wantedPodCount
+  const canRunAllPods = (placementRules: readonly PlacementRule[]): boolean =>
+    findWorstPlacement(context, workload, placementRules).runningPodCount >= wantedPodCount
 
-  const allPlacements = readPlacementRules(workload)
-  if (canRunAllPods(allPlacements)) return false
-  return allPlacements.every((placement) => canRunAllPods([placement]))
+  const allPlacementRules = readPlacementRules(workload)
+  if (canRunAllPods(allPlacementRules)) return false
+  return allPlacementRules.every((placementRule) => canRunAllPods([placementRule]))
 })
 
 /**
@@ -233,7 +233,7 @@ const hasConflictingPlacements = cachePerWorkload((context, workload): boolean =
  */
 function checkUnevenZones(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
   const { workload, path } = constraint
-  if (!hasConflictingPlacements(context, workload)) return []
+  if (!hasConflictingPlacementRules(context, workload)) return []
   const message = t`A zone has too few nodes for its share of the ${workload.podsDisplayName}, so some stay Pending.`
   return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
 }

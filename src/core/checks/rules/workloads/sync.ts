@@ -10,7 +10,10 @@ import { reportStartupRejections } from '../values/startup-rejected.ts'
 // These rules report sync settings with which the control plane exits at startup: invalid custom resources,
 // and classes that are synced both to and from the host cluster.
 
-/** Classes that must not be synced in both directions, and the rule that reports it. */
+/**
+ * A kind of class, such as storage classes, that must not be synced in both directions, and the rule that
+ * reports it.
+ */
 interface OneWayClasses {
   readonly ruleId: string
   /** The key in `sync.toHost` and `sync.fromHost`. */
@@ -86,7 +89,7 @@ function buildBothDirectionsRule({
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check({ values }) {
       const isEnabledToHost = read.isTrue(values, toHostPath)
-      // This switch can also be a string. `auto` is no conflict.
+      // The switch in `fromHost` can also be the string `auto`, which is no conflict.
       const isEnabledFromHost = read.switchAsString(values, fromHostPath) === 'true'
       if (!isEnabledToHost || !isEnabledFromHost) return []
       return [

@@ -13,7 +13,7 @@ import { coerceToChartTypes } from './value-types.ts'
 // and notes for the user. A "key" is a dotted path in the new format, in which `{distro}` stands for the
 // distribution, as in `controlPlane.distro.{distro}.enabled`.
 
-/** A note for the user. Only a note about a moved setting has `to`, which is its new path. */
+/** A note for the user. If it is about a moved setting, `to` is the new path of that setting. */
 export type LegacyNote = ImportNote & { readonly to?: Path }
 
 export interface ConversionDraft {

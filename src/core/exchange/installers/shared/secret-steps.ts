@@ -55,13 +55,12 @@ function chooseSecretsInstruction({
   kind: fleetKind,
   files,
 }: Installation): SecretsInstruction {
+  // If all files are in the secrets folder, the later commands must run there.
+  const areAllFilesSecret = files.every(({ name }) => isInSecretsFolder(name))
   const defaultInstruction = {
     title: t`Keep the secrets out of Git`,
     note: t`Git ignores ${secretsFolder}. Keep a copy in a safe place: every upgrade needs it.`,
-    // If all files are in the secrets folder, the later commands must run there.
-    commands: files.every(({ name }) => isInSecretsFolder(name))
-      ? formatCommandText('cd', secretsFolder)
-      : '',
+    commands: areAllFilesSecret ? formatCommandText('cd', secretsFolder) : '',
   }
   if (downloadFormat.adaptSecretsInstruction)
     return downloadFormat.adaptSecretsInstruction(defaultInstruction)
