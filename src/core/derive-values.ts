@@ -13,6 +13,8 @@ import type { AcceptedFinding } from './checks/team/team-policy.ts'
 import { memoizeRecent } from './text/memoize-recent.ts'
 import { computeEffectiveValues, minimiseOverrides } from './text/values/coalesce.ts'
 
+// Defines the view that is derived from a config, and computes the cheap part of it: the merged values.
+
 /** Everything that the page and the command line show for a config. `derive` computes it. */
 export interface DerivedView {
   /** The chart defaults and the overrides, merged as Helm does it. */
@@ -37,9 +39,7 @@ export interface DerivedView {
   readonly openQuestions: readonly OpenQuestion[]
   /** The findings about features that need a licence, as long as nobody has said whether there is one. */
   readonly licenceFindings: readonly Finding[]
-  /**
-   * Values that only the user knows and that are still missing. The values file has a comment in their place.
-   */
+  /** Values that only the user knows and that are still missing. The values file has a comment for each. */
   readonly valuesToFill: readonly ValueToFill[]
   /** Effects on the running virtual cluster; null if there is none, or its chart is not loaded yet. */
   readonly runningChanges: ChangeAnalysis | null
@@ -48,8 +48,8 @@ export interface DerivedView {
 }
 
 /**
- * An action of the wizard compares the values before and after each of its steps, so it asks for the last few
- * results again.
+ * An action of the wizard compares the values before and after each of its steps, and so repeats the last few
+ * merges. This many are cached.
  */
 const cachedMergeCount = 4
 

@@ -128,7 +128,7 @@ const templatesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
 const waitingMessagePattern =
   /timed out waiting|deadline exceeded|not ready|is waiting|[Ww]aiting for|critical status/
 
-/** Lists the templates for the message in one line of the pasted text, the most specific first. */
+/** Lists the command templates for the message in one line of the pasted text, the most specific first. */
 export function listTemplatesForMessage(lineIndex: number, evidence: ParsedOutput): readonly string[] {
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const section = evidence.findSection(lineIndex)

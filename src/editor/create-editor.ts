@@ -27,8 +27,8 @@ const formatAccessibleName = (label: string, canWrite: boolean): string =>
     : t`${label}. Read only. Press Control M to let Tab leave the editor.`
 
 /**
- * Marking brackets would parse the text once more on each keystroke. The first option must be written with a
- * dot, because Monaco's text models do not see its nested form.
+ * Turns off the marking of brackets, which would parse the text once more on each keystroke. The first option
+ * must be written with a dot, because Monaco's text models do not see its nested form.
  */
 const bracketMarkingOff = { 'bracketPairColorization.enabled': false, matchBrackets: 'never' } as const
 
@@ -53,7 +53,8 @@ const yamlEditorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
   foldingHighlight: false,
   occurrencesHighlight: 'off',
   renderLineHighlight: 'none',
-  // The default draws the spaces of a selection in a layer that reads every visible line for each key.
+  // By default, Monaco draws the spaces of a selection in a layer that reads every visible line on each
+  // keystroke.
   experimentalWhitespaceRendering: 'off',
   renderFinalNewline: 'off',
   overviewRulerLanes: 2,
@@ -89,7 +90,8 @@ export function createEditor(
     domReadOnly: !canWrite,
     overflowWidgetsDomNode: popupLayer,
   })
-  // The diagram above the editor and the message below it change its height while the user types.
+  // The editor's height changes while the user types, as the diagram above it and the message below it do.
+  // This keeps the cursor in view.
   editor.onDidLayoutChange(() => {
     const cursor = editor.hasTextFocus() && editor.getPosition()
     if (cursor) editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate)

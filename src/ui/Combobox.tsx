@@ -38,13 +38,15 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
   const { options, listLabel, onChange, onSelect, onBlur, requiresOption, ...inputProps } = props
   const listId = useId()
   const [isOpenRequested, setOpenRequested] = useState(false)
+  // The option that the user has reached with the arrow keys.
   const [keyboardIndex, setKeyboardIndex] = useState(noIndex)
   const optionCount = options.length
   const isOpen = isOpenRequested && optionCount > 0
   const defaultIndex = requiresOption ? 0 : noIndex
   const hasKeyboardOption = keyboardIndex >= 0 && keyboardIndex < optionCount
+  // The active option is highlighted, and Enter selects it.
   const activeIndex = hasKeyboardOption ? keyboardIndex : defaultIndex
-  const { anchorRef, listRef } = useTopLayer(isOpen, optionCount)
+  const { anchorRef, listRef } = useListPopover(isOpen, optionCount)
   const closeList = (): void => {
     setOpenRequested(false)
     setKeyboardIndex(noIndex)
@@ -53,13 +55,16 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
     closeList()
     onSelect(id)
   }
-  const moveActiveOption = (step: number): void => {
+  /** Moves down (1) or up (-1), and wraps around at the ends of the list. */
+  const moveActiveOption = (direction: number): void => {
     setOpenRequested(true)
     if (optionCount === 0) return
-    if (activeIndex >= 0) setKeyboardIndex((activeIndex + step + optionCount) % optionCount)
-    else setKeyboardIndex(step > 0 ? 0 : optionCount - 1)
+    if (activeIndex >= 0) setKeyboardIndex((activeIndex + direction + optionCount) % optionCount)
+    else setKeyboardIndex(direction > 0 ? 0 : optionCount - 1)
   }
   const activeOption = isOpen ? options[activeIndex] : undefined
+  const isFirstOfGroup = (index: number): boolean => options[index]?.group !== options[index - 1]?.group
+  // A key whose handler is undefined keeps its usual effect, such as closing a dialog.
   const keyHandlers: Readonly<Record<string, (() => void) | undefined>> = {
     ArrowDown: () => moveActiveOption(1),
     ArrowUp: () => moveActiveOption(-1),
@@ -113,7 +118,7 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
         {isOpen &&
           options.map(({ id, content, isSelected, group }, index) => (
             <Fragment key={id}>
-              {group !== options[index - 1]?.group && <small aria-hidden="true">{group}</small>}
+              {isFirstOfGroup(index) && <small aria-hidden="true">{group}</small>}
               <div
                 ref={index === keyboardIndex ? scrollIntoView : undefined}
                 id={`${listId}-${index}`}
@@ -143,7 +148,7 @@ const gapPx = 6
  * Shows the list in the browser's top layer, where no panel cuts it off. It is positioned by script, because
  * older browsers lack CSS anchors.
  */
-function useTopLayer(isOpen: boolean, optionCount: number) {
+function useListPopover(isOpen: boolean, optionCount: number) {
   const anchorRef = useRef<HTMLSpanElement>(null)
   const listRef = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
@@ -153,13 +158,14 @@ function useTopLayer(isOpen: boolean, optionCount: number) {
     const reposition = (): void => positionList(anchor.getBoundingClientRect(), list)
     list.showPopover()
     reposition()
-    const listeners = new AbortController()
+    const listenerController = new AbortController()
     for (const type of ['scroll', 'resize'])
-      addEventListener(type, reposition, { capture: true, signal: listeners.signal })
-    // Help that appears above the input moves it.
+      addEventListener(type, reposition, { capture: true, signal: listenerController.signal })
+    // A help text that appears above the input moves the input, so the list is positioned again in the next
+    // frame.
     const frameRequest = requestAnimationFrame(reposition)
     return () => {
-      listeners.abort()
+      listenerController.abort()
       cancelAnimationFrame(frameRequest)
       if (list.isConnected) list.hidePopover()
     }
@@ -167,6 +173,9 @@ function useTopLayer(isOpen: boolean, optionCount: number) {
   return { anchorRef, listRef }
 }
 
+/**
+ * Places the list below the input, or above it if the list does not fit below and there is more space above.
+ */
 function positionList({ top, bottom, left, width }: DOMRect, list: HTMLElement): void {
   const { clientWidth, clientHeight } = document.documentElement
   const spaceAbove = top - 2 * gapPx

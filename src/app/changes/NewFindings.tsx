@@ -54,8 +54,8 @@ export function NewFindings({
 }
 
 /**
- * Only errors and warnings are listed. Those about the effects of the change are already in the table of
- * changes.
+ * Only errors and warnings are listed. Findings about the effects of the change are left out, because the
+ * table of changes already shows them.
  */
 function shouldListFinding({ severity, rule }: Finding): boolean {
   const isAboutChangeEffect = changeEffectRuleIds.has(rule)
@@ -68,9 +68,8 @@ interface FindingComparison {
 }
 
 /**
- * Checks whether the change adds a finding. It is not enough that the finding did not exist before, because
- * an old finding gets new paths if the chart renames its setting. So its rule must also report more than
- * before.
+ * Checks whether the change adds a finding. A new key is not enough, because an old finding gets new paths,
+ * and so a new key, if the chart renames its setting. The rule must also report more findings than before.
  */
 function isAddedFinding(finding: Finding, { findingsBefore, findingsAfter }: FindingComparison): boolean {
   const hasSameRuleAndSeverity = ({ rule, severity }: Finding): boolean =>

@@ -42,8 +42,8 @@ export const useComparison = create<ComparisonState>()(() => ({
 export const updateComparison = (changes: Partial<ComparisonState>): void => useComparison.setState(changes)
 
 /**
- * The minor version to compare with: the selected one, or else the latest one that differs from the current
- * one.
+ * Returns the minor version to compare with: the selected minor, or else the newest minor other than
+ * `currentMinor`, preferring stable ones.
  */
 export function resolveOtherMinor(
   { otherMinor }: Pick<ComparisonSelection, 'otherMinor'>,
@@ -91,8 +91,8 @@ export const withChartAndValues = (config: Config, { chart, values }: RunningRel
 })
 
 /**
- * Returns the two configurations to compare. A selection that no longer exists falls back to the chart
- * defaults. Release and host are the current ones on both sides, so only values and chart differ.
+ * Returns the two configurations to compare. If the selected baseline no longer exists, the chart defaults
+ * are used. Both sides have the current release and host, so only values and chart differ.
  */
 export function buildComparisonSides(
   selection: ComparisonSelection,
@@ -150,7 +150,7 @@ function buildVersionSides(selection: ComparisonSelection, config: Config): Comp
     title: t`${otherMinor} (other)`,
     config: { ...config, chart: otherMinor },
   }
-  // The list starts with the latest version.
+  // The list starts with the newest version, so a higher index means an older one.
   const isOtherOlder =
     chartMinorsNewestFirst.indexOf(otherMinor) > chartMinorsNewestFirst.indexOf(config.chart)
   const [olderSide, newerSide] = isOtherOlder ? [otherSide, currentSide] : [currentSide, otherSide]

@@ -76,10 +76,13 @@ export function downloadInstallFiles(): void {
 
 function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
   const selectedShell = useExportOptions().shell
+  // Only Standalone and Docker have an installer that works without a host cluster.
   const hostlessInstaller = findHostlessInstaller(getDownloadFormat(targetId))
   const hasHostCluster = !hostlessInstaller
   // The commands for Standalone run on servers, where the user's own shell does not matter.
   const runsInUserShell = hostlessInstaller?.saveValuesOnServerCommand === undefined
+  // A script that cannot be written for the selected shell is shown for Bash instead.
+  const needsBash = runsInUserShell && step.script.shell !== selectedShell
   const isMainStep = step === findMainInstallStep(guide)
   const expectedResult = step.result
   return (
@@ -91,7 +94,7 @@ function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
         {isMainStep && runsInUserShell && <ShellChoice />}
       </div>
       <StepFiles step={step} guide={guide} />
-      <StepBody step={step} needsBash={runsInUserShell && step.script.shell !== selectedShell} />
+      <StepBody step={step} needsBash={needsBash} />
       {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
       {isMainStep && (
         <p>{hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}</p>

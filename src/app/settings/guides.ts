@@ -14,7 +14,7 @@ import { navigate } from '../base/routing/route.ts'
 /** The setting that holds the flags of the API server. */
 const apiServerArgsPath = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraArgs']
 
-/** The guides are created when the search starts, because the language is known only then. */
+/** Lists all guides. They are created when the search starts, because the language is known only then. */
 export function listSearchGuides(): readonly Guide[] {
   const setUpGuides = listSetUpGuides()
   return [...setUpGuides, ...listQuestionGuides(setUpGuides), ...listChapterGuides(), ...listViewGuides()]
@@ -88,15 +88,16 @@ function buildFormGuideId(name: string): string {
 
 /** Lists guides for the questions that no other search result leads to. */
 function listQuestionGuides(setUpGuides: readonly Guide[]): readonly Guide[] {
-  const unreachableQuestions = questions.filter(({ id, paths: [mainSettingPath = ''] }) => {
+  const questionsWithoutResult = questions.filter(({ id, paths }) => {
+    const [mainSettingPath = ''] = paths
     // The search result for a setting leads to the question that sets it.
     const isReachedBySetting = findQuestionByPath(mainSettingPath) !== undefined
     const isReachedBySetUp = setUpGuides.some((guide) => guide.id === buildFormGuideId(id))
     return !isReachedBySetting && !isReachedBySetUp
   })
-  // Results with the same title would look alike, so only the last such question gets one.
-  const lastQuestionsByTitle = new Map(unreachableQuestions.map((question) => [question.title, question]))
-  return unreachableQuestions
+  // Search results with the same title would look alike, so only the last question with a title gets a guide.
+  const lastQuestionsByTitle = new Map(questionsWithoutResult.map((question) => [question.title, question]))
+  return questionsWithoutResult
     .filter((question) => lastQuestionsByTitle.get(question.title) === question)
     .map(createQuestionGuide)
 }
@@ -203,7 +204,7 @@ function listViewGuides(): readonly Guide[] {
       open: () => navigate('distro'),
     },
     {
-      // This is the former ID of the view `open`.
+      // The guide keeps the ID that the view `open` formerly had.
       id: 'runs-now',
       title: t`Change a running cluster`,
       locationTitle: t`Views`,

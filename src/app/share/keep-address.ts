@@ -106,7 +106,7 @@ async function buildConfigFragment(config: Config): Promise<string | null> {
 function writeUrlIfNeeded(configFragment: string | null): boolean {
   const route = readCurrentRoute()
   const currentFragment = location.hash.slice(1)
-  // Only a URL that this page has written has a history entry.
+  // The entry (the stored route and output tab) exists only if this page has written the URL itself.
   const currentEntry = readOwnHistoryEntry()
   const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
   if (isPastedLinkPending || otherClustersRoutePattern.test(route)) return false

@@ -110,8 +110,8 @@ function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): 
       thingsNotToDo: lastCause.never,
     }
   }
-  // A message that is only a consequence has a command that looks for the root cause. That one is asked for
-  // first.
+  // If the message is only a consequence of another fault, it has a command that looks for the root cause.
+  // The page asks for the output of that command first.
   const shouldSeekRootCause = causeIndex === 0 && rootCauseCommand !== null
   return {
     explanation: messages.messageOnlyShows(meaning),

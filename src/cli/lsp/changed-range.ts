@@ -7,17 +7,20 @@ export interface ChangedRange {
 
 /**
  * Finds the smallest single change that turns one text into another, so that editors keep the cursor and the
- * folds.
+ * folds. From `a: 1` to `a: 25`, it is `{ start: 3, end: 4, text: '25' }`.
  */
 export function findChangedRange(before: string, after: string): ChangedRange {
-  const maxCommonLength = Math.min(before.length, after.length)
-  let start = 0
-  while (start < maxCommonLength && before[start] === after[start]) start++
+  const shorterLength = Math.min(before.length, after.length)
+  let prefixLength = 0
+  while (prefixLength < shorterLength && before[prefixLength] === after[prefixLength]) {
+    prefixLength++
+  }
+  // The common suffix must not overlap the common prefix.
+  const maxSuffixLength = shorterLength - prefixLength
   let suffixLength = 0
-  while (
-    suffixLength < maxCommonLength - start &&
-    before.at(-1 - suffixLength) === after.at(-1 - suffixLength)
-  )
+  while (suffixLength < maxSuffixLength && before.at(-1 - suffixLength) === after.at(-1 - suffixLength)) {
     suffixLength++
-  return { start, end: before.length - suffixLength, text: after.slice(start, after.length - suffixLength) }
+  }
+  const replacement = after.slice(prefixLength, after.length - suffixLength)
+  return { start: prefixLength, end: before.length - suffixLength, text: replacement }
 }

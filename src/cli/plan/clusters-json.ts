@@ -10,7 +10,10 @@ import { toSettingsJson } from './settings-json.ts'
 // The output of `plan FOLDER --output json`: all virtual clusters with their next safe upgrade. Its field
 // names are published, so they must not change.
 
-/** If each virtual cluster listed all others that share its version, the report would grow quadratically. */
+/**
+ * At most this many other virtual clusters with the same version are named. Without a limit, the report would
+ * grow quadratically.
+ */
 const maxSharedVersionNames = 20
 
 export function toClustersAssessmentJson(assessment: ClustersAssessment): object {
@@ -31,8 +34,8 @@ export function toClustersAssessmentJson(assessment: ClustersAssessment): object
 }
 
 /**
- * `versionGroup` has all virtual clusters that take their chart version from one line of a file, including
- * this one.
+ * Names the other virtual clusters that take their chart version from the same line of a file as `cluster`.
+ * `versionGroup` includes `cluster` itself.
  */
 function toSharedVersionJson(
   cluster: AssessedCluster,

@@ -9,8 +9,8 @@ import { hostlessLogCommandMarker } from './commands.ts'
 const kubeletAlreadyRunningPattern = /ubelet (?:service )?(?:is )?already (?:running|active)/
 
 /**
- * Match a failed connection to port 6443 of another machine. Local addresses are excluded, because on the
- * machine itself, the API server does listen on this port.
+ * These patterns match a failed connection to port 6443 of another machine. Local addresses are excluded,
+ * because on the machine itself, the API server does listen on this port.
  */
 const remotePort6443FailurePatterns = [
   // Go: `dial tcp 10.0.0.5:6443: i/o timeout`

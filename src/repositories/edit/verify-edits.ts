@@ -4,8 +4,9 @@ import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-clu
 import type { ClusterEditTask } from './edit-task.ts'
 import { listUneditedClustersWithoutInstaller } from './file-sharing.ts'
 
-// Checks the virtual clusters of the edited files. One that has a task must have that task's values and
-// version. All others must be unchanged, except for those without an installer, which probably do not run.
+// Verifies edits to a repository by comparing its virtual clusters before and after them. A virtual cluster
+// with an edit task must end up with the values and chart version of that task. Every other virtual cluster
+// must be unchanged, unless it has no installer and so probably does not run.
 
 /**
  * Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a
@@ -63,8 +64,8 @@ export function toMinorVersion(version: string): string {
 }
 
 /**
- * Lists the tasks that edit one of `wrongClusters`, or that share a file with one that should not have
- * changed at all.
+ * Lists the tasks that edit one of `wrongClusters`, or whose cluster shares a file with a cluster that
+ * changed although it has no task.
  */
 function listTasksTouchingClusters(
   tasks: readonly ClusterEditTask[],

@@ -81,41 +81,42 @@ export async function computeEditedFiles(
   const allTasks = await createEditTasks(clusters, desiredStates)
   // Each attempt of a task chooses other places for its edits. The loop ends, because `draftEdits` blocks a
   // task after a few attempts.
-  const attemptByOpenTask = new Map(allTasks.map((task) => [task, 0]))
+  const attemptIndexByOpenTask = new Map(allTasks.map((task) => [task, 0]))
   const blockedTasks: BlockedEditTask[] = []
-  while (attemptByOpenTask.size > 0) {
-    const openTasks = [...attemptByOpenTask.keys()]
-    const sharing = analyseFileSharing(clusters, openTasks)
-    const { textByFile, obstaclesByBlockedTask } = await draftEdits(sharing, attemptByOpenTask)
+  while (attemptIndexByOpenTask.size > 0) {
+    const openTasks = [...attemptIndexByOpenTask.keys()]
+    const fileSharing = analyseFileSharing(clusters, openTasks)
+    const { textByFile, obstaclesByBlockedTask } = await draftEdits(fileSharing, attemptIndexByOpenTask)
     for (const [task, obstacles] of obstaclesByBlockedTask) {
-      attemptByOpenTask.delete(task)
+      attemptIndexByOpenTask.delete(task)
       const hadWrongResult = obstacles.length === 0
       blockedTasks.push({
         ...task,
         obstacles,
-        suggestedFiles: hadWrongResult ? [] : suggestFilesForSettings(task, sharing),
+        suggestedFiles: hadWrongResult ? [] : suggestFilesForSettings(task, fileSharing),
       })
     }
-    // Draft again without the blocked tasks: a shared edit may now reach a cluster that no longer changes.
+    // Draft again without the blocked tasks, because an edit to a shared file could now change a blocked
+    // cluster, which must stay as it is.
     if (obstaclesByBlockedTask.size > 0) continue
 
     const editedFiles = files.map((file) => applyNewText(file, textByFile.get(file)))
     const clustersAfter = await listClustersInFiles(editedFiles)
     const tasksToRetry = findTasksBehindWrongResults(clusters, clustersAfter, openTasks)
     if (tasksToRetry.length === 0) {
-      const changedBystanders = listChangedLabels(
-        listUneditedClustersWithoutInstaller(clusters, openTasks),
-        clustersAfter,
-      )
+      const clustersWithoutInstaller = listUneditedClustersWithoutInstaller(clusters, openTasks)
+      const otherChangedReleases = listChangedLabels(clustersWithoutInstaller, clustersAfter)
       return {
         files: editedFiles,
         changedFiles: listChangedFiles(textByFile),
         blockedClusterEdits: blockedTasks,
-        otherChangedReleases: changedBystanders,
+        otherChangedReleases,
       }
     }
-    for (const task of tasksToRetry) attemptByOpenTask.set(task, (attemptByOpenTask.get(task) ?? 0) + 1)
+    for (const task of tasksToRetry)
+      attemptIndexByOpenTask.set(task, (attemptIndexByOpenTask.get(task) ?? 0) + 1)
   }
+  // All tasks are blocked, or there were none.
   return { files, changedFiles: [], blockedClusterEdits: blockedTasks, otherChangedReleases: [] }
 }
 
@@ -153,17 +154,17 @@ export async function createEditTasks(
     if (!cluster) throw new Error(`the files have no virtual cluster ${label}`)
     const { importedRelease } = cluster
     const keepsVersion = requestedVersion === undefined || isAtChartVersion(importedRelease, requestedVersion)
-    const version = keepsVersion ? null : requestedVersion
+    const newChartVersion = keepsVersion ? null : requestedVersion
     const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : importedRelease.targetMinor
-    const defaults = (await loadCatalog(chartMinor))?.defaults ?? {}
+    const newChartDefaults = (await loadCatalog(chartMinor))?.defaults ?? {}
     const changes = diffValues(importedRelease.values, desiredValues)
-    if (changes.length > 0 || version !== null)
+    if (changes.length > 0 || newChartVersion !== null)
       tasks.push({
         cluster,
         changes,
         newOverrides: desiredValues,
-        newChartVersion: version,
-        newChartDefaults: defaults,
+        newChartVersion,
+        newChartDefaults,
         allowedSecrets,
       })
   }
@@ -171,9 +172,9 @@ export async function createEditTasks(
 }
 
 /**
- * Returns the values that the files should have in order to express `overrides`. Plans and the form omit
- * settings that repeat a chart default. Those that the files have are kept, so that their lines are not
- * deleted.
+ * Returns the values that the files should have in order to express `overrides`. The overrides omit all
+ * settings that repeat a chart default. If the files already have such a setting, it is kept, so that its
+ * line is not deleted.
  */
 export function mergeKeepingWrittenDefaults(
   valuesInFiles: JsonObject,
@@ -183,8 +184,8 @@ export function mergeKeepingWrittenDefaults(
   for (const change of diffValues(valuesInFiles, overrides)) {
     const { path, before, after } = change
     const chartDefault = getAtPath(catalog.defaults, path)
-    const repeatsDefault =
-      isSameJson(before, chartDefault) || (isSameJson(before, {}) && isObject(chartDefault))
+    const isEmptyMapOverDefaultMap = isSameJson(before, {}) && isObject(chartDefault)
+    const repeatsDefault = isSameJson(before, chartDefault) || isEmptyMapOverDefaultMap
     const isRemoval = after === undefined
     if (isRemoval && repeatsDefault) continue
     values = applyEditToValues(values, toSetOrUnsetEdit(change))

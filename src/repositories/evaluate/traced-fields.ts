@@ -8,8 +8,9 @@ import {
 } from './traced.ts'
 
 /**
- * Wraps a traced object as `ObjectFieldReader`, so that repositories and single files can share the code that
- * interprets Flux and Argo CD.
+ * Creates a reader for the fields of a traced object, whose values know the file and line that set them. With
+ * this common interface, the same code can interpret Flux and Argo CD objects from repositories and from
+ * single files.
  */
 export const createTracedFieldReader = (root: TracedValue): ObjectFieldReader<TracedString> => ({
   findScalarField: (...path) => getTracedString(root, path),

@@ -13,9 +13,9 @@ import { isReadme } from './installer-files.ts'
 import { extractRemainingReleases, indexEvaluatedLines } from './remaining-releases.ts'
 import { listValuesSources, listSourceFiles } from './values-sources.ts'
 
-// Evaluating a repository follows its Flux objects, Applications, scripts and modules to their virtual
-// clusters. This file imports the files that remain after that one by one, such as a lone values file or
-// saved output of Helm. It also reports gaps, which are parts that we cannot check.
+// Imports, one by one, the files that the evaluation of a repository has not reached, such as a lone values
+// file or saved output of Helm. (The evaluation only follows Flux objects, Applications, scripts and modules
+// to their virtual clusters.) It also reports gaps, which are parts that we cannot check.
 
 /** Matches the chart name in saved output of Helm or kubectl, such as `vcluster-0.36.1`. */
 const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
@@ -78,8 +78,10 @@ function findRemainingPart(
   evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): RemainingFile | null {
   const filePath = getPath(file)
-  if (!isFileFullyEvaluated(filePath))
+  if (!isFileFullyEvaluated(filePath)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
+  }
+  // The evaluation may have reached only some of the releases in this file.
   const evaluatedLines = evaluatedLinesByPath.get(filePath)
   if (!evaluatedLines) return null
   const remainingText = extractRemainingReleases(file.text, evaluatedLines)

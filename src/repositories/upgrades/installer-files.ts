@@ -32,13 +32,16 @@ export interface InstallationInFile {
   readonly variableFilePaths: readonly string[]
 }
 
-const isTerraformFile = (filePath: string): boolean => /\.(?:tf|tfvars|hcl)$/.test(filePath)
+const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
+const readmePathPattern = /(?:^|\/)readme\.md$/i
+
+const isTerraformFile = (filePath: string): boolean => terraformExtensionPattern.test(filePath)
 
 /** Matches `deploy.sh`. */
 const scriptExtensionPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$/i
 /** Matches a file without an extension, such as `Makefile` or `bin/deploy`, except a README. */
 const extensionlessFilePattern = /(?:^|\/)(?!readme)\.?[\w-]+$/i
-const yamlPattern = /\.(?:ya?ml|gotmpl)$/
+const yamlExtensionPattern = /\.(?:ya?ml|gotmpl)$/
 const manifestKindPattern = /^kind:/m
 /** Matches `team-a`, but not a placeholder such as `<name>` or `$NAME`. */
 const fixedNamePattern = /^[a-z\d-]+$/
@@ -49,7 +52,8 @@ const usesValuesFiles = ({ unmergedInputs }: Installation): boolean =>
   unmergedInputs.layers.some((layer) => 'file' in layer)
 
 /**
- * Checks whether an installation is in a loop whose items we know: it stands for one item, or there is none.
+ * Checks whether an installation is in a Terraform loop (`count` or `for_each`) that could be evaluated. The
+ * installation then stands for one item of the loop, or the loop is empty.
  */
 const isInKnownLoop = ({ unmergedInputs: { loopState } }: Installation): boolean =>
   loopState === 'item' || loopState === 'empty'
@@ -59,14 +63,11 @@ const isCommandWithoutInlineValues = ({ kind, valuesOrigin: inlineValuesLocation
 
 /** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
 export function isScriptOrModuleFile(filePath: string, text: string): boolean {
-  if (
-    isTerraformFile(filePath) ||
-    scriptExtensionPattern.test(filePath) ||
-    extensionlessFilePattern.test(filePath)
-  )
-    return true
+  if (isTerraformFile(filePath)) return true
+  const mayBeScript = scriptExtensionPattern.test(filePath) || extensionlessFilePattern.test(filePath)
+  if (mayBeScript) return true
   // A YAML file that is not a Kubernetes manifest may be a workflow or a Helmfile.
-  return yamlPattern.test(filePath) && !manifestKindPattern.test(text)
+  return yamlExtensionPattern.test(filePath) && !manifestKindPattern.test(text)
 }
 
 /**
@@ -76,32 +77,33 @@ export function isScriptOrModuleFile(filePath: string, text: string): boolean {
  */
 export function findInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-  includeSelfContained = false,
+  shouldIncludeSelfContained = false,
 ): readonly InstallationInFile[] {
   return [
-    ...findNonTerraformInstallations(textsByFilePath, includeSelfContained),
-    ...findTerraformInstallations(textsByFilePath, includeSelfContained),
+    ...findNonTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
+    ...findTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
   ]
 }
 
 function findNonTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-  includeSelfContained: boolean,
+  shouldIncludeSelfContained: boolean,
 ): readonly InstallationInFile[] {
   const installations: InstallationInFile[] = []
   for (const [filePath, text] of textsByFilePath) {
-    if (isTerraformFile(filePath) || !isScriptOrModuleFile(filePath, text) || !mayConcernVcluster(text))
-      continue
+    const isScript = !isTerraformFile(filePath) && isScriptOrModuleFile(filePath, text)
+    if (!isScript || !mayConcernVcluster(text)) continue
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
-    const isSelfContained = yamlPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
-    if (includeSelfContained || !isSelfContained) installations.push(...installationsOfFile)
+    const isSelfContained =
+      yamlExtensionPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
+    if (shouldIncludeSelfContained || !isSelfContained) installations.push(...installationsOfFile)
   }
   return installations
 }
 
 function findTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-  includeSelfContained: boolean,
+  shouldIncludeSelfContained: boolean,
 ): readonly InstallationInFile[] {
   const terraformFiles = [...textsByFilePath]
     .filter(([filePath]) => isTerraformFile(filePath))
@@ -109,23 +111,30 @@ function findTerraformInstallations(
   if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
   const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
   const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
-  return findModuleInstallations(modulesByFolder, textsByFilePath, includeSelfContained).map(addEmptyLoopNote)
+  return findModuleInstallations(modulesByFolder, textsByFilePath, shouldIncludeSelfContained).map(
+    addEmptyLoopNote,
+  )
 }
 
 const mayNeedOtherFiles = ({ parsedInstallation }: InstallationInFile): boolean =>
   usesValuesFiles(parsedInstallation) || isCommandWithoutInlineValues(parsedInstallation)
 
 /** If the script loops over files, its installations are listed once for each pass of the loop. */
-const findScriptInstallations = (
+function findScriptInstallations(
   filePath: string,
   text: string,
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] =>
-  unrollLoopOverValuesFiles(text, filePath, textsByFilePath).flatMap((pass) =>
-    findInstallationsInFile(pass.text, { path: filePath }).map((parsed) =>
-      locateInstallation(parsed, filePath, [...pass.valuesPaths, filePath]),
-    ),
-  )
+): readonly InstallationInFile[] {
+  const installations: InstallationInFile[] = []
+  for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
+    for (const parsedInstallation of findInstallationsInFile(loopPass.text, { path: filePath })) {
+      installations.push(
+        locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, filePath]),
+      )
+    }
+  }
+  return installations
+}
 
 /** Recognises the note that `addEmptyLoopNote` adds. */
 export const isEmptyLoopNote = (note: ImportNote): boolean =>
@@ -144,33 +153,38 @@ function addEmptyLoopNote(installation: InstallationInFile): InstallationInFile 
   }
 }
 
-export const isReadme = (filePath: string): boolean => /(?:^|\/)readme\.md$/i.test(filePath)
+export const isReadme = (filePath: string): boolean => readmePathPattern.test(filePath)
 
 /** Lists the commands in README files that install values files under a fixed name. */
-export const findReadmeInstallations = (
+export function findReadmeInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] =>
-  [...textsByFilePath]
-    .filter(([filePath, text]) => isReadme(filePath) && mayConcernVcluster(text))
-    .flatMap(([filePath, text]) =>
-      findInstallationsInFile(text, { path: filePath })
-        .filter(
-          (installation) =>
-            usesValuesFiles(installation) && fixedNamePattern.test(installation.release.name ?? ''),
-        )
-        .map((parsed) => locateInstallation(parsed, filePath, [filePath])),
-    )
+): readonly InstallationInFile[] {
+  const installations: InstallationInFile[] = []
+  for (const [filePath, text] of textsByFilePath) {
+    if (!isReadme(filePath) || !mayConcernVcluster(text)) continue
+    for (const parsedInstallation of findInstallationsInFile(text, { path: filePath })) {
+      const hasFixedName = fixedNamePattern.test(parsedInstallation.release.name ?? '')
+      if (hasFixedName && usesValuesFiles(parsedInstallation))
+        installations.push(locateInstallation(parsedInstallation, filePath, [filePath]))
+    }
+  }
+  return installations
+}
 
-const locateInstallation = (
-  parsed: Installation,
+/** Adds the location in the repository to an installation that no module call leads to. */
+function locateInstallation(
+  parsedInstallation: Installation,
   filePath: string,
-  variablePaths: readonly string[],
-): InstallationInFile => ({
-  parsedInstallation: parsed,
-  span: { filePath, firstLine: parsed.unmergedInputs.firstLine, lastLine: parsed.unmergedInputs.lastLine },
-  moduleCallSpan: null,
-  variableFilePaths: variablePaths,
-})
+  variableFilePaths: readonly string[],
+): InstallationInFile {
+  const { firstLine, lastLine } = parsedInstallation.unmergedInputs
+  return {
+    parsedInstallation,
+    span: { filePath, firstLine, lastLine },
+    moduleCallSpan: null,
+    variableFilePaths,
+  }
+}
 
 interface TerraformFile {
   readonly filePath: string
@@ -180,7 +194,7 @@ interface TerraformFile {
 /** The Terraform files of one folder. */
 interface TerraformModule {
   readonly filePaths: readonly string[]
-  /** All files in the form in which the importer takes the neighbours of a file. */
+  /** All files, wrapped as objects, so that the importer can look into the other files of the module. */
   readonly fileObjects: readonly JsonObject[]
   /** The files that can have blocks, which are all but the .tfvars files. */
   readonly codeFiles: readonly TerraformFile[]
@@ -199,31 +213,39 @@ function readModule(files: readonly TerraformFile[]): TerraformModule {
 }
 
 /** Lists the installations of a module that is called with the arguments `inputs`. */
-const listModuleInstallations = (
+function listModuleInstallations(
   { filesWithCharts, fileObjects, filePaths }: TerraformModule,
   inputs: JsonObject,
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] =>
-  filesWithCharts.flatMap(({ filePath, text }) =>
-    unrollLoopOverValuesFiles(text, filePath, textsByFilePath).flatMap((pass) =>
-      findInstallationsInFile(pass.text, { path: filePath, objectsFromOtherFiles: fileObjects, inputs }).map(
-        (parsed) => locateInstallation(parsed, filePath, [...pass.valuesPaths, ...filePaths]),
-      ),
-    ),
-  )
+): readonly InstallationInFile[] {
+  const installations: InstallationInFile[] = []
+  for (const { filePath, text } of filesWithCharts) {
+    const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
+    for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
+      for (const parsedInstallation of findInstallationsInFile(loopPass.text, importOptions)) {
+        installations.push(
+          locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, ...filePaths]),
+        )
+      }
+    }
+  }
+  return installations
+}
 
 const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
 /** If the call of a module has an empty or unknown loop, that also holds for the releases in the module. */
-function inheritLoop(
-  parsed: Installation,
-  callLoop: Installation['unmergedInputs']['loopState'],
+function inheritLoopState(
+  parsedInstallation: Installation,
+  callLoopState: Installation['unmergedInputs']['loopState'],
 ): Installation {
-  const isInherited =
-    (callLoop === 'empty' || callLoop === 'unknown') && parsed.unmergedInputs.loopState !== 'empty'
-  return isInherited
-    ? { ...parsed, unmergedInputs: { ...parsed.unmergedInputs, loopState: callLoop } }
-    : parsed
+  const isCallLoopEmptyOrUnknown = callLoopState === 'empty' || callLoopState === 'unknown'
+  const isOwnLoopEmpty = parsedInstallation.unmergedInputs.loopState === 'empty'
+  if (!isCallLoopEmptyOrUnknown || isOwnLoopEmpty) return parsedInstallation
+  return {
+    ...parsedInstallation,
+    unmergedInputs: { ...parsedInstallation.unmergedInputs, loopState: callLoopState },
+  }
 }
 
 type InstallationWithCall = InstallationInFile & { readonly moduleCallSpan: FileSpan }
@@ -236,17 +258,14 @@ function listCalledInstallations(
 ): readonly InstallationWithCall[] {
   const installations: InstallationWithCall[] = []
   for (const { filePath, text } of caller.codeFiles) {
-    for (const { source, inputs, loopState, firstLine, lastLine } of findModuleCalls(
-      text,
-      filePath,
-      caller.fileObjects,
-    )) {
+    const moduleCalls = findModuleCalls(text, filePath, caller.fileObjects)
+    for (const { source, inputs, loopState, firstLine, lastLine } of moduleCalls) {
       const calledModule = findCalledModule(source, filePath, modulesByFolder)
       if (!calledModule) continue
       for (const installation of listModuleInstallations(calledModule, inputs, textsByFilePath)) {
         installations.push({
           ...installation,
-          parsedInstallation: inheritLoop(installation.parsedInstallation, loopState),
+          parsedInstallation: inheritLoopState(installation.parsedInstallation, loopState),
           moduleArguments: inputs,
           moduleCallSpan: { filePath, firstLine, lastLine },
           variableFilePaths: [...caller.filePaths, ...installation.variableFilePaths],
@@ -270,11 +289,14 @@ function findCalledModule(
     .find((module) => module !== undefined)
 }
 
-/** Each call of a module installs its releases. A module that nobody calls is applied by itself. */
+/**
+ * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
+ * module, or once without arguments if nothing calls it.
+ */
 function findModuleInstallations(
   modulesByFolder: ReadonlyMap<string, TerraformModule>,
   textsByFilePath: ReadonlyMap<string, string>,
-  includeSelfContained: boolean,
+  shouldIncludeSelfContained: boolean,
 ): readonly InstallationInFile[] {
   const modules = [...modulesByFolder.values()]
   const calledInstallations = modules.flatMap((caller) =>
@@ -285,8 +307,10 @@ function findModuleInstallations(
   const uncalledInstallations = modules
     .flatMap((module) => listModuleInstallations(module, {}, textsByFilePath))
     .filter(({ span }) => !calledSpanKeys.has(formatSpanKey(span)))
-  if (includeSelfContained) return [...calledInstallations, ...uncalledInstallations]
+  if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
 
+  // A file is not self-contained if it takes part in a module call, or if one of its installations needs the
+  // whole module. All installations of such a file are listed.
   const dependentSpans = [
     ...calledSpans,
     ...uncalledInstallations.filter(needsWholeModule).map(({ span }) => span),

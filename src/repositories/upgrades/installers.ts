@@ -45,14 +45,14 @@ export function addScriptAndModuleClusters(
     evaluatedFilePaths.has(filePath) || repository.isFileFullyEvaluated(filePath)
 
   const clusters = [...repository.clusters]
-  const seenKeys = new Set<string>()
+  const seenReleaseKeys = new Set<string>()
   for (const release of iterateReleases(textsByFilePath)) {
     if (isReadmeExample(release, isFileFullyEvaluated)) continue
     for (const filePath of listUsedFilePaths(release)) evaluatedFilePaths.add(filePath)
 
-    const key = formatDuplicateKey(release)
-    if (seenKeys.has(key)) continue
-    seenKeys.add(key)
+    const releaseKey = formatReleaseKey(release)
+    if (seenReleaseKeys.has(releaseKey)) continue
+    seenReleaseKeys.add(releaseKey)
 
     const cluster = traceInstallation(release.installation, release.mergedValues, { findWord, getLines })
     const chartFolder = findLocalChartFolder(release.installation, textsByFilePath)
@@ -91,10 +91,10 @@ function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): r
 }
 
 /**
- * Returns a text that is equal for two releases if they are the same. This happens when a Makefile or
- * workflow repeats a script's command.
+ * Returns a key that is equal for duplicates of a release. Duplicates arise when a Makefile or workflow
+ * repeats the command of a script.
  */
-function formatDuplicateKey({ installation, mergedValues }: ReleaseWithValues): string {
+function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): string {
   const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
   const nameOrWildcards = release.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
@@ -115,7 +115,8 @@ function findLocalChartFolder(
   { parsedInstallation: { chart, kind }, span, moduleCallSpan }: InstallationInFile,
   textsByFilePath: TextsByFilePath,
 ): string | undefined {
-  if (chart.repository || !chart.name?.includes('/')) return undefined
+  const mayBeLocalFolder = !chart.repository && chart.name?.includes('/')
+  if (!chart.name || !mayBeLocalFolder) return undefined
   const candidateFolders = listCandidatePaths(chart.name, {
     filePath: span.filePath,
     moduleCallerPath: moduleCallSpan?.filePath,
@@ -137,7 +138,8 @@ function unwrapLocalChart(
   if (dependencies.length === 0) return [cluster]
   return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
-    // Our own Helm command cannot replace one that installs a wrapper chart. Terraform needs no such command.
+    // The Helm command that we generate installs the plain vCluster chart, so it cannot replace a command
+    // that installs a wrapper chart. With Terraform, no Helm command is needed.
     hasUnknownInputs: cluster.tool !== 'terraform',
     version,
     versionRange,

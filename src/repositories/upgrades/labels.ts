@@ -10,13 +10,15 @@ export interface LabelParts {
   readonly host?: string | null | undefined
   /** The file that defines it, such as that of its HelmRelease. */
   readonly filePath: string
-  /** Tells apart clusters that share that file. It names the file that leads to it, such as an overlay. */
+  /**
+   * Tells apart clusters that have the same `filePath`, by the file that refers to it, such as an overlay.
+   */
   readonly comparisonKey?: string | undefined
 }
 
 /**
- * Returns a different label for each virtual cluster: its name, and as much of its namespace, host and path
- * as that takes, such as `shop (prod)`.
+ * Returns a different label for each virtual cluster. A label is the name, followed by as many details
+ * (namespace, host, file path) as are needed to make it unique, such as `shop (prod)`.
  */
 export function createUniqueLabels(clusters: readonly LabelParts[]): readonly string[] {
   const drafts = clusters.map((parts): LabelDraft => ({ parts, details: [] }))
@@ -75,6 +77,8 @@ export function toNameWithWildcards(name: string): string | null {
 const valuesAffixPattern = /[-_.]values$|(?<=^|[/\\])values[-_.](?=[^/\\]+$)/
 /** Matches a number for sorting, as in `10-apps`. */
 const sortPrefixPattern = /^\d+[-_]/
+const lastExtensionPattern = /(?:\.\w+)$/
+const yamlExtensionPattern = /\.ya?ml$/
 
 /** The words in names of files and folders that say nothing about the cluster. */
 const genericWords = new Set(
@@ -88,7 +92,7 @@ const genericWords = new Set(
  */
 export function guessClusterName(filePath: string): string {
   // A template has two extensions, as in `.yaml.gotmpl`.
-  const pathWithoutExtensions = filePath.replace(/(?:\.\w+)$/, '').replace(/\.ya?ml$/, '')
+  const pathWithoutExtensions = filePath.replace(lastExtensionPattern, '').replace(yamlExtensionPattern, '')
   const segments = pathWithoutExtensions.replace(valuesAffixPattern, '').split(/[/\\]/)
   return segments.findLast((segment) => !isGenericName(segment)) ?? 'vcluster'
 }

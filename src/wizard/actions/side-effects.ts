@@ -95,17 +95,17 @@ function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
   if (questionId !== questionIds.backingStore && questionId !== questionIds.toleratedFailures) return []
 
   const { controlPlaneReplicas: replicaCount, hasEtcdStatefulSet } = readTopology(currentState)
-  const replicas = replicaCount === 1 ? t`1 replica` : t`${replicaCount} replicas`
+  const replicasText = replicaCount === 1 ? t`1 replica` : t`${replicaCount} replicas`
   // The question about failures shows the replicas itself.
   const shouldMentionReplicas = questionId === questionIds.backingStore && hasChangedReplicas(event)
-  const replicaClauses = shouldMentionReplicas ? [t`the control plane now has ${replicas}`] : []
+  const replicaClauses = shouldMentionReplicas ? [t`the control plane now has ${replicasText}`] : []
   if (!hasChangedVolumes(event)) return replicaClauses
 
-  const volumes = describeVolumes(currentState)
-  if (volumes === null) return [...replicaClauses, t`no volume is created any more`]
-  if (hasEtcdStatefulSet) return [...replicaClauses, t`etcd now has ${volumes}`]
-  if (shouldMentionReplicas) return [t`the control plane now has ${replicas} and ${volumes}`]
-  return [t`the control plane now has ${volumes}`]
+  const volumesText = describeVolumes(currentState)
+  if (volumesText === null) return [...replicaClauses, t`no volume is created any more`]
+  if (hasEtcdStatefulSet) return [...replicaClauses, t`etcd now has ${volumesText}`]
+  if (shouldMentionReplicas) return [t`the control plane now has ${replicasText} and ${volumesText}`]
+  return [t`the control plane now has ${volumesText}`]
 }
 
 function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
@@ -165,10 +165,8 @@ function listDependentFeatures(): readonly QuestionEntry[] {
 function describeOverwrittenFields(event: AnswerEvent): string | null {
   const { questionId, stepId, stateBefore, stateAfter } = event
   const fieldNames = new Set<string>()
-  for (const { path, before: oldValue } of diffValues(
-    stateBefore.config.overrides,
-    stateAfter.config.overrides,
-  )) {
+  const changes = diffValues(stateBefore.config.overrides, stateAfter.config.overrides)
+  for (const { path, before: oldValue } of changes) {
     if (isCoveredByOtherClause(questionId, path)) continue
     // A value that came from the starting point is not the user's own.
     const wasEnteredByUser = oldValue !== undefined && differsFromStartingPoint(stateBefore.config, path)
@@ -182,8 +180,9 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
 }
 
 /**
- * Checks whether `describeReplicasAndVolumes` covers a setting, or the setting only moves with the data to
- * another volume.
+ * Checks whether a changed setting needs no mention as an overwritten field. A setting of the data volume
+ * only moves with the data, and `describeReplicasAndVolumes` already reports the replicas after a new backing
+ * store.
  */
 function isCoveredByOtherClause(questionId: string, path: Path): boolean {
   if (isDataClaimSetting(path)) return true

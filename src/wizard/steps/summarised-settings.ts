@@ -36,8 +36,9 @@ export function describeReplicaCounts(state: FormState): string {
 }
 
 /**
- * Lists the settings whose values those rows show, so that the summary does not list them again. Each has the
- * form of the edit that would set it. Standalone and Docker have none.
+ * Lists the settings that the rows High availability and Persistence show, so that the summary does not list
+ * them again. Each setting is returned as the edit that would set it. The list is empty without a host
+ * cluster (Standalone and Docker).
  */
 export function listSummarisedReplicasAndVolumes(state: FormState): readonly Edit[] {
   const hasHostCluster = resolveHostlessMode(state.config) === null

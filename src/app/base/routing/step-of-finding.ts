@@ -24,8 +24,8 @@ export function findStepForFinding(finding: Finding, state: FormState): string {
   if (paths.length === 0) return finding.configField === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
     const locations = findFormLocations(path)
-    // A switch that is on and has written the value comes first: for example, "FIPS images" writes the image
-    // repository.
+    // If an active switch has written the value, its step is preferred. For example, the switch "FIPS images"
+    // writes the image repository.
     const switchLocation = locations.find((location) => isActiveSwitchForPath(location, path, state))
     const bestLocation = switchLocation ?? locations[0]
     if (bestLocation) return bestLocation.stepId
@@ -38,7 +38,7 @@ export function findStepForFinding(finding: Finding, state: FormState): string {
  */
 export function findVisibleFieldLocations(finding: Finding, state: FormState): readonly FormLocation[] {
   return listFormPaths(finding)
-    .flatMap(findPartAndWholeLocations)
+    .flatMap(findLensAndFieldLocations)
     .filter((location) => isFormLocationShown(location, state))
 }
 
@@ -72,10 +72,11 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
 }
 
 /**
- * Returns the paths that locate a finding in the form. A finding about the default backing store has none, so
- * it gets the path of SQLite's switch.
+ * Returns the paths that locate a finding in the form. A finding about the default backing store has no
+ * paths, so it gets the path that enables SQLite.
  */
 function listFormPaths({ paths, configField, skipIfAmbiguous }: Finding): readonly Path[] {
+  // `skipIfAmbiguous` names the choice on which the finding depends.
   const dependsOnBackingStore = skipIfAmbiguous === 'store'
   const isAboutDefaultStore = dependsOnBackingStore && paths.length === 0 && !configField
   return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
@@ -111,16 +112,16 @@ function findStepByParentSection({ severity, paths }: Finding): string | null {
 }
 
 /**
- * Finds the fields for a path. A field for part of a value, such as one key of a map, comes before that for
- * the whole.
+ * Finds the fields for a path. A lens, which is a field for only part of a value (such as one key of a map),
+ * comes before the field for the whole value.
  */
-function findPartAndWholeLocations(path: Path): readonly FormLocation[] {
-  // A field for part of a value (a "lens") has the ID `<dotted path of the value>/<name of the part>`.
+function findLensAndFieldLocations(path: Path): readonly FormLocation[] {
+  // A lens has the ID `<dotted path of the value>/<name of the part>`.
   const lastKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
   // A list of network policy rules has a field that edits only the namespaces which the rules admit.
   const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
   const lensIds = [lastKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
   // Locations are indexed by dotted path, so a lens is found by passing its ID as the only key.
-  const partLocations = lensIds.flatMap((id) => findFormLocations([id]))
-  return [...partLocations, ...findFormLocations(path)]
+  const lensLocations = lensIds.flatMap((id) => findFormLocations([id]))
+  return [...lensLocations, ...findFormLocations(path)]
 }

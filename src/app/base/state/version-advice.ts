@@ -14,18 +14,21 @@ import { formatDisplayDate } from '../text/dates.ts'
 /** The current UTC date: `2026-12-17`. */
 export const getTodayIsoDate = (): string => new Date().toISOString().slice(0, 10)
 
-const platformApiKeyPaths = ['platform', 'external.platform'].map((parent) =>
-  `${parent}.apiKey.secretName`.split('.'),
-)
+/** The name of the Secret with the API key of vCluster Platform can be at either of these paths. */
+const platformApiKeyPaths = [
+  ['platform', 'apiKey', 'secretName'],
+  ['external', 'platform', 'apiKey', 'secretName'],
+]
 
 /** Returns what the support dates depend on: the day, and whether vCluster Platform is used. */
-const buildSupportQuery = ({ cluster: { licence }, overrides }: Config) => ({
-  today: getTodayIsoDate(),
-  hasPlatform:
-    licence === 'free' ||
-    licence === 'paid' ||
-    platformApiKeyPaths.some((path) => Boolean(getAtPath(overrides, path))),
-})
+function buildSupportQuery({ cluster: { licence }, overrides }: Config): {
+  today: string
+  hasPlatform: boolean
+} {
+  const hasPlatformLicence = licence === 'free' || licence === 'paid'
+  const hasPlatformApiKey = platformApiKeyPaths.some((path) => Boolean(getAtPath(overrides, path)))
+  return { today: getTodayIsoDate(), hasPlatform: hasPlatformLicence || hasPlatformApiKey }
+}
 
 function describeSupport({ state, until }: SupportStatus): string {
   const date = formatDisplayDate(until)
@@ -40,9 +43,9 @@ export function describeChartSupport(minor: string, config: Config): string | nu
   const support = getSupportStatus(minor, buildSupportQuery(config))
   if (!support) return null
   if (minor === recommendChartMinor(config)) return t`recommended, ${describeSupport(support)}`
-  return config.cluster.previous && isOnlyForNewClusters(minor)
-    ? t`for new clusters`
-    : describeSupport(support)
+  const isAlreadyRunning = Boolean(config.cluster.previous)
+  if (isAlreadyRunning && isOnlyForNewClusters(minor)) return t`for new clusters`
+  return describeSupport(support)
 }
 
 /**
@@ -61,12 +64,13 @@ export const formatRecommendedMinor = (minor: string): string =>
   t`vCluster recommends ${minor} for running clusters.`
 
 /**
- * The recommendation for a running virtual cluster, with a warning if the chosen version is only for new
- * ones. Empty if it already runs such a version, because a downgrade is never advised.
+ * Returns the recommendation for a running virtual cluster, with a warning if the chosen version is only for
+ * new clusters. The text is empty if the running version is itself only for new clusters, because a downgrade
+ * is never advised.
  */
 export function describeUpgradeAdvice(config: Config): string {
   const recommendedMinor = recommendChartMinor(config)
-  // Such a version is recommended only to a virtual cluster that already runs it.
+  // A version for new clusters is recommended only to a virtual cluster that already runs that version.
   const runsVersionForNewClusters = isOnlyForNewClusters(recommendedMinor)
   if (runsVersionForNewClusters) return ''
   const advice = formatRecommendedMinor(recommendedMinor)

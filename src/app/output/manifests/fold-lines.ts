@@ -49,7 +49,10 @@ export function listRowsWithFolds(
   return foldHiddenRows(listRowsWithoutFolds(objects), isVisible)
 }
 
-/** Collects the paths of the lines, those of the kind and name of their objects, and all parents of these. */
+/**
+ * Collects the paths that stay visible: the path of each line, the kind and name of its object, and all their
+ * parents. A path starts with the index of its object, such as `['0', 'spec', 'replicas']`.
+ */
 function collectVisiblePathIds(lines: readonly ExplainedLine[]): ReadonlySet<string> {
   const pathIds = new Set<string>()
   const addWithParents = (path: Path): void => {

@@ -51,11 +51,12 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
   try {
     const areChangesValid =
       getFirstErrorValidator(getSchemaOfExactVersion(catalog)).validate(changedValues).length === 0
-    // After an error, all values are validated: a missing key may be one that the defaults have, and the list
-    // must be complete.
+    // If the changes alone are invalid, the whole values are validated. A key that the changes lack may be in
+    // the defaults, and the list of rejections must be complete.
     return areChangesValid ? [] : listSchemaRejections(catalog, values)
   } catch (error) {
-    // The library spreads its list of errors into a call, which fails for some hundred thousand.
+    // The validation library passes all its errors as arguments of one call, which overflows the stack if
+    // there are several hundred thousand.
     if (error instanceof RangeError)
       return [{ kind: 'schema', message: t`The values violate the schema in too many places to list.` }]
     // A pattern in the schema is invalid, or takes too much work.
@@ -81,7 +82,8 @@ function listSchemaRejections(catalog: Catalog, values: JsonObject): HelmRejecti
  */
 function rewordIfAddedInLaterPatch(catalog: Catalog, rejection: HelmRejection): HelmRejection {
   const { path = [] } = rejection
-  const addingVersion = findPatchVersionAddingKey(catalog, path.at(-1) ?? '')
+  const rejectedKey = path.at(-1) ?? ''
+  const addingVersion = findPatchVersionAddingKey(catalog, rejectedKey)
   if (!addingVersion) return rejection
   // Another setting may end in the same key, so the whole path is looked up. The schema in a catalog is
   // always that of the latest patch version.

@@ -3,8 +3,8 @@ import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import type { Manifest } from './chart.ts'
 
-// Splits the output of templates into documents and sorts them, exactly as Helm does. It also holds a cache
-// that both of our renderers share.
+// Splits the output of templates into documents and sorts them, exactly as Helm does. The file also holds a
+// cache for decoded config Secrets.
 
 /**
  * Maps each rendered config Secret to its decoded `config.yaml`. The renderers of built-in charts and of
@@ -29,6 +29,7 @@ function readManifestHead(document: Json): ManifestHead {
   const object = readOptionalMap(document, 'a manifest')
   const metadata = readOptionalMap(object['metadata'], 'metadata')
   const annotations = readOptionalMap(metadata['annotations'], 'annotations')
+  // The results of the next three calls are not needed. They only throw if a field has the wrong type.
   readOptionalText(object['apiVersion'], 'apiVersion')
   readOptionalText(metadata['name'], 'metadata.name')
   for (const value of Object.values(annotations)) readOptionalText(value, 'an annotation')
@@ -68,19 +69,19 @@ export function splitManifests(text: string): string[] {
   const trimmedText = text.trim()
   const documents: string[] = []
   const lineWithMarker = '\n---'
-  let start = trimmedText.startsWith('---') ? skipWhitespace(trimmedText, '---'.length) : 0
-  let markerIndex = trimmedText.indexOf(lineWithMarker, start)
+  let documentStart = trimmedText.startsWith('---') ? skipWhitespace(trimmedText, '---'.length) : 0
+  let markerIndex = trimmedText.indexOf(lineWithMarker, documentStart)
   while (markerIndex >= 0) {
-    documents.push(trimmedText.slice(start, markerIndex))
-    start = skipWhitespace(trimmedText, markerIndex + lineWithMarker.length)
-    markerIndex = trimmedText.indexOf(lineWithMarker, start)
+    documents.push(trimmedText.slice(documentStart, markerIndex))
+    documentStart = skipWhitespace(trimmedText, markerIndex + lineWithMarker.length)
+    markerIndex = trimmedText.indexOf(lineWithMarker, documentStart)
   }
-  documents.push(trimmedText.slice(start))
+  documents.push(trimmedText.slice(documentStart))
   return documents.filter((document) => document !== '').map((document) => document.trim())
 }
 
-function skipWhitespace(text: string, from: number): number {
-  let index = from
+function skipWhitespace(text: string, startIndex: number): number {
+  let index = startIndex
   while (whitespaceCharacters.has(text.charAt(index))) index++
   return index
 }
@@ -120,8 +121,8 @@ const hookEvents = new Set([
 ])
 
 /**
- * Sorts like `helm template`: by kind, otherwise in the given order; hooks follow in the same way. Hooks for
- * events that Helm does not know are dropped.
+ * Sorts manifests like `helm template`: first the ordinary objects, then the hooks. Each group is sorted by
+ * kind, and equal kinds keep their order. Hooks for events that Helm does not know are dropped.
  * @throws HelmError if Helm cannot read a document's head
  */
 export function sortManifests<M extends Manifest>(manifests: readonly M[]): M[] {

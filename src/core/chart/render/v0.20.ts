@@ -65,17 +65,17 @@ const rbacParts = {
 const defaultKubernetesTag = 'v1.30.2'
 
 /**
- * Returns a component's image tag. The distribution's version is used only if the tag is the chart's default.
+ * Returns the image tag of a Kubernetes component. `controlPlane.distro.k8s.version` replaces the tag, but
+ * only if the tag is still the chart's default.
  */
 const chooseComponentTag: ChooseComponentImageTag = (context, component) => {
   const version = context.getValue('controlPlane.distro.k8s.version')
   const configuredTag = context.getValue(`controlPlane.distro.k8s.${component}.image.tag`)
-  return toGoStringOrEmpty(
-    isTruthyInGo(version) && configuredTag === defaultKubernetesTag ? version : configuredTag,
-  )
+  const shouldUseVersion = isTruthyInGo(version) && configuredTag === defaultKubernetesTag
+  return toGoStringOrEmpty(shouldUseVersion ? version : configuredTag)
 }
 
-// These port the chart's templates/_persistence.tpl, _init-containers.tpl and statefulset.yaml.
+// These parts reproduce the chart's templates/_persistence.tpl, _init-containers.tpl and statefulset.yaml.
 const workloadParts = {
   chooseWorkloadKind: (context) =>
     context.versionSpecific.isVolumeClaimEnabled(context) ? 'StatefulSet' : 'Deployment',

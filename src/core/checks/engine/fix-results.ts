@@ -31,13 +31,14 @@ export function downgradeHarmfulFixes(
   findings: readonly Finding[],
   context: RuleContext,
 ): readonly Finding[] {
-  const candidates = listFixesToVerify(findings)
-  const harmfulFixes = new Set([
-    ...candidates.filter(
-      (fix) => movesToOtherComponent(fix, context) || mayOverrideUnreadableValue(fix, context),
-    ),
-    ...groupIndependentFixes(candidates).flatMap((batch) => findFixesThatHarmObjects(batch.fixes, context)),
-  ])
+  const safeFixes = listFixesToVerify(findings)
+  const fixesThatHarmValues = safeFixes.filter(
+    (fix) => movesToOtherComponent(fix, context) || mayOverrideUnreadableValue(fix, context),
+  )
+  const fixesThatHarmObjects = groupIndependentFixes(safeFixes).flatMap((batch) =>
+    findFixesThatHarmObjects(batch.fixes, context),
+  )
+  const harmfulFixes = new Set([...fixesThatHarmValues, ...fixesThatHarmObjects])
   if (harmfulFixes.size === 0) return findings
   return findings.map((finding) => downgradeFixes(finding, harmfulFixes))
 }
@@ -106,8 +107,8 @@ function isInsideList(values: JsonObject, path: Path): boolean {
 }
 
 /**
- * Groups the fixes into batches. A batch is usually harmless, which one render can show, instead of one
- * render per fix.
+ * Groups the fixes into batches in which no two fixes edit the same setting. Most batches are harmless, so a
+ * single render can then clear all their fixes.
  */
 function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
   const batches: FixBatch[] = []
@@ -129,8 +130,8 @@ function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
 }
 
 /**
- * Finds the fixes of a batch that remove a rendered object, or add a duplicate of one. They are rendered one
- * by one only if the whole batch does so.
+ * Finds the fixes of a batch that remove a rendered object or add a duplicate. The whole batch is rendered
+ * first, and the single fixes only if the batch is harmful.
  */
 function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
   const objectsBefore = context.renderedChart?.objects ?? renderWithFixes([], context)
@@ -147,8 +148,8 @@ function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): 
  */
 function renderWithFixes(fixes: readonly Fix[], context: RuleContext): readonly JsonObject[] {
   const fixedOverrides = fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides)
-  // The context has this function only if the values are valid. Otherwise, the settings that the schema
-  // rejects are removed first.
+  // The context has `renderObjectsForOverrides` only if the values are valid. Without it, the settings that
+  // the schema rejects must be removed before rendering.
   if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(fixedOverrides)
   if (!context.renderRelease) return []
   const { manifests } = context.renderRelease(removeSchemaViolations(context, fixedOverrides))
@@ -224,6 +225,7 @@ function selectsPods(budget: JsonObject, podLabels: Labels, { assumedInputs }: R
   const selector = removePlaceholders(read.object(budget, ['spec', 'selector']))
   const isReleaseNameKnown = !assumedInputs?.includes('name')
   if (isReleaseNameKnown) return matchesLabelSelector(selector, podLabels)
-  // A selector with any `release` label may mean this release, so that label is ignored.
+  // The release name is unknown, so any value of the label `release` may mean this release. That label is
+  // therefore ignored.
   return matchesLabelSelector(unsetAtPath(selector, ['matchLabels', 'release']), podLabels)
 }

@@ -28,7 +28,10 @@ interface UpgradeRisks {
   readonly changedImmutableFields: readonly string[]
 }
 
-/** These effects are only warnings if the user makes the change, but no fix may have them without asking. */
+/**
+ * If the user makes such a change, these effects are only warnings. But a fix must not cause them without
+ * asking, so they count as risks here.
+ */
 const irreversibleEffects: ReadonlySet<EffectId> = new Set([
   'address-lost',
   'charts-uninstalled',
@@ -43,8 +46,8 @@ const irreversibleEffects: ReadonlySet<EffectId> = new Set([
 ])
 
 /**
- * Returns null for a new installation: the context has a render function only if a virtual cluster may be
- * running.
+ * Creates a function that tells what a list of edits would do to the running virtual cluster. Returns null
+ * for a new installation, whose context has no render function.
  */
 export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | null {
   const render = context.changes?.render ?? context.renderRelease

@@ -45,8 +45,8 @@ interface ContainerInPod {
 const defaultGracePeriodSeconds = 30
 
 /**
- * Kubernetes 1.34 introduced restart policies for all containers. It has them behind a feature gate that is
- * off, so it removes the field instead of rejecting it (seen in 1.34.3).
+ * Kubernetes 1.34 introduced restart policies for all containers. Their feature gate is off in that version,
+ * so the API server removes the field instead of rejecting it (seen in 1.34.3).
  */
 const firstKubeMinorWithRestartPolicies = 34
 
@@ -60,15 +60,17 @@ const envFieldPathPattern =
 const exposableResourcePattern = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.*)$/
 
 export const containerChecksByType: ChecksByKubernetesType = {
-  Probe: validateHandler,
-  LifecycleHandler: validateHandler,
+  Probe: validateHandlerAction,
+  LifecycleHandler: validateHandlerAction,
   SecurityContext: validatePrivilegeEscalation,
   EnvVar: validateEnvValueSource,
   EnvFromSource: validateEnvFromSource,
   ResourceFieldSelector: validateExposedResource,
 }
 
-/** Validates what depends on the pod or on the other containers, and so cannot be in the table above. */
+/**
+ * Validates what depends on the pod or on the other containers, and so cannot be in `containerChecksByType`.
+ */
 export function validatePodContainers(
   pod: DecodedPod,
   podReporter: FaultReporter,
@@ -234,7 +236,7 @@ function validateVolumeDevices(container: Container, volumes: Volumes, reporter:
 /**
  * A probe or lifecycle hook needs exactly one action. The message leaves out `sleep`, which only hooks have.
  */
-function validateHandler(handler: UntypedStruct, reporter: FaultReporter): void {
+function validateHandlerAction(handler: UntypedStruct, reporter: FaultReporter): void {
   const commonActions = ['exec', 'httpGet', 'tcpSocket', 'grpc']
   const usedActions = [...commonActions, 'sleep'].filter((action) => handler[action])
   if (usedActions.length !== 1) reporter.reject(explainExactlyOneRequired(commonActions))

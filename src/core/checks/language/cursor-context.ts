@@ -64,12 +64,12 @@ export function findCursorContext(text: string, offset: number): CursorContext |
   if (isInComment) return null
 
   const cursor = { tree, line, lineIndex, offset }
-  const isBeforeAnyWord = line.kind === 'blank' || line.kind === 'comment'
-  if (isBeforeAnyWord)
+  const isLineWithoutWords = line.kind === 'blank' || line.kind === 'comment'
+  if (isLineWithoutWords)
     return findNewEntryContext(cursor, { start: offset, end: offset, column: offset - line.start })
   if (line.kind === 'without-colon') return findUnfinishedWordContext(cursor)
   if (line.kind === 'entries') return findContextAmongEntries(cursor)
-  // The brackets of this node were opened on an earlier line.
+  // A line of the kind `flow` continues a `{…}` or `[…]` that was opened on an earlier line.
   const [continuedNode] = line.nodes
   if (line.kind === 'flow' && continuedNode) return findFlowContext(cursor, continuedNode)
   return null
@@ -125,6 +125,7 @@ function findParentNode({ tree, lineIndex }: Cursor, column: number): TolerantNo
   const earlierLines = tree.lines.slice(0, lineIndex)
   const previousLine = earlierLines.findLast(({ kind, nodes }) => kind === 'entries' && nodes.length > 0)
   let parent: TolerantNode = previousLine?.nodes.at(-1) ?? tree.root
+  // Go up until the node starts to the left of the column, or is the root.
   while (parent.parent && parent.column >= column) parent = parent.parent
 
   const hasSiblingInColumn = parent.children.some((child) => child.column === column)

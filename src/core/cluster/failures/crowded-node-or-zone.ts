@@ -102,7 +102,9 @@ function planEvictions(
   let pods = crowdedPods
   while (!canApiSurviveFailure(domainKind, installation, pods)) {
     const podToEvict = findRiskiestPodGroup(domainKind, pods)?.pods.at(-1)
-    if (!podToEvict?.node || evictedPodNames.includes(podToEvict.name)) return []
+    if (!podToEvict?.node) return []
+    const wasAlreadyEvicted = evictedPodNames.includes(podToEvict.name)
+    if (wasAlreadyEvicted) return []
     const otherPods = pods.filter((pod) => pod !== podToEvict)
     const newNode = predictScheduledNode(podToEvict, otherPods, healthyHost)
     if (!newNode) return []

@@ -53,6 +53,10 @@ const safePatternsByKey = assignPatternsToKeys({
 /** Matches the Kubernetes types `int32` and `int64`. */
 const integerTypePattern = /^int\d/
 
+/**
+ * Checks whether a value has the shape that its place expects. A place describes where the value stands: its
+ * key, its Kubernetes type, and possibly a pattern of its own.
+ */
 export function isValueSafeInPlace(place: KnownPlace, value: string | number): boolean {
   if (place.safeValuePattern) return place.safeValuePattern.test(String(value))
   return typeof value === 'number' ? isPlaceForNumbers(place) : isTextSafeInPlace(place, value)

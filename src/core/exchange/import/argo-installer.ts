@@ -9,7 +9,8 @@ import type { InstalledBy } from './result.ts'
 // cannot know.
 
 /**
- * `object` is an Application or an ApplicationSet, and `applicationPath` leads from it to the Application.
+ * Describes Argo CD as the installer of a release. `object` is an Application or an ApplicationSet, and
+ * `applicationPath` leads from it to the Application.
  */
 export function readArgoInstaller(
   object: JsonObject,
@@ -17,12 +18,12 @@ export function readArgoInstaller(
   argoSource: ArgoSource,
 ): InstalledBy {
   let installer: InstalledBy = { tool: 'argo-cd', ...findOwningApplicationSet(object) }
-  if (object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)) {
-    installer = { ...installer, name: 'APPLICATION' }
-  }
+  const needsNamePlaceholder = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
+  if (needsNamePlaceholder) installer = { ...installer, name: 'APPLICATION' }
   if (isSyncAutomated(object, applicationPath)) installer = { ...installer, isAutomatic: true }
 
-  // A literal name replaces the placeholder. A template, such as `{{team}}-vcluster`, does not.
+  // `toNameAndNamespace` keeps only literal names, which replace the placeholder. It leaves out a template
+  // such as `{{team}}-vcluster`.
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
   const literalNames = toNameAndNamespace(writtenName, readArgoNamespace(object))
   return { ...installer, ...literalNames }

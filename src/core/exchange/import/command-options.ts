@@ -43,7 +43,7 @@ const setKindsByOptionName: Readonly<Record<string, SetOptionKind>> = {
   'set-literal': 'literal',
 }
 
-/** The options that the commands that we print have too, or that do not affect what is installed. */
+/** The options that our own printed commands can reproduce, or that do not affect what is installed. */
 const reproducibleOptionNames = new Set([
   ...Object.keys(setKindsByOptionName),
   ...'namespace n values f version chart-version repo repository-config reset-values'.split(' '),
@@ -127,7 +127,7 @@ function canBeOptionValue(word: string | undefined): word is string {
 }
 
 /**
- * Checks whether a command has an option that the commands that we print would lack, such as
+ * Checks whether a pasted command has an option that our own printed commands cannot reproduce, such as
  * `--kube-context`.
  */
 export function hasUnreproducibleOption(options: ParsedCommandOptions): boolean {

@@ -160,8 +160,9 @@ export async function locateValuesAlsoInReferencedFiles(
     const candidateFiles = importedFiles.filter(({ content }) => !hasConflictingValue(content, release, path))
     const locationInFiles = locateInFiles(candidateFiles, path)
     const keysFoundInRelease = locationInRelease?.foundKeyCount ?? 0
-    const hasFileMoreKeys = locationInFiles !== null && locationInFiles.foundKeyCount > keysFoundInRelease
-    return hasFileMoreKeys ? locationInFiles : locationInRelease
+    const isFileLocationMorePrecise =
+      locationInFiles !== null && locationInFiles.foundKeyCount > keysFoundInRelease
+    return isFileLocationMorePrecise ? locationInFiles : locationInRelease
   }
   return { ...release, locateValue }
 }

@@ -13,15 +13,16 @@ import { createImportFailure, type ImportFailure, type ImportNote } from './resu
 import { applySetOptions } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
 
-// The shared part of all release readers. A reader only says where an object's values are and what its tool
-// merges before and after them (the layers); `buildRelease` reads and merges them.
+// Reads and merges the values of a release for the readers of all installers, such as Flux and Argo CD. A
+// reader only describes the layers: where an object has its values, and what the installer merges before and
+// after them.
 
 /**
  * Reads the release that an object describes, with access to all other objects of the text. Null for other
  * kinds of objects.
  */
 export type ReleaseReader = (
-  placedObject: ObjectInDocument,
+  objectInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ) => FoundRelease | ImportFailure | null
 
@@ -60,17 +61,21 @@ export type DescribedRelease = Omit<
 
 /** Builds the release that an object describes, with its merged values. */
 export function buildRelease(
-  placedObject: ObjectInDocument,
+  objectInDocument: ObjectInDocument,
   { layers, ...release }: DescribedRelease,
 ): FoundRelease | ImportFailure {
-  const { path: objectPath, document, omittedOuterLevels = 0 } = placedObject
+  const { path: objectPath, document, omittedOuterLevels = 0 } = objectInDocument
   const { baseValues = {}, mainValuesSource, overridingValues = {}, setOptions = [] } = layers
-  const mainLayer = readMainLayer(mainValuesSource, placedObject, release.kind)
+  const mainLayer = readMainLayer(mainValuesSource, objectInDocument, release.kind)
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
-  const { values, notes: setNotes } = applySetOptions(mergedLayers, setOptions)
-  // An excerpt lacks the outer levels of its object, so it does not define the release.
+  const { values, notes: setOptionNotes } = applySetOptions(mergedLayers, setOptions)
+  // The user may have pasted an excerpt, such as only the `spec`. It lacks the outer levels of its object, so
+  // it does not count as the definition of the release.
   const isWholeObject = omittedOuterLevels === 0
+  const definitionField = isWholeObject
+    ? { definition: { format: 'yaml' as const, source: document, objectPath } }
+    : {}
   return {
     ...release,
     ok: true,
@@ -78,8 +83,8 @@ export function buildRelease(
     valuesText: mainLayer.valuesText,
     valuesOrigin: mainLayer.valuesOrigin,
     document,
-    ...(isWholeObject && { definition: { format: 'yaml', source: document, objectPath } }),
-    notes: [...(mainLayer.notes ?? []), ...release.notes, ...setNotes],
+    ...definitionField,
+    notes: [...(mainLayer.notes ?? []), ...release.notes, ...setOptionNotes],
   }
 }
 
@@ -112,8 +117,8 @@ function readMainLayer(
 const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
 
 /** Returns the placeholder if one stands for all values, as in `values: '{{values}}'`. */
-function findValuesPlaceholder(root: Json, valuesPath: Path): string | null {
-  const text = readNonEmptyText(root, valuesPath)?.trim() ?? ''
+function findValuesPlaceholder(documentValue: Json, valuesPath: Path): string | null {
+  const text = readNonEmptyText(documentValue, valuesPath)?.trim() ?? ''
   return solePlaceholderPattern.test(text) ? text : null
 }
 
@@ -134,9 +139,9 @@ const createOrigin = (path: Path, { text, linesBefore }: SourceDocument): TextOr
 function readInlineValues(
   path: Path,
   document: SourceDocument,
-  root: Json,
+  documentValue: Json,
 ): MainLayer | ImportFailure | null {
-  const value = getAtPath(root, path)
+  const value = getAtPath(documentValue, path)
   if (isObject(value))
     return {
       ok: true,
@@ -149,9 +154,17 @@ function readInlineValues(
     const message = t`${formatFieldName(path)} is a list, but must be a map of settings. Remove the "-".`
     return createImportFailure('unreadable', message, document.linesBefore + lineInDocument)
   }
-  if (typeof value !== 'string') return null
-  const parsed = readTemplatedValues(value)
-  const textStart = locateStringValue(value, path, document)
+  return typeof value === 'string' ? readValuesFromYamlString(value, path, document) : null
+}
+
+/** Reads values that a document has as a string with YAML, such as `values: |` in an Argo CD Application. */
+function readValuesFromYamlString(
+  yamlText: string,
+  path: Path,
+  document: SourceDocument,
+): MainLayer | ImportFailure {
+  const parsed = readTemplatedValues(yamlText)
+  const textStart = locateStringValue(yamlText, path, document)
   if (parsed.ok)
     return {
       ok: true,
@@ -160,7 +173,7 @@ function readInlineValues(
       valuesOrigin: { text: parsed.text, valuesPath: [], ...textStart },
     }
   const message = t`The text in ${formatFieldName(path)}: ${getYamlErrorReason(parsed)}`
-  // The start counts from 0 and the error from 1, so their sums count from 1.
+  // The offsets count from 0 and the position of the error from 1, so the sums count from 1.
   const errorLine = textStart.lineOffset + parsed.line
   const errorColumn = textStart.columnOffset + parsed.column
   return createImportFailure('unreadable', message, errorLine, errorColumn)
@@ -185,7 +198,7 @@ function locateStringValue(
   const firstLine = stringLines[leadingBlankLineCount] ?? ''
   const firstContent = firstLine.trim()
 
-  // Look for that content in the lines below the key.
+  // Look for the first content of the string in the lines below the key.
   const documentLines = splitLinesCached(document.text)
   let lineIndex = keyLineIndex + 1
   while (lineIndex < endLine && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++

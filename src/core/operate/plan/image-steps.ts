@@ -74,6 +74,8 @@ function needsNewDigest(
     const hasNewTag = tag !== runningSetting.tag
     return hasOldDigest && hasNewTag
   }
+  // The tag has no digest. That is fine if the user pins no digest here, or has written this very tag without
+  // one.
   const userSettings = [runningSetting, readTagSetting(newRelease.overrides, path)]
   const isPinnedByUser = userSettings.some((setting) => setting.digest !== '')
   const isWrittenByUser = userSettings.some((setting) => setting.tag === tag && setting.digest === '')
@@ -97,22 +99,23 @@ export function buildMirrorSteps(input: PlanInput, upgrades: readonly PlannedUpg
  */
 function buildMirrorBlocks(
   input: PlanInput,
-  { from, to, targetVersionLabel }: PlannedUpgrade,
+  { from: releaseBefore, to: releaseAfter, targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
   const changesVersion = targetVersionLabel !== ''
-  if (!changesVersion || to.deploymentMode || !usesOwnRegistry(to)) return []
+  const hasHostCluster = !releaseAfter.deploymentMode
+  if (!changesVersion || !hasHostCluster || !usesOwnRegistry(releaseAfter)) return []
 
   const blocks: RunbookBlock[] = []
-  let imagesToCopy = listImages(input, to)
-  const hasUnknownChart = listApproximatedChartVersions(from, to).length > 0
+  let imagesToCopy = listImages(input, releaseAfter)
+  const hasUnknownChart = listApproximatedChartVersions(releaseBefore, releaseAfter).length > 0
   if (hasUnknownChart) {
-    blocks.push(buildCopyAllImagesAdvice(from, to))
+    blocks.push(buildCopyAllImagesAdvice(releaseBefore, releaseAfter))
   } else {
-    const existingCopies = new Set(listImages(input, from).map(({ to: copyName }) => copyName))
+    const existingCopies = new Set(listImages(input, releaseBefore).map(({ to: copyName }) => copyName))
     imagesToCopy = imagesToCopy.filter(({ to: copyName }) => !existingCopies.has(copyName))
   }
   if (imagesToCopy.length > 0) {
-    const script = formatMirrorCommands(to, to.catalog, imagesToCopy)
+    const script = formatMirrorCommands(releaseAfter, releaseAfter.catalog, imagesToCopy)
     const commands = wrapRawShellText(script, { changeScope: 'machine' })
     blocks.push(runbookBlock.titledCommand(t`Copy the images of ${targetVersionLabel}`, commands))
   }
@@ -131,11 +134,17 @@ function listImages({ config: { cluster } }: PlanInput, release: RenderedRelease
   return listMirroredImages({ ...release, values: release.effectiveValues, cluster })
 }
 
-/** Each release on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster. */
-function buildCopyAllImagesAdvice(from: RenderedRelease, to: RenderedRelease): RunbookBlock {
-  const oldVersion = from.catalog.chartVersion
-  const newVersion = to.catalog.chartVersion
-  const isNewChartKnown = canRenderChartExactly(to.catalog)
+/**
+ * Tells the user to copy all images, because one of the two charts is unknown. Each release on GitHub has a
+ * file that lists its images. Source: Justfile of loft-sh/vcluster.
+ */
+function buildCopyAllImagesAdvice(
+  releaseBefore: RenderedRelease,
+  releaseAfter: RenderedRelease,
+): RunbookBlock {
+  const oldVersion = releaseBefore.catalog.chartVersion
+  const newVersion = releaseAfter.catalog.chartVersion
+  const isNewChartKnown = canRenderChartExactly(releaseAfter.catalog)
   if (isNewChartKnown) {
     return runbookBlock.text(
       t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,

@@ -20,7 +20,7 @@ const maxColumn = 80
 /** Matches words such as `nginx`, `app.kubernetes.io/name` and `/data`. */
 const wordPattern = /^[A-Za-z_/][A-Za-z0-9_./-]*$/
 /**
- * Longer words skip the shortcut of `isShortUnquotedWord`. This also keeps them below the limit for a key in
+ * `isShortUnquotedWord` accepts only words up to this length, which are also short enough to be the key in
  * `key: value`.
  */
 const maxShortWordLength = 40
@@ -28,7 +28,8 @@ const maxShortWordLength = 40
 /** Matches YAML 1.1 base 60 numbers such as `1:30`, which are read as strings but written with quotes. */
 const base60NumberPattern = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/
 
-// These three are only used on printable text, which has no other line breaks.
+// The next three patterns match only the line breaks that go-yaml counts as printable. A text with any other
+// line break is escaped anyway.
 const lineBreakPattern = /[\n\u2028\u2029]/
 const spaceBeforeBreakPattern = / [\n\u2028\u2029]/
 const spaceAfterBreakPattern = /[\n\u2028\u2029] /
@@ -81,12 +82,16 @@ export function isShortUnquotedWord(text: string): boolean {
 /** Double quotes can represent any string, so they are the last resort. */
 function chooseStyle(text: string, position: OutputPosition): ScalarStyle {
   if (hasUnprintableCharacter(text) || spaceBeforeBreakPattern.test(text)) return 'doubleQuoted'
-  if (text.includes('\n'))
-    return position.isSingleLineKey || text.endsWith(' ') ? 'doubleQuoted' : 'literalBlock'
+  if (text.includes('\n')) {
+    const canBeBlock = !position.isSingleLineKey && !text.endsWith(' ')
+    return canBeBlock ? 'literalBlock' : 'doubleQuoted'
+  }
   const looksLikeOtherType = resolveScalarLikeGo(text).type !== 'text' || base60NumberPattern.test(text)
   if (looksLikeOtherType) return 'doubleQuoted'
-  if (lineBreakPattern.test(text)) {
-    return position.isSingleLineKey || spaceAfterBreakPattern.test(text) ? 'doubleQuoted' : 'singleQuoted'
+  const hasUnicodeLineBreak = lineBreakPattern.test(text)
+  if (hasUnicodeLineBreak) {
+    const canBeSingleQuoted = !position.isSingleLineKey && !spaceAfterBreakPattern.test(text)
+    return canBeSingleQuoted ? 'singleQuoted' : 'doubleQuoted'
   }
   const hasOuterSpace = text.startsWith(' ') || text.endsWith(' ')
   const looksLikeSyntax = syntaxAtStartPattern.test(text) || keyEndOrCommentPattern.test(text)
@@ -155,7 +160,7 @@ function writeDoubleQuoted(text: string, position: OutputPosition): string {
   let column = position.startColumn + output.length
   let index = 0
   for (const character of text) {
-    const shouldWrap = column > maxColumn && !position.isSingleLineKey && startsInnerSpaces(text, index)
+    const shouldWrap = column > maxColumn && !position.isSingleLineKey && isFirstOfInnerSpaces(text, index)
     if (shouldWrap) {
       // A second space would be read as indentation, so a backslash escapes it.
       const escapeOfNextSpace = text.charAt(index + 1) === ' ' ? '\\' : ''
@@ -172,13 +177,13 @@ function writeDoubleQuoted(text: string, position: OutputPosition): string {
 }
 
 /** Checks for a space that does not follow another one, and is neither the first nor the last character. */
-function startsInnerSpaces(text: string, index: number): boolean {
+function isFirstOfInnerSpaces(text: string, index: number): boolean {
   const isInner = index > 0 && index < text.length - 1
   return isInner && text.charAt(index) === ' ' && text.charAt(index - 1) !== ' '
 }
 
 function isSingleInnerSpace(text: string, index: number): boolean {
-  return startsInnerSpaces(text, index) && text.charAt(index + 1) !== ' '
+  return isFirstOfInnerSpaces(text, index) && text.charAt(index + 1) !== ' '
 }
 
 function escapeIfNeeded(character: string): string {
@@ -202,7 +207,8 @@ function writeLiteralBlock(text: string, indent: number): string {
 }
 
 /**
- * Returns `-` if the text has no final line break, nothing if it has one after some text, and `+` otherwise.
+ * Returns the sign after `|` that tells YAML what to do with the final line breaks of a block: `-` for `a`,
+ * nothing for `a\n`, and `+` for `a\n\n` or a lone `\n`.
  */
 function getChompingIndicator(text: string): string {
   if (!isLineBreak(text.charAt(text.length - 1))) return '-'

@@ -6,8 +6,8 @@ import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from 
 
 interface RemovalOptions {
   /**
-   * Whether a list item that is a placeholder stays. By default, its whole list is removed, because without
-   * the item, the later items would get other indexes.
+   * Whether to keep a list item that is a placeholder. By default, the whole list is removed, because
+   * removing only the item would shift the indexes of the later items.
    */
   readonly shouldKeepListItems?: boolean
 }
@@ -63,8 +63,8 @@ export function hasExternalPlaceholder(value: Json | undefined, path: Path = [])
 }
 
 /**
- * Checks a key of the map at `mapPath`. The path is not passed on, because Kubernetes expands `$(NAME)` only
- * in values.
+ * Checks a key of the map at `mapPath`. `hasExternalPlaceholder` is called without the path, because its
+ * exception for `$(NAME)` in fields such as `env` applies only to values, not to keys.
  */
 function hasPlaceholderInKey(key: string, mapPath: Path): boolean {
   return hasExternalPlaceholder(removeReleaseNameVariable(key, mapPath))
@@ -94,38 +94,42 @@ export function findPlaceholderPaths(value: Json, path: Path = []): readonly Pat
  * Returns the values without the entries that have external placeholders, so that the rest can be checked.
  */
 export function removePlaceholders(values: JsonObject, options: RemovalOptions = {}): JsonObject {
-  return cleanMap(values, [], options)
+  return removePlaceholdersFromMap(values, [], options)
 }
 
-function cleanMap(map: JsonObject, path: Path, options: RemovalOptions): JsonObject {
+function removePlaceholdersFromMap(map: JsonObject, path: Path, options: RemovalOptions): JsonObject {
   if (findPlaceholderPaths(map, path).length === 0) return map
   const cleanedMap: Record<string, Json> = {}
   for (const [key, value] of Object.entries(map)) {
     if (hasPlaceholderInKey(key, path)) continue
-    const cleanedValue = cleanValue(value, [...path, key], options)
+    const cleanedValue = removePlaceholdersFromValue(value, [...path, key], options)
     if (cleanedValue !== undefined) setOwnProperty(cleanedMap, key, cleanedValue)
   }
   return cleanedMap
 }
 
 /** Returns a value without placeholders, or undefined if it has to be removed as a whole. */
-function cleanValue(value: Json, path: Path, options: RemovalOptions): Json | undefined {
-  if (isObject(value)) return cleanMap(value, path, options)
-  if (Array.isArray(value)) return cleanList(value, path, options)
+function removePlaceholdersFromValue(value: Json, path: Path, options: RemovalOptions): Json | undefined {
+  if (isObject(value)) return removePlaceholdersFromMap(value, path, options)
+  if (Array.isArray(value)) return removePlaceholdersFromList(value, path, options)
   return hasExternalPlaceholder(value, path) ? undefined : value
 }
 
 /**
- * Returns undefined if the list has to be removed as a whole. A null item has the same effect as a
- * placeholder.
+ * Returns undefined if the list has to be removed as a whole, because an item is a placeholder or null. With
+ * `shouldKeepListItems`, such an item stays as it is.
  */
-function cleanList(list: readonly Json[], path: Path, options: RemovalOptions): Json | undefined {
+function removePlaceholdersFromList(
+  list: readonly Json[],
+  path: Path,
+  options: RemovalOptions,
+): Json | undefined {
   const cleanedItems: Json[] = []
   for (const item of list) {
-    const cleanedItem = cleanValue(item, path, options)
-    const isItemLost = cleanedItem === undefined || cleanedItem === null
-    if (isItemLost && !options.shouldKeepListItems) return undefined
-    cleanedItems.push(isItemLost ? item : cleanedItem)
+    const cleanedItem = removePlaceholdersFromValue(item, path, options)
+    const isPlaceholderOrNull = cleanedItem === undefined || cleanedItem === null
+    if (isPlaceholderOrNull && !options.shouldKeepListItems) return undefined
+    cleanedItems.push(isPlaceholderOrNull ? item : cleanedItem)
   }
   return cleanedItems
 }

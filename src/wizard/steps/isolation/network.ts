@@ -21,7 +21,10 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 export const networkPolicyPath = 'policies.networkPolicy'
 
-/** The default of `except` in all charts. Helm replaces lists, so a longer one must repeat it. */
+/**
+ * The address ranges that all charts block by default, in the list `except`. Helm replaces lists as a whole,
+ * so a list that blocks more ranges must repeat these.
+ */
 export const defaultBlockedRanges = [
   '100.64.0.0/10',
   '127.0.0.0/8',
@@ -118,8 +121,8 @@ export function listRequiredNetworkLists(
 }
 
 /**
- * Updates one list in the values after its requirements have changed. `oldList` is undefined if there were
- * none.
+ * Updates one list in the values after its required items have changed. `oldList` is undefined if nothing was
+ * required before.
  */
 export function updateRequiredNetworkList(
   values: JsonObject,
@@ -144,7 +147,10 @@ export function getNetworkPolicyPaths(chartMinor: string): NetworkPolicyPaths {
 export const readDottedList = (values: JsonObject, path: string): readonly Json[] =>
   asList(getDottedValue(values, path))
 
-/** Removes `outdatedItems` from a list in the values, and puts the required items after those of the user. */
+/**
+ * Removes `outdatedItems` from a list in the values, and puts the required items after the user's items. A
+ * required rule is left out if a rule of the user already allows traffic to one of its namespaces.
+ */
 function writeRequiredItems(
   values: JsonObject,
   list: RequiredNetworkList,
@@ -163,7 +169,8 @@ function writeRequiredItems(
   const isCoveredByUser = (item: Json): boolean =>
     listAdmittedNamespaces([item], 'to').some((namespace) => userNamespaces.includes(namespace))
   const newItems = [...userItems, ...list.items.filter((item) => !isCoveredByUser(item))]
-  return withDottedValue(values, list.path, isSameJson(newItems, defaultItems) ? undefined : newItems)
+  const isChartDefault = isSameJson(newItems, defaultItems)
+  return withDottedValue(values, list.path, isChartDefault ? undefined : newItems)
 }
 
 /**
@@ -202,15 +209,17 @@ function listExternalServiceRules(context: NetworkContext, values: JsonObject): 
   const release = { name: '', namespace: context.releaseNamespace }
   const destinations = listEgressDestinations(values, { platform: context.platform, release })
   const uniqueRules: Json[] = []
-  for (const rule of destinations.flatMap(({ requiredEgressRule }) => requiredEgressRule ?? [])) {
-    if (!uniqueRules.some((knownRule) => isSameJson(rule, knownRule))) uniqueRules.push(rule)
+  for (const { requiredEgressRule } of destinations) {
+    if (!requiredEgressRule) continue
+    const isDuplicate = uniqueRules.some((knownRule) => isSameJson(requiredEgressRule, knownRule))
+    if (!isDuplicate) uniqueRules.push(requiredEgressRule)
   }
   return uniqueRules
 }
 
 /**
- * Lists the host namespaces whose Services are replicated into the virtual cluster. That of the release is
- * left out, because workloads must not reach the backing store in it.
+ * Lists the host namespaces whose Services are replicated into the virtual cluster. The release namespace is
+ * left out, because workloads must not reach the backing store there.
  */
 function listReplicatedServiceNamespaces(values: JsonObject, releaseNamespace: string): readonly string[] {
   const namespaces: string[] = []
@@ -219,8 +228,8 @@ function listReplicatedServiceNamespaces(values: JsonObject, releaseNamespace: s
     const hostService = getAtPath(service, ['from'])
     if (typeof hostService !== 'string') continue
     const namespace = serviceNamespacePattern.exec(hostService)?.groups?.['namespace'] ?? releaseNamespace
-    if (namespace !== releaseNamespace && parsersByFormat['dns-label'](namespace).ok)
-      namespaces.push(namespace)
+    const isOtherValidNamespace = namespace !== releaseNamespace && parsersByFormat['dns-label'](namespace).ok
+    if (isOtherValidNamespace) namespaces.push(namespace)
   }
   return namespaces
 }

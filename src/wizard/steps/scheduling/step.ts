@@ -23,6 +23,7 @@ import { defineSpreadQuestion } from './topology-spread.ts'
 interface ScheduledComponent {
   readonly id: PodComponentId
   readonly title: string
+  /** The condition under which the component has pods, and so appears in the form. */
   readonly when: ConfigCondition
   /** The dotted path under which its node selector, tolerations and affinity are. */
   readonly schedulingPath: string

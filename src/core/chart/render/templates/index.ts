@@ -111,7 +111,7 @@ const workloadParts: WorkloadParts = {
   buildBaseVolumes,
   buildBaseVolumeMounts,
   configFolder: '/var/lib/vcluster',
-  buildAddedVolumes: buildAddedVolumes,
+  buildAddedVolumes,
   etcdProbePaths: { liveness: '/livez', startup: '/readyz' },
 }
 

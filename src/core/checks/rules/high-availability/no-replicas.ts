@@ -35,7 +35,7 @@ export const noReplicasRules: readonly Rule[] = [
     examples: {
       bad: [
         corednsExample({ deployment: { replicas: 0 } }),
-        countsExample({ replicas: 3, etcdMembers: 3, dnsReplicas: 0 }),
+        buildReplicaCountsExample({ replicas: 3, etcdMembers: 3, dnsReplicas: 0 }),
       ],
       good: [{}, corednsExample({ enabled: false, deployment: { replicas: 0 } })],
     },
@@ -51,15 +51,15 @@ export const noReplicasRules: readonly Rule[] = [
       findStoppedWorkloads(context, 'etcd').map((workload) => ({
         paths: [valuePaths.etcdReplicas],
         message: t`With ${workload.replicas} members, the control plane has no backing store, so the API is down.`,
-        fix: buildScaleUpFix(context, workload, suggestEtcdMembers(context)),
+        fix: buildScaleUpFix(context, workload, suggestEtcdMemberCount(context)),
       })),
     examples: {
       bad: [
-        countsExample({ replicas: 1, etcdMembers: 0 }),
-        { ...countsExample({ replicas: 1, etcdMembers: -1 }), cluster: { intent: 'production' } },
-        countsExample({ replicas: 3, etcdMembers: 0 }),
+        buildReplicaCountsExample({ replicas: 1, etcdMembers: 0 }),
+        { ...buildReplicaCountsExample({ replicas: 1, etcdMembers: -1 }), cluster: { intent: 'production' } },
+        buildReplicaCountsExample({ replicas: 3, etcdMembers: 0 }),
       ],
-      good: [countsExample({ replicas: 1, etcdMembers: 1 })],
+      good: [buildReplicaCountsExample({ replicas: 1, etcdMembers: 1 })],
     },
   },
   {
@@ -77,8 +77,11 @@ export const noReplicasRules: readonly Rule[] = [
     examples: {
       bad: [
         ruleExample.statefulSet(buildReplicaSettings(0)),
-        countsExample({ replicas: 0, etcdMembers: 3 }),
-        { ...countsExample({ replicas: 0, etcdMembers: 3, dnsReplicas: 2 }), cluster: { nodes: 2 } },
+        buildReplicaCountsExample({ replicas: 0, etcdMembers: 3 }),
+        {
+          ...buildReplicaCountsExample({ replicas: 0, etcdMembers: 3, dnsReplicas: 2 }),
+          cluster: { nodes: 2 },
+        },
       ],
       good: [{}],
     },
@@ -98,7 +101,7 @@ function suggestDnsReplicas({ topology }: RuleContext): number {
   return topology.controlPlaneReplicas > 1 ? 2 : 1
 }
 
-function suggestEtcdMembers({ cluster, topology }: RuleContext): number {
+function suggestEtcdMemberCount({ cluster, topology }: RuleContext): number {
   const isSmallDevCluster = cluster.intent === 'development' && topology.controlPlaneReplicas <= 1
   return isSmallDevCluster ? 1 : 3
 }
@@ -106,6 +109,7 @@ function suggestEtcdMembers({ cluster, topology }: RuleContext): number {
 /** Suggests 3 replicas if the store allows that and another setting shows that the user wants several. */
 function suggestControlPlaneReplicas(context: RuleContext): number {
   const { store, dataVolumeKind, hasEtcdStatefulSet, etcdReplicas } = context.topology
+  // The kind `volume` means one volume for all replicas, instead of a claim for each.
   const hasSingleDataVolume = dataVolumeKind === 'volume'
   const hasSingleEtcdMember = hasEtcdStatefulSet && etcdReplicas <= 1
   if (store === 'sqlite' || hasSingleDataVolume || hasSingleEtcdMember) return 1
@@ -149,7 +153,7 @@ function formatFixTitle({ name }: WorkloadWithPaths, replicas: number): string {
   return t`Use ${replicas} replica${pluralSuffix(replicas)}`
 }
 
-function countsExample({ replicas, etcdMembers, dnsReplicas = 1 }: ExampleCounts): RuleExample {
+function buildReplicaCountsExample({ replicas, etcdMembers, dnsReplicas = 1 }: ExampleCounts): RuleExample {
   const controlPlane = {
     statefulSet: buildReplicaSettings(replicas),
     backingStore: { etcd: { deploy: { enabled: true, statefulSet: buildReplicaSettings(etcdMembers) } } },

@@ -185,8 +185,8 @@ function listEgressRulesPaths(chartMinor: number): readonly Path[] {
 }
 
 /**
- * Checks whether an egress rule may allow traffic to the DNS pods of OpenShift. An egress rule for other
- * namespaces does not, even without ports.
+ * Checks whether an egress rule may allow traffic to the DNS pods of OpenShift. A rule that is limited to
+ * other namespaces does not, even if it allows all ports.
  */
 function allowsOpenshiftDns(egressRule: Json): boolean {
   const namespaces = readPeerNamespaces(egressRule)

@@ -30,8 +30,8 @@ const unsetNodePort = 0
 
 export function checkQuotaAllowsApiLoadBalancer(context: RuleContext): readonly RawFinding[] {
   const needsLoadBalancer = read.string(context.values, serviceTypePath) === 'LoadBalancer'
-  const allowedBalancers = readAllowedCount(context, loadBalancersPath)
-  if (!needsLoadBalancer || allowedBalancers === null || allowedBalancers >= 1) return []
+  const allowedBalancerCount = readAllowedCount(context, loadBalancersPath)
+  if (!needsLoadBalancer || allowedBalancerCount === null || allowedBalancerCount >= 1) return []
   return [
     {
       paths: [loadBalancersPath, serviceTypePath],
@@ -42,16 +42,16 @@ export function checkQuotaAllowsApiLoadBalancer(context: RuleContext): readonly 
 }
 
 export function checkQuotaAllowsApiNodePorts(context: RuleContext): readonly RawFinding[] {
-  const apiPorts = countControlPlaneNodePorts(context.values)
-  const allowedPorts = readAllowedCount(context, nodePortsPath)
-  if (allowedPorts === null || allowedPorts >= apiPorts) return []
+  const apiPortCount = countControlPlaneNodePorts(context.values)
+  const allowedPortCount = readAllowedCount(context, nodePortsPath)
+  if (allowedPortCount === null || allowedPortCount >= apiPortCount) return []
 
   const serviceType = read.string(context.values, serviceTypePath)
-  const balancersInUserFile = quantityToNumber(readQuotaInUserFile(context)[loadBalancersKey]) ?? 0
+  const balancerCountInUserFile = quantityToNumber(readQuotaInUserFile(context)[loadBalancersKey]) ?? 0
   const finding = {
     paths: [nodePortsPath, serviceTypePath],
-    message: t`A Service of type ${serviceType} needs ${apiPorts} node port${pluralSuffix(apiPorts)}, and the quota allows ${allowedPorts}.`,
-    fix: buildRaiseNodePortsFix(context, balancersInUserFile),
+    message: t`A Service of type ${serviceType} needs ${apiPortCount} node port${pluralSuffix(apiPortCount)}, and the quota allows ${allowedPortCount}.`,
+    fix: buildRaiseNodePortsFix(context, balancerCountInUserFile),
   }
   if (!canApiWorkWithoutNodePorts(context)) return [finding]
   const noNodePortsFix = fix.toConfirm(
@@ -75,30 +75,36 @@ export function checkNodePortsForTenantBalancers(context: RuleContext): readonly
   const userQuota = readQuotaInUserFile(context)
   const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
   if (!(loadBalancersKey in userQuota) || hasPrivateNodes) return []
-  const allowedBalancers = readAllowedCount(context, loadBalancersPath)
-  const allowedPorts = readAllowedCount(context, nodePortsPath)
-  if (allowedBalancers === null || allowedPorts === null) return []
+  const allowedBalancerCount = readAllowedCount(context, loadBalancersPath)
+  const allowedPortCount = readAllowedCount(context, nodePortsPath)
+  if (allowedBalancerCount === null || allowedPortCount === null) return []
 
-  const tenantPorts = allowedPorts - countControlPlaneNodePorts(values)
-  const tenantBalancers = hasLoadBalancerService(values) ? allowedBalancers - 1 : allowedBalancers
+  const tenantPortCount = allowedPortCount - countControlPlaneNodePorts(values)
+  const apiBalancerCount = hasLoadBalancerService(values) ? 1 : 0
+  const tenantBalancerCount = allowedBalancerCount - apiBalancerCount
   // The rule `quota-nodeports` reports a quota that is too small for the API itself.
-  const isTooSmallForApi = tenantPorts < 0
-  if (isTooSmallForApi || tenantPorts >= tenantBalancers) return []
+  const isTooSmallForApi = tenantPortCount < 0
+  if (isTooSmallForApi || tenantPortCount >= tenantBalancerCount) return []
 
   const paths = [loadBalancersPath, nodePortsPath]
-  const message = t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${tenantPorts} for tenants.`
-  const raiseFix = buildRaiseNodePortsFix(context, allowedBalancers)
-  // A file that has the default number of load balancers next to the key for node ports is usually a copy of
+  const message = t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${tenantPortCount} for tenants.`
+  const raiseFix = buildRaiseNodePortsFix(context, allowedBalancerCount)
+  // A file that allows the default number of load balancers and also sets the node ports is usually a copy of
   // the chart defaults, and does not show that tenants need a load balancer.
-  const isCopyOfDefaults = allowedBalancers === defaultLoadBalancerQuota && nodePortsKey in userQuota
-  if (isCopyOfDefaults || tenantPorts > 0) return [{ paths, severity: 'info', message, fix: raiseFix }]
+  const isCopyOfDefaults = allowedBalancerCount === defaultLoadBalancerQuota && nodePortsKey in userQuota
+  const hasPortsForSomeBalancers = tenantPortCount > 0
+  if (isCopyOfDefaults || hasPortsForSomeBalancers)
+    return [{ paths, severity: 'info', message, fix: raiseFix }]
   return [{ paths, message, fix: raiseFix }]
 }
 
 /** Builds a fix that allows enough node ports for the API and for this number of load balancers. */
-function buildRaiseNodePortsFix({ values }: RuleContext, allowedBalancers: number): Fix {
-  const totalPorts = suggestNodePortQuota(values, allowedBalancers)
-  return fix.toConfirm(t`Set services.nodeports to ${totalPorts}`, editValue.set(nodePortsPath, totalPorts))
+function buildRaiseNodePortsFix({ values }: RuleContext, allowedBalancerCount: number): Fix {
+  const totalPortCount = suggestNodePortQuota(values, allowedBalancerCount)
+  return fix.toConfirm(
+    t`Set services.nodeports to ${totalPortCount}`,
+    editValue.set(nodePortsPath, totalPortCount),
+  )
 }
 
 /** Reads one key of the quota. Returns null if the chart creates no quota, or the key has no valid amount. */

@@ -56,14 +56,15 @@ function moveValue(row: LegacyRow, oldValue: Json, newKey: NewKey, draft: Conver
 
   const newPath = draft.toNewPath(getDottedNewKey(newKey))
   const newValue = draft.coerceValue(newPath, convertedValue)
-  // Either the conversion or the coercion may have rejected the value.
+  // Both the conversion and the coercion return null for a value that they reject.
   const isUnusable = newValue === null
   if (isUnusable) {
     noteDroppedRow(row, draft)
     return
   }
   const oldPath = row.from.split('.')
-  if (convertedValue === 'false' && newValue === true) noteQuotedFalse(oldPath, draft)
+  const wasQuotedFalseReadAsTrue = convertedValue === 'false' && newValue === true
+  if (wasQuotedFalseReadAsTrue) noteQuotedFalse(oldPath, draft)
   draft.writeValue(newPath, newValue, { shouldAppend: row.appendsToList })
   draft.noteMoved(oldPath, newPath, row.hint?.())
 }

@@ -17,7 +17,8 @@ interface RemovalResult {
 }
 
 // The old defaults of the following settings only fit their own chart version, so no current chart can use
-// them. The images of Kubernetes are not listed, because a user may repeat one to pin the Kubernetes version.
+// them. The Kubernetes images are not listed, because a user may repeat a default image on purpose, to pin
+// the Kubernetes version.
 const versionSpecificPaths: readonly string[] = ['syncer.image']
 const versionSpecificKeysAtAnyDepth: readonly string[] = ['command', 'baseArgs', 'volumeMounts']
 
@@ -33,13 +34,17 @@ const minDefaultsInCopiedFile = 25
  * charts/* at v0.10 to v0.19.
  */
 export function removeLegacyDefaults(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
-  const fullRemoval = removeMatchingDefaults(legacyValues, legacyDefaults, () => true)
+  const fullRemoval = removeMatchingDefaults(legacyValues, legacyDefaults, canRemoveAnyPath)
   const isCopyOfChartValues = fullRemoval.removedPaths.length >= minDefaultsInCopiedFile
   const { remainingValues, removedPaths } = isCopyOfChartValues
     ? fullRemoval
     : removeMatchingDefaults(legacyValues, legacyDefaults, isVersionSpecific)
   noteRemovedDefaults(removedPaths, draft)
   return remainingValues
+}
+
+function canRemoveAnyPath(): boolean {
+  return true
 }
 
 function isVersionSpecific(path: Path): boolean {
@@ -97,6 +102,7 @@ function removeMatchingDefaults(
   return { remainingValues, removedPaths }
 }
 
+/** Checks whether a section has `enabled: true`, although the default was false in every old chart. */
 function isEnabledByUser(section: JsonObject, defaults: DefaultsTree): boolean {
   if (section['enabled'] !== true) return false
   const defaultsInAllVersions = defaults['enabled']

@@ -4,6 +4,8 @@ import type { FoundRelease } from '../found-release.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
 import type { ParsedYaml } from './parsed-yaml.ts'
 
+// Defines the interface of the readers, each of which recognises one format in a text that the user imports.
+
 export type ReaderResult = FoundRelease | ImportFailure
 
 /**
@@ -16,7 +18,7 @@ export type ImportReader = (input: ReaderInput) => ReaderResult | null
 export interface ReaderInput {
   /** The whole text, without a byte order mark. */
   readonly wholeText: string
-  /** The same, but only the manifests if it is the output of `helm install --dry-run`. */
+  /** Usually the whole text. For the output of `helm install --dry-run`, it is only the manifests. */
   readonly text: string
   /** All settings of the chart, with the versions that have each. */
   readonly settingLifetimes: KnownSettingsTree

@@ -30,9 +30,10 @@ export const clusterApiOperations: InstallerOperations = {
     if (!isFileKnownToBeComplete) return [buildDeployItYourselfStep()]
     return [{ text: t`Apply the changed VCluster.`, commands: [buildApplyObjectFileCommand(vcluster)] }]
   },
-  // The Cluster owns the VCluster, and usually has its name. With the VCluster, the provider deletes the
-  // volume claim of the first control-plane pod (loft-sh/cluster-api-provider-vcluster
-  // templates/cluster-template.yaml, controllers/vcluster_controller.go@v0.2.2).
+  // The Cluster object owns the VCluster, and usually has the same name. When the VCluster is deleted, the
+  // provider also deletes the volume claim of the first control-plane pod
+  // (loft-sh/cluster-api-provider-vcluster templates/cluster-template.yaml,
+  // controllers/vcluster_controller.go@v0.2.2).
   remove: ({ installer: { name, namespace } }) => [
     {
       text: t`Delete the Cluster. This also deletes the volume claim ${getFirstPodClaimName(name)}, if there is one: back up its data first.`,

@@ -165,8 +165,8 @@ function buildFluxValues(
 }
 
 /**
- * Builds the HelmRelease. An existing one keeps its name and namespace; a new one is in the namespace of the
- * release, where Helm would store it too.
+ * Builds the HelmRelease. An existing HelmRelease keeps its name and namespace. A new one goes into the
+ * namespace of the release, where Helm also stores its release data.
  */
 function buildHelmRelease(
   { config }: DownloadInput,

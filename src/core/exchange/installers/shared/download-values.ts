@@ -10,6 +10,11 @@ import type { DownloadFile, DownloadInput } from './target.ts'
 // Prepares the user's values for the downloaded files: it moves secrets into a second file, and nests the
 // values if the user has a wrapper chart, which has vCluster as a dependency.
 
+/** Matches the end of the YAML line `key: null`. */
+const trailingNullPattern = / null\n$/
+/** Matches the start of each line that is not empty. */
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
 /** The values as files and as trees. */
 export interface DownloadValues {
   /** `values.yaml`, and `secrets.values.yaml` if secrets are separate. */
@@ -47,24 +52,24 @@ export function nestValuesText(text: string, wrapperKeys: Path): string {
   let nestedText = text
   for (const key of wrapperKeys.toReversed()) {
     // Dumps `key: null` and drops the value, so that the key is quoted if YAML needs that.
-    const keyLine = dumpYaml({ [key]: null }).replace(/ null\n$/, '')
-    const indentedText = nestedText.replaceAll(/^(?=.)/gm, '  ')
+    const keyLine = dumpYaml({ [key]: null }).replace(trailingNullPattern, '')
+    const indentedText = nestedText.replaceAll(nonEmptyLineStartPattern, '  ')
     nestedText = `${keyLine}\n${indentedText}`
   }
   return nestedText
 }
 
 /**
- * Returns the values, or an empty section if there are none: an upgrade without any values keeps the old ones
- * (helm/helm pkg/action/upgrade.go, `reuseValues`), and not every tool can pass `--reset-values`. An empty
- * map would still count as no values.
+ * Returns the values, or `{ sync: {} }`, which changes nothing, if there are none. A Helm upgrade with `{}`
+ * as its values would keep the old values (helm/helm pkg/action/upgrade.go, `reuseValues`), and not every
+ * tool can pass `--reset-values`.
  */
 export const ensureNonEmptyValues = (values: JsonObject): JsonObject =>
   Object.keys(values).length > 0 ? values : { sync: {} }
 
 function separateSecrets({ secrets, view }: DownloadInput): DownloadValues {
   const parsed = readValues(view.valuesYaml)
-  // Generated text is always readable; for an unreadable user's text, the view still has the values.
+  // The text can be invalid only if the user wrote it. In that case, the values come from the view.
   const allValues = parsed.ok ? parsed.values : view.minimalOverrides
   const secretPaths = secrets?.redactedSecrets.map(({ path }) => path) ?? []
   if (secretPaths.length === 0)

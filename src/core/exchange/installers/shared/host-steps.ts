@@ -109,6 +109,10 @@ export function mustCreateNamespaceFirst({ config, manualHostChecks }: HostRequi
   return manualHostChecks.some(({ id }) => id === namespaceCheckId)
 }
 
+/**
+ * Checks whether a host check can pass only after the step "Prepare", because that step creates its object or
+ * the namespace of its object.
+ */
 function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirements): boolean {
   if (check.help?.kind === 'preparation') return true
   const isInReleaseNamespace = check.requiredObject.namespace === requirements.config.release.namespace

@@ -24,9 +24,10 @@ export const terraformRequirementsBlock = `terraform {
 }`
 
 /**
- * Provider 3.1 leaves a failed release out of the state, so the user must import it. We avoid the
- * alternatives: `upgrade_install` would also overwrite any other release with that name, and `atomic` would
- * also roll back upgrades.
+ * Explains how to recover from a failed installation. Version 3.1 of the Helm provider leaves a failed
+ * release out of the Terraform state, so the user must import it. We avoid the alternatives:
+ * `upgrade_install` would also overwrite any other release with that name, and `atomic` would also roll back
+ * upgrades.
  */
 export const explainFailedTerraformInstall = (importCommand: string): string =>
   t`After a failed installation, Terraform may report “cannot re-use a name”. Import the release, then apply again: ${importCommand}`
@@ -61,9 +62,10 @@ ${valuesFiles.map((file) => formatTerraformValuesLine(file.name)).join('\n')}
 }
 
 /**
- * Writes Terraform's `helm_release` with a values file. Uses only arguments that are identical in providers 2
- * and 3 (hashicorp/terraform-provider-helm docs/resources/release.md at v2.17.0 and v3.1.2); these differ in
- * `set` and in the provider's own configuration.
+ * Builds `main.tf`, the values files and the notes for the user. The `helm_release` resource uses only
+ * arguments that are identical in versions 2 and 3 of the Helm provider, which differ in `set` and in the
+ * provider's own configuration (hashicorp/terraform-provider-helm docs/resources/release.md at v2.17.0 and
+ * v3.1.2).
  */
 export function buildTerraformFiles(input: DownloadInput): DownloadResult {
   const { files: valuesFiles, secretValues } = buildDownloadValues(input)

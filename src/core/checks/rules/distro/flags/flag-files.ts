@@ -21,8 +21,8 @@ import { getBaseName } from '../../../../text/basics.ts'
 // machine that the values do not show.
 
 /**
- * Match the flags whose value is a file that is read at startup. Source: `--help` of the three components in
- * Kubernetes 1.34.
+ * These patterns match the flags whose value is a file that is read at startup. Source: `--help` of the three
+ * components in Kubernetes 1.34.
  */
 const fileFlagPatterns = [
   /-(?:ca|cert|key)?file$/, // audit-policy-file, etcd-cafile
@@ -169,8 +169,8 @@ function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
 }
 
 /**
- * The fix mounts only the file, because a folder could hide other files. It prefers a Secret, as most of
- * these files contain keys or tokens.
+ * Builds a fix that mounts only the file, because a mounted folder could hide other files. The file comes
+ * from a Secret, unless the flag is known to name a file without keys or tokens.
  */
 function buildMountFix(context: RuleContext, flag: ComponentFlag, filePath: string): Fix {
   const name = chooseVolumeName(context.values, flag)
