@@ -51,7 +51,8 @@ export function findLongestFixedText(source: string): string {
 }
 
 /**
- * Lists the runs of fixed characters, some of which are empty. Anything within a group counts as variable.
+ * Lists the runs of fixed characters, some of which are empty: `abc?d(e)f` gives `ab`, `d` and `f`. Anything
+ * within a group counts as variable.
  */
 function listFixedTexts(source: string): readonly string[] {
   const fixedTexts: string[] = []
@@ -70,7 +71,8 @@ function listFixedTexts(source: string): readonly string[] {
       fixedTexts.push(currentText)
       currentText = ''
     } else {
-      currentText += token.replace('\\', '')
+      const unescapedCharacter = token.replace('\\', '')
+      currentText += unescapedCharacter
     }
   }
   return [...fixedTexts, currentText]

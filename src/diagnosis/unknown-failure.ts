@@ -58,8 +58,8 @@ const personalWordingPattern =
   /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
 
 /**
- * Returns the failure in a line. Without a line, it returns the first object that is not ready, or null if
- * there is none.
+ * Returns the failure in a line. If `lineIndex` is null, it returns the first object that is not ready as the
+ * failure, or null if there is no such object.
  */
 export function readUnknownFailure(
   lineIndex: number | null,
@@ -72,6 +72,7 @@ export function readUnknownFailure(
   return { lineIndex, message, vclusterMessage }
 }
 
+/** Builds the diagnosis for a failure that matches no known symptom. */
 export function describeUnknownFailure(
   failure: UnknownFailure,
   otherSymptoms: readonly SeenSymptom[],
@@ -79,7 +80,8 @@ export function describeUnknownFailure(
 ): InconclusiveDiagnosis {
   const { input, parsedOutput } = parsedInput
   const { evidence, knownClusters } = parsedOutput
-  if (!failure.vclusterMessage && isWrittenByPerson(evidence)) return buildInconclusiveDiagnosis(parsedInput)
+  const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
+  if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
   const nameInText = faultyObject.cluster?.name
   const requestedName = input.release?.name

@@ -19,7 +19,7 @@ function toAbortSignal(token: CancellationToken): AbortSignal {
   return controller.signal
 }
 
-/** Converts a span to a Monaco range. Both start lines and columns at 1. */
+/** Converts a span to a Monaco range. In both, lines and columns count from 1. */
 const toRange = ({ startLine, startColumn, endLine, endColumn }: TextSpan): monaco.Range =>
   new monaco.Range(startLine, startColumn, endLine, endColumn)
 
@@ -59,6 +59,7 @@ function toCompletionItem(
   const { label, detail, documentation, needsPlatform, deprecated: isDeprecated } = completion
   const openingQuote = /^['"]/.exec(typedText)?.[0] ?? ''
   const descriptionParts = detail ? [detail] : []
+  // "Platform" marks a setting that needs vCluster Platform.
   if (needsPlatform) descriptionParts.push('Platform')
   const item: monaco.languages.CompletionItem = {
     label: { label, description: descriptionParts.join(' · ') },
@@ -72,8 +73,7 @@ function toCompletionItem(
   }
   if (documentation) item.documentation = documentation
   if (isDeprecated) item.tags = [CompletionItemTag.Deprecated]
-  const shouldSuggestAgain = completion.shouldSuggestAgain
-  if (shouldSuggestAgain) item.command = suggestAgainCommand
+  if (completion.shouldSuggestAgain) item.command = suggestAgainCommand
   return item
 }
 
@@ -117,10 +117,10 @@ type Model = monaco.editor.ITextModel
 void 'a'.localeCompare('b')
 
 const monacoLanguageId = 'yaml'
-const fixCommand = 'wizard.runFix'
+const fixCommandId = 'wizard.runFix'
 
-/** Monaco passes untyped arguments to commands. */
-monaco.editor.registerCommand(fixCommand, (_, run: unknown) => {
+// The argument of this command is the function that applies the fix. Monaco passes it without a type.
+monaco.editor.registerCommand(fixCommandId, (_, run: unknown) => {
   if (typeof run === 'function') run()
 })
 
@@ -129,8 +129,8 @@ monaco.editor.registerCommand(fixCommand, (_, run: unknown) => {
  * only one hover is open at a time.
  */
 let runHoverAction: (() => void) | undefined
-const hoverCommand = 'wizard.hoverAction'
-monaco.editor.registerCommand(hoverCommand, () => runHoverAction?.())
+const hoverCommandId = 'wizard.hoverAction'
+monaco.editor.registerCommand(hoverCommandId, () => runHoverAction?.())
 
 /**
  * Registers language support for one editor. Other YAML editors are not affected. Returns a function to
@@ -191,8 +191,8 @@ const createHoverProvider = (
     const contents: monaco.IMarkdownString[] = [{ value: formatHoverMarkdown(hover) }]
     if (action) {
       contents.push({
-        value: `[${action.title}](command:${hoverCommand})`,
-        isTrusted: { enabledCommands: [hoverCommand] },
+        value: `[${action.title}](command:${hoverCommandId})`,
+        isTrusted: { enabledCommands: [hoverCommandId] },
       })
     }
     return { range: toRange(hover.range), contents }
@@ -219,7 +219,7 @@ const toCodeAction = (
   title,
   isPreferred,
   kind: 'quickfix',
-  command: { id: fixCommand, title, arguments: [() => run(applyEdits)] },
+  command: { id: fixCommandId, title, arguments: [() => run(applyEdits)] },
 })
 
 function applyEditsToEditor(editor: Editor, edits: readonly SpanEdit[]): void {

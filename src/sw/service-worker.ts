@@ -24,13 +24,13 @@ const environment: WorkerEnvironment = {
 }
 
 async function install(): Promise<void> {
-  if (!(await fillCache(environment, environment.precache.firstScreenFiles)))
-    throw new Error('The page could not be kept')
+  const isFirstScreenCached = await fillCache(environment, environment.precache.firstScreenFiles)
+  if (!isFirstScreenCached) throw new Error('The page could not be kept')
 }
 
 async function cleanUpCaches(): Promise<void> {
   const { installing, waiting } = self.registration
-  // The cache of a newer build would be deleted with the old ones.
+  // While a newer build is being installed, delete nothing: its cache would be deleted with the old ones.
   const isNewerBuildPending = Boolean(installing ?? waiting)
   if (isNewerBuildPending) return
   const windows = await self.clients.matchAll({ type: 'window', includeUncontrolled: true })
@@ -40,12 +40,17 @@ async function cleanUpCaches(): Promise<void> {
 /** Number of files to cache before the page decides whether to continue. */
 const filesPerBatch = 12
 
+/**
+ * Caches one batch of files. Replies whether that succeeded, and at which index the next batch starts (null
+ * if no file is left).
+ */
 async function cacheNextBatch(startIndex: number, port: MessagePort | undefined): Promise<void> {
   const relativeUrls = [...environment.precache.firstScreenFiles, ...environment.precache.otherFiles]
   const endIndex = startIndex + filesPerBatch
   const isComplete = await fillCache(environment, relativeUrls.slice(startIndex, endIndex))
   const nextIndex = await findNextUncachedIndex(environment, relativeUrls, endIndex)
-  if (nextIndex === null) await cleanUpCaches()
+  const isLastBatch = nextIndex === null
+  if (isLastBatch) await cleanUpCaches()
   port?.postMessage({ whole: isComplete, next: nextIndex } satisfies FillCacheReply)
 }
 
@@ -63,6 +68,7 @@ self.addEventListener('message', (event) => {
     event.waitUntil(self.skipWaiting())
     return
   }
+  // The only other message asks for the next batch of files.
   const startIndex = message.fill
   const [replyPort] = event.ports
   event.waitUntil(cacheNextBatch(startIndex, replyPort))

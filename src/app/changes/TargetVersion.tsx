@@ -41,17 +41,17 @@ export function TargetVersion({
 }): React.JSX.Element {
   const selectId = useId()
   const config = useWizard((state) => state.config)
-  // A chart ID is a minor version such as `0.36`, or the ID of a chart package that the user supplied. A
-  // selection is queued until it can be applied, but is shown at once.
+  // A chart ID is a minor version such as `0.36`, or the ID of a chart that the user uploaded. A selection is
+  // queued until it can be applied, but is shown at once.
   const selectedChartId = useQueuedAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
-  const isPackage = isUploadedChartId(selectedChartId)
-  const packageOptions = isPackage
+  const isUploadedChart = isUploadedChartId(selectedChartId)
+  const uploadedChartOptions = isUploadedChart
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []
   const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
   const recommendedMinor = recommendChartMinor(config)
-  const isUpgradeRecommended = !isPackage && compareMinors(recommendedMinor, selectedChartId) > 0
+  const isUpgradeRecommended = !isUploadedChart && compareMinors(recommendedMinor, selectedChartId) > 0
   const adviceId = `${selectId}-advice`
 
   function selectRecommendedVersion(): void {
@@ -80,7 +80,7 @@ export function TargetVersion({
         className={styles['target']}
         aria-describedby={adviceId}
         value={isLatestPatchSelected ? latestPatchOption : selectedChartId}
-        options={[...packageOptions, ...listVersionOptions(runningRelease, catalog, config)]}
+        options={[...uploadedChartOptions, ...listVersionOptions(runningRelease, catalog, config)]}
         onChange={(event) => selectVersion(event.target.value, runningRelease)}
       />
     </LabelledRow>
@@ -88,16 +88,19 @@ export function TargetVersion({
 }
 
 /**
- * Stores the selected option. The latest patch has no chart ID of its own: the config keeps the running minor
- * version, and a flag on the running release asks for the patch.
+ * Stores the selected option. The latest patch release has no chart ID of its own: the config keeps the
+ * running minor version, and the flag `isPatched` of the running release asks for the upgrade to the patch
+ * release.
  */
 function selectVersion(optionValue: string, runningRelease: RunningReleaseState): void {
   const shouldUpgradeToPatch = optionValue === latestPatchOption
   const chartId = shouldUpgradeToPatch ? runningRelease.chart : optionValue
-  const patchFlagEdit = { cluster: { previous: { ...runningRelease, isPatched: shouldUpgradeToPatch } } }
+  const latestPatchFlagChange = {
+    cluster: { previous: { ...runningRelease, isPatched: shouldUpgradeToPatch } },
+  }
   dispatch(
     [
-      { type: 'edit', patch: patchFlagEdit },
+      { type: 'edit', patch: latestPatchFlagChange },
       { type: 'answer', question: 'chart', answer: chartId },
     ],
     // The side effects of both actions are recorded for this control.
@@ -106,8 +109,8 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
 }
 
 /**
- * Lists one option for each minor version. The running one has two if a newer patch release exists: that
- * release, and the version that runs.
+ * Lists one option for each minor version. If the running minor version is selected and has a newer patch
+ * release, it gets two options: the newer release, and the version that runs now.
  */
 function listVersionOptions(
   runningRelease: RunningReleaseState,

@@ -108,7 +108,9 @@ function listRemarks({
     text: `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
   }))
   const remarks = [...blockerRemarks, ...effectRemarks, ...laterUpgradeRemarks, ...uncheckedFieldRemarks]
-  return remarks.filter(({ text }, index) => remarks.findIndex((remark) => remark.text === text) === index)
+  const isFirstWithItsText = ({ text }: Remark, index: number): boolean =>
+    remarks.findIndex((remark) => remark.text === text) === index
+  return remarks.filter(isFirstWithItsText)
 }
 
 /** The restart icon marks what is normal for an upgrade: harmless effects, and a short outage of the API. */

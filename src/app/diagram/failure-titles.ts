@@ -27,7 +27,7 @@ const onlyDigitsPattern = /^\d+$/
 
 /**
  * Returns a title such as `If node 1 fails, the API keeps working`.
- * @param failureName is used for any failure other than nodes that stop responding
+ * @param failureName names what has failed; it is ignored for a failure of nodes, whose names are looked up
  */
 export function formatFailureTitle(
   installation: InstallationModel,
@@ -67,7 +67,10 @@ export function describeFailedNodes(
   return { nameCount: failedNodes.length, text: formatNodeNames(failedNodes.map(({ name }) => name)) }
 }
 
-/** The simulation numbers the nodes whose real names are unknown. */
+/**
+ * Checks whether a node has only a number as its name. The simulation numbers the nodes whose real names are
+ * unknown.
+ */
 export function isNumberedNode(nodeName: string): boolean {
   return onlyDigitsPattern.test(nodeName)
 }

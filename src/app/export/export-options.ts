@@ -27,8 +27,8 @@ interface ExportOptions {
 }
 
 /**
- * The options as the user selected them. The target is null until they select one, and may be unknown to this
- * version.
+ * The options as the user selected them. `target` is null until they select a format, and a stored format may
+ * be unknown to this version of the page.
  */
 type SelectedOptions = Omit<ExportOptions, 'target'> & { readonly target: string | null }
 
@@ -46,14 +46,14 @@ const useSelectedOptions = create<SelectedOptions>()(readStoredOptions)
 
 export function useExportOptions(): ExportOptions {
   const options = useSelectedOptions()
-  const target = useWizard((state) => resolveTarget(state, options.target))
+  const target = useWizard((state) => resolveFormat(state, options.target))
   return { ...options, target }
 }
 
 /** Returns the current options outside React. */
 export function getExportOptions(): ExportOptions {
   const options = useSelectedOptions.getState()
-  return { ...options, target: resolveTarget(getWizardState(), options.target) }
+  return { ...options, target: resolveFormat(getWizardState(), options.target) }
 }
 
 export function setExportOptions(changes: Partial<SelectedOptions>): void {
@@ -64,16 +64,17 @@ export function setExportOptions(changes: Partial<SelectedOptions>): void {
 }
 
 /**
- * Returns the installer that the config names or implies. The selected target wins only if the config leaves
- * the installer open and that target is not an installer, as with plain manifests.
+ * Returns the format to export, which is normally the installer that the config names or implies. The
+ * selected format wins only if the config leaves the installer undecided and that format is not an installer,
+ * as with plain manifests.
  */
-function resolveTarget({ config }: WizardState, selectedTarget: string | null): DownloadFormatId {
+function resolveFormat({ config }: WizardState, selectedFormat: string | null): DownloadFormatId {
   const isNewRelease = config.cluster.previous === null
   const namesInstaller = config.cluster.tool !== undefined
-  const isInstallerOpen = isNewRelease && !namesInstaller && hasHostCluster(config)
-  if (isInstallerOpen) {
-    const knownTarget = downloadFormatIds.find((id) => id === selectedTarget)
-    if (knownTarget && !isInstallerId(knownTarget)) return knownTarget
+  const isInstallerUndecided = isNewRelease && !namesInstaller && hasHostCluster(config)
+  if (isInstallerUndecided) {
+    const knownFormat = downloadFormatIds.find((id) => id === selectedFormat)
+    if (knownFormat && !isInstallerId(knownFormat)) return knownFormat
   }
   return resolveInstaller(config).tool
 }

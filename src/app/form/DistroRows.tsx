@@ -78,8 +78,8 @@ function buildDistroRow(
 }
 
 /**
- * Returns the last chart minor that has a distro. Returns undefined if the current chart has it, so that no
- * older one is needed.
+ * If the current chart lacks a distro, returns the last chart minor that has it. Otherwise no older chart is
+ * needed, and the result is undefined.
  */
 function findNeededOlderChart(distroId: string | null, catalog: Catalog): string | undefined {
   const distro = distros.find(({ id }) => id === distroId)

@@ -33,8 +33,8 @@ interface StepPlacement {
 }
 
 /**
- * All fields of a step ask for the same placement, so it is computed only once for each view. The next one
- * starts from it.
+ * All fields of a step ask for the same placement, so it is computed only once for each `view`, which is
+ * derived anew after every edit. The next placement also uses it to keep the findings where they were.
  */
 let lastPlacement: StepPlacement | undefined
 
@@ -98,7 +98,7 @@ function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardStat
   if (isOnlyOnFindingsPage) return true
   // A field whose value must still be filled in shows its own hint.
   if (finding.isValueToFill) return true
-  // If more nodes would help, the row "Available nodes" reports that they are missing.
+  // If adding nodes would help, the row "Available nodes" already reports the missing nodes.
   const neededNodeCount = view.nodeShortage?.neededNodeCount ?? null
   const hasAvailableNodesRow = stepId === 'high-availability' && neededNodeCount !== null
   return hasAvailableNodesRow && finding.rule === missingNodesRuleId

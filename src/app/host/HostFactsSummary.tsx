@@ -9,7 +9,7 @@ export default function HostFactsSummary({ host }: { readonly host: HostFacts })
   // This is when the user pasted the output of kubectl. It is not always known.
   const pasteTime = host.reading?.at
   const isAgeKnown = pasteTime !== undefined
-  // A hook cannot be skipped, so it gets a dummy time if the age is not shown.
+  // A hook cannot be skipped, so it gets 0 if the time is unknown. The age is not shown then.
   const ageMs = useAgeMs(pasteTime ?? 0)
   return (
     <>

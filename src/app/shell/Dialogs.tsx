@@ -3,30 +3,42 @@ import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import { loadScreenImports } from './lazy-views.ts'
 
-// Nothing is shown while a dialog loads.
-const AboutDialog = createLazyComponent(
-  async () => ({ default: (await (await loadScreenImports()).helpDialogs()).AboutDialog }),
-  { fallback: null },
+const showNothingWhileLoading = { fallback: null }
+
+// Each dialog loads in two steps: first the table with the `import()` calls of all screens, then the dialog's
+// own module.
+const AboutDialog = createLazyComponent(async () => {
+  const screenImports = await loadScreenImports()
+  const helpDialogs = await screenImports.helpDialogs()
+  return { default: helpDialogs.AboutDialog }
+}, showNothingWhileLoading)
+
+const ShortcutsDialog = createLazyComponent(async () => {
+  const screenImports = await loadScreenImports()
+  const helpDialogs = await screenImports.helpDialogs()
+  return { default: helpDialogs.ShortcutsDialog }
+}, showNothingWhileLoading)
+
+const ChartDialog = createLazyComponent(
+  async () => (await loadScreenImports()).chartDialog(),
+  showNothingWhileLoading,
 )
-const ChartDialog = createLazyComponent(async () => (await loadScreenImports()).chartDialog(), {
-  fallback: null,
-})
-const HostDialog = createLazyComponent(async () => (await loadScreenImports()).hostDialog(), {
-  fallback: null,
-})
-const SaveDialog = createLazyComponent(async () => (await loadScreenImports()).saveDialog(), {
-  fallback: null,
-})
-const ShareDialog = createLazyComponent(async () => (await loadScreenImports()).shareDialog(), {
-  fallback: null,
-})
-const ShortcutsDialog = createLazyComponent(
-  async () => ({ default: (await (await loadScreenImports()).helpDialogs()).ShortcutsDialog }),
-  { fallback: null },
+const HostDialog = createLazyComponent(
+  async () => (await loadScreenImports()).hostDialog(),
+  showNothingWhileLoading,
 )
-const TeamDialog = createLazyComponent(async () => (await loadScreenImports()).teamDialog(), {
-  fallback: null,
-})
+const SaveDialog = createLazyComponent(
+  async () => (await loadScreenImports()).saveDialog(),
+  showNothingWhileLoading,
+)
+const ShareDialog = createLazyComponent(
+  async () => (await loadScreenImports()).shareDialog(),
+  showNothingWhileLoading,
+)
+const TeamDialog = createLazyComponent(
+  async () => (await loadScreenImports()).teamDialog(),
+  showNothingWhileLoading,
+)
 
 /** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
 export function Dialogs(): React.JSX.Element {

@@ -47,13 +47,13 @@ interface CausePageProps {
 
 interface RepairProps {
   readonly cause: CauseAnswer
-  /** The values file that is open in the wizard describes another cluster than the pasted text does. */
+  /** Whether the values file that is open in the wizard describes another cluster than the pasted output. */
   readonly isFileForOtherCluster: boolean
 }
 
 export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
-  const { means: meaning, excerpt, conflict, also: otherSymptoms } = recognisedMessage
-  const isFileForOtherCluster = conflict !== null
+  const { means: meaning, excerpt, conflict: otherClusterNote, also: otherSymptoms } = recognisedMessage
+  const isFileForOtherCluster = otherClusterNote !== null
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
@@ -63,8 +63,8 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
         <ExcerptText {...excerpt} />
         <BackButton />
       </div>
-      <ClusterConflictNote text={conflict} />
-      {listNotes(cause, conflict).map((text) => (
+      <ClusterConflictNote text={otherClusterNote} />
+      {listNotes(cause, otherClusterNote).map((text) => (
         <CauseNote key={text} text={text} />
       ))}
       <NameFields commands={allCommands} />
@@ -84,8 +84,8 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
  * Lists the notes on a cause, and the condition under which it applies. The note about another cluster is
  * shown separately.
  */
-function listNotes({ notes, condition }: CauseAnswer, conflict: string | null): readonly string[] {
-  const texts = notes.filter((note) => note !== conflict)
+function listNotes({ notes, condition }: CauseAnswer, otherClusterNote: string | null): readonly string[] {
+  const texts = notes.filter((note) => note !== otherClusterNote)
   if (condition) texts.push(condition.text)
   return texts
 }
@@ -181,8 +181,8 @@ interface RepairStepItemProps extends RepairProps {
 }
 
 /**
- * Shows a step with its commands. If the cause is a failed node, a button that simulates the failure replaces
- * them.
+ * Shows a step with its commands. If the cause is a failed node and a values file is open, a button that
+ * simulates the failure replaces the commands.
  */
 function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemProps): React.JSX.Element {
   const { text, commands, runbook: runbookChapter, changes: changesCluster } = step

@@ -14,7 +14,7 @@ import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
 interface FaultySettingProps {
   readonly setting: SettingAtFault
-  /** The values file that is open in the wizard describes another cluster than the pasted text does. */
+  /** Whether the values file that is open in the wizard describes another cluster than the pasted output. */
   readonly isFileForOtherCluster: boolean
 }
 
@@ -28,7 +28,7 @@ export function FaultySetting({ setting, isFileForOtherCluster }: FaultySettingP
   const findingMessages = useFindingMessages(path)
   const title = chooseTitle(path)
   const hasValue = valueText !== null
-  // A value is itself the link to the field. Without one, a button is needed.
+  // A value that is shown serves as the link to the field. If there is no value, a button is needed instead.
   const needsFieldButton = !hasValue && hasMatchingFile && hasFormField(path)
   return (
     <div className={styles['setting']}>
@@ -81,7 +81,7 @@ function hasFormField(path: Path): boolean {
 }
 
 /**
- * Opens the setting's field. Without one, as for an unknown key that Helm rejects, it shows the line in the
+ * Opens the setting's field. If the setting has no field, such as an unknown key, shows its line in the
  * values file.
  */
 function showSetting(path: Path): void {

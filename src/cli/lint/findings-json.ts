@@ -25,7 +25,8 @@ interface FindingJson {
 const maxFixedFileCharacters = 16 * 1024 * 1024
 
 /**
- * Keeps the order of the findings. Once the limit above is reached, the remaining fixes have no values file.
+ * Converts the findings in their order. Once `maxFixedFileCharacters` is reached, the remaining fixes come
+ * without a values file.
  */
 export function toFindingsJson(findings: readonly Finding[], fixContext: FixContext): readonly FindingJson[] {
   let remainingCharacters = maxFixedFileCharacters

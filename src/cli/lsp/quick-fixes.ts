@@ -17,8 +17,8 @@ import { toDiagnostic, toEditorRange } from './diagnostics.ts'
 const byteOrderMark = '\uFEFF'
 
 /**
- * Lists the fixes of all findings that touch the selected lines. Safe fixes apply at once. Others need a
- * decision, so only editors that can show the change first get them.
+ * Lists the fixes of all findings that touch the selected lines. Safe fixes apply at once. The other fixes
+ * need the user's confirmation, so they are offered only in editors that can ask for it.
  */
 export async function listEditorQuickFixes(
   document: TextDocument,
@@ -26,14 +26,15 @@ export async function listEditorQuickFixes(
   selection: Range,
   editorCapabilities: ClientCapabilities,
 ): Promise<CodeAction[]> {
-  const canConfirm = editorCapabilities.workspace?.workspaceEdit?.changeAnnotationSupport !== undefined
+  const canEditorAskToConfirm =
+    editorCapabilities.workspace?.workspaceEdit?.changeAnnotationSupport !== undefined
   const pendingActions: Promise<CodeAction | null>[] = []
   for (const documentFinding of findings) {
     if (!doLinesOverlap(toEditorRange(documentFinding.span), selection)) continue
     const { fix: mainFix, alternatives = [] } = documentFinding.finding
     const fixes = mainFix ? [mainFix, ...alternatives] : alternatives
     for (const fix of fixes) {
-      if (fix.kind === 'safe' || canConfirm)
+      if (fix.kind === 'safe' || canEditorAskToConfirm)
         pendingActions.push(createCodeAction(document, documentFinding, fix))
     }
   }

@@ -63,7 +63,8 @@ export function removeOtherClusters(
   clusters: VirtualClusters,
   requestedCluster: VirtualCluster,
 ): ParsedOutput {
-  // Only the rows include events, and only the objects include those from `kubectl describe`.
+  // Both sources are needed: events are only among the table rows, and objects from `kubectl describe` are
+  // only in `output.objects`.
   const objectsAndEvents = new Set([...output.objects, ...output.rowObjectsByLine.values()])
   const candidates = [...objectsAndEvents].map((object) => attachCluster(object, output, clusters))
   const unrelatedObjects = findUnrelatedObjects(candidates, requestedCluster, output)
@@ -89,7 +90,9 @@ function findUnrelatedObjects(
     // namespace.
     const { object } = candidate
     if (object.kind !== 'pod') return false
-    return requestedSectionStarts.has(getSectionStart(object)) && !requestedNamespaces.has(object.namespace)
+    const sharesTable = requestedSectionStarts.has(getSectionStart(object))
+    const sharesNamespace = requestedNamespaces.has(object.namespace)
+    return sharesTable && !sharesNamespace
   })
   return new Set(unrelatedCandidates.map(({ object }) => object))
 }

@@ -3,6 +3,12 @@ import { assessReplicaHealth, type Health, type PrintedRow } from './seen-object
 // Decides whether an object is healthy, from its row in a table of `kubectl get`, `helm list` or
 // `vcluster list`.
 
+/** The numbers of ready and desired containers or replicas, as they are printed. */
+interface ReadyCounts {
+  readonly ready: string
+  readonly desired: string
+}
+
 /** Matches `1/3` in the column READY. */
 const readyFractionPattern = /^(?<ready>\d+)\/(?<desired>\d+)$/
 const wholeNumberPattern = /^\d+$/
@@ -44,7 +50,7 @@ function isPodReady(row: PrintedRow, status: string): boolean {
   return status === 'Running' && !hasUnreadyContainer
 }
 
-/** Only a load balancer has something to wait for: its address. */
+/** A load balancer is ready once it has its address. Other Services have no readiness, so it is undefined. */
 function readServiceHealth(row: PrintedRow): Health {
   const externalIp = row['EXTERNAL-IP'] ?? ''
   if (externalIp === '<pending>') return { isReady: false, status: externalIp }
@@ -63,12 +69,6 @@ function readGenericHealth(kind: string, row: PrintedRow): Health {
   if (readyCell === 'True' || readyCell === 'False') return { isReady: readyCell === 'True', status }
   if (status === '') return { isReady: undefined, status }
   return { isReady: !faultWordPattern.test(status), status }
-}
-
-/** Two numbers as they are printed. */
-interface ReadyCounts {
-  readonly ready: string
-  readonly desired: string
 }
 
 /** The counts are either a fraction in READY, or in the two columns READY and DESIRED. */

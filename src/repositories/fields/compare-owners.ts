@@ -12,7 +12,7 @@ import {
 
 // Reports the objects around a release that are renamed or gone after a change: an owner (an object that
 // applies the release, such as a Flux Kustomization), a source (such as a HelmRepository), or the release's
-// address in Terraform.
+// address in Terraform. An object is the same before and after the change if it has the same `pairingKey`.
 
 /** Reports a lost owner and lost sources. For Terraform, it reports a changed address instead. */
 export function reportLostOwnersAndSources(comparison: InstallerComparison): readonly InstallerChange[] {
@@ -90,7 +90,8 @@ function reportLostSources({ before, after }: InstallerComparison): readonly Ins
     // A HelmRelease can name its chart in its own fields instead of in a HelmChart. `compareInstallers`
     // reports changes of those fields.
     if (kind === 'HelmChart') return false
-    return remainingKeys.has(referringField.key) && !remainingKeys.has(pairingKey)
+    const doesReferringObjectRemain = remainingKeys.has(referringField.key)
+    return doesReferringObjectRemain && !remainingKeys.has(pairingKey)
   }
   return before.definition.objects.filter(isLostSource).map((source) => ({
     ...locateObject('source', source, before.definition),
@@ -148,7 +149,10 @@ function hasAddressPart(address: string, part: string): boolean {
   return `.${dottedAddress}.`.includes(`.${part}.`)
 }
 
-/** Locates a change of a whole object. `aspect` is shown where other changes have the name of a field. */
+/**
+ * Returns the object, file and line for the report of a change. As the change concerns a whole object,
+ * `aspect` stands in for the name of a field.
+ */
 function locateObject(
   aspect: 'owner' | 'source' | 'address',
   object: InstallerObject,

@@ -12,8 +12,8 @@ export interface InstallerObject {
   readonly kind: string
   readonly name: string
   /**
-   * Pairs it with its counterpart in the other version of the repository. The fields of objects with the same
-   * key are compared together.
+   * Pairs the object with its counterpart in the other version of the repository. The fields of objects with
+   * the same key are compared together.
    */
   readonly pairingKey: string
   /** Says how a change of each field is treated. */
@@ -21,11 +21,14 @@ export interface InstallerObject {
   readonly content: TracedMap
   /** The path of `content`, if it is only a part of the object. */
   readonly contentPath?: Path
-  /** It applies, generates or calls the release's own object, directly or through other owners. */
+  /**
+   * Whether this object applies, generates or calls the release's own object, directly or through other
+   * owners.
+   */
   readonly isOwner?: boolean
   /**
-   * The pairing keys of all owners that apply it directly. `InstallerDefinition.objects` has only one of
-   * these owners.
+   * The pairing keys of all owners that apply this object directly. `InstallerDefinition.objects` has only
+   * one of these owners.
    */
   readonly directOwnerKeys?: readonly string[] | undefined
   /**
@@ -48,7 +51,10 @@ export interface InstallerDefinition {
   readonly getFileName: (path: string) => string
 }
 
-/** A field that needs its own comparison. */
+/**
+ * A field whose change does not already show in the release's name, version or values, so it needs its own
+ * comparison.
+ */
 export interface InstallerField {
   readonly object: InstallerObject
   /** The path without list indexes, such as `spec.syncPolicy.syncOptions.Replace`. */
@@ -74,17 +80,17 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
       treatment: object.fieldRoles,
       pathWithoutIndexes: [],
       path: object.contentPath ?? [],
-      isOption: false,
+      isOptionOrFinalizer: false,
     }
     for (const leaf of walkLeaves(root)) {
       const role = resolveRole(leaf, definition)
       if (role === null) continue
-      const { value, path, pathWithoutIndexes, isOption } = leaf
+      const { value, path, pathWithoutIndexes, isOptionOrFinalizer } = leaf
       fields.push({
         object,
         dottedPath: formatPath(pathWithoutIndexes),
         path,
-        isOptionOrFinalizer: isOption,
+        isOptionOrFinalizer,
         role,
         value,
         location: value.location,
@@ -101,7 +107,7 @@ interface FieldNode {
   readonly treatment: FieldRoleSpec
   readonly path: Path
   readonly pathWithoutIndexes: Path
-  readonly isOption: boolean
+  readonly isOptionOrFinalizer: boolean
 }
 
 /** Descends as far as the tables go, and yields the fields that are set. */
@@ -125,10 +131,12 @@ function resolveRole(
   { treatment, value, pathWithoutIndexes }: FieldNode,
   definition: InstallerDefinition,
 ): InstallerField['role'] | null {
-  // The table expects fields below this value, but it has none, so we know nothing about its effect.
+  // The table expects fields below this value, but the value has none, so we know nothing about its effect.
   if (typeof treatment === 'object') return 'unchecked'
-  const role = typeof treatment === 'function' ? treatment(value, pathWithoutIndexes.at(-1) ?? '') : treatment
-  // Such a field refers to other files. Without them, we can only assume where it leads, as for `origin`.
+  const fieldName = pathWithoutIndexes.at(-1) ?? ''
+  const role = typeof treatment === 'function' ? treatment(value, fieldName) : treatment
+  // A `folder-input` refers to other files. If those files were not evaluated, we can only assume what the
+  // field leads to, which is what the role `origin` stands for.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
   // The effect of an input already shows in the release's name, version or values.
   return role === 'input' || role === 'harmless' ? null : role
@@ -145,7 +153,7 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
     treatment: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
     path: [...path, key],
     pathWithoutIndexes: [...pathWithoutIndexes, key],
-    isOption: false,
+    isOptionOrFinalizer: false,
   })
   if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
   if (value.kind === 'list') {
@@ -154,7 +162,7 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
       ...parent,
       value: item,
       path: item.kind === 'scalar' ? path : [...path, String(index)],
-      isOption: false,
+      isOptionOrFinalizer: false,
     }))
   }
 
@@ -162,7 +170,10 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
   for (const text of String(value.value).split(',')) {
     const option = parseOption(text.trim())
     if (!option) return null
-    children.push({ ...createChild(option.name, { ...value, value: option.setting }), isOption: true })
+    children.push({
+      ...createChild(option.name, { ...value, value: option.setting }),
+      isOptionOrFinalizer: true,
+    })
   }
   return children
 }
@@ -174,8 +185,8 @@ const optionPattern = /^(?<name>[A-Z]\w*)=(?<setting>.*)/
 const finalizerPattern = /^[\w.-]+\.(?:io|com|sh)(?:\/[\w-]+)?$/
 
 /**
- * Parses an option or a finalizer. Other texts give null, because they may be secret, and must not become a
- * name.
+ * Parses an option or a finalizer. Any other text gives null: it may be secret, so it must not become the
+ * name of a field.
  */
 function parseOption(text: string): { readonly name: string; readonly setting: string } | null {
   const { name, setting = '' } = optionPattern.exec(text)?.groups ?? {}

@@ -28,7 +28,8 @@ import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 // new config. Most actions also update the set-ups, which are features that take several settings, such as a
 // proxy or an audit log.
 
-// The page loads this module with `import()`, and gets these parts of the wizard with it.
+// The page loads this module lazily with `import()`. These exports let it get other parts of the wizard in
+// the same chunk.
 export { setUps } from '../set-ups/index.ts'
 export { buildEditorChangePatch } from '../steps/start/open-file.ts'
 export { isStartingPointEdited, getCustomVolumeSizeGi } from '../steps/start/regenerate-preset.ts'
@@ -43,7 +44,8 @@ export function performAction(config: Config, action: Action, charts: LoadedChar
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, charts)
 
-  // An opened file (which sets `start`), the Purpose field and a team's values state the purpose themselves.
+  // Opening a file (which sets `patch.start`), editing the Purpose field (`cluster.intent`) and choosing a
+  // team's values all state the purpose.
   const isPurposeStated = Boolean(patch.start || patch.cluster?.intent) || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
@@ -94,7 +96,8 @@ function runActionHandler(config: Config, action: Action, patch: ConfigPatch, ch
 }
 
 function handleAnswer(config: Config, action: AnswerAction, charts: LoadedCharts): Config {
-  // An answer that also answers other questions has its own function.
+  // An answer that also answers other questions has its own function. `action.question` is a string if it is
+  // the ID of a question.
   if (typeof action.question === 'string') {
     const { applyCombinedAnswer } = getQuestionById(action.question)
     if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, charts)

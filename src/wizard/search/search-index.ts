@@ -44,7 +44,7 @@ const boostsByField = {
   documentationTerms: 0.5,
 }
 
-/** All other fields count as names of the entry. */
+/** The fields with running text. All other fields count as names of the entry. */
 const proseFields: ReadonlySet<string> = new Set(['help', 'documentationTerms'])
 
 /** A synonym for this very setting is a stronger match than its words elsewhere. */
@@ -62,7 +62,7 @@ const anyWordOptions: SearchOptions = {
   prefix: (_, index, words) => index === words.length - 1,
 }
 
-/** The paths that each renamed setting had before, separated by spaces. */
+/** For each renamed setting, the paths that it had before, separated by spaces. */
 const formerPathsByPath = new Map<string, string>()
 for (const { from: formerPath, to: path } of legacyKeyRenames) {
   formerPathsByPath.set(path, `${formerPathsByPath.get(path) ?? ''} ${formerPath}`)
@@ -75,19 +75,19 @@ const listNoGuides: GuideLister = () => []
  * catalog.
  */
 const getCachedIndexer = memoizePerObject((listGuides: GuideLister) =>
-  memoizePerObject((catalog: Catalog, lifetimes: LoadedLifetimes) =>
-    indexEntries(buildCatalogSearchEntries(catalog, lifetimes, listGuides())),
+  memoizePerObject((catalog: Catalog, settingLifetimes: LoadedLifetimes) =>
+    indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides())),
   ),
 )
 
 /** Indexes the settings of all chart versions, as seen from one of them. The result is cached. */
 export function buildSearchIndex(
   catalog: Catalog,
-  lifetimes: LoadedLifetimes,
+  settingLifetimes: LoadedLifetimes,
   listGuides = listNoGuides,
 ): SearchIndex {
   const indexCatalog = getCachedIndexer(listGuides)
-  return indexCatalog(catalog, lifetimes)
+  return indexCatalog(catalog, settingLifetimes)
 }
 
 /** Indexes paths that only the user's values have. */
@@ -104,9 +104,9 @@ export function buildUserPathIndex(
  * have some of the words.
  */
 export function findFullTextHits(indexes: readonly SearchIndex[], query: string): readonly FullTextHit[] {
-  let hits = indexes.flatMap((index) => searchIndex(index, query, { requiresAllWords: true }))
+  let hits = indexes.flatMap((index) => searchInIndex(index, query, { requiresAllWords: true }))
   if (hits.length === 0) {
-    hits = indexes.flatMap((index) => searchIndex(index, query, { requiresAllWords: false }))
+    hits = indexes.flatMap((index) => searchInIndex(index, query, { requiresAllWords: false }))
   }
   return hits.toSorted((a, b) => b.score - a.score)
 }
@@ -154,7 +154,7 @@ function splitFieldIntoTerms(text: string, field?: string): string[] {
   return [...splitCamelCaseWords(text), ...wholeKeys]
 }
 
-function searchIndex(
+function searchInIndex(
   index: SearchIndex,
   query: string,
   { requiresAllWords }: { readonly requiresAllWords: boolean },

@@ -30,10 +30,7 @@ interface Spread {
   readonly hasReplicatedComponent: boolean
 }
 
-/**
- * Describes the node selectors as kubectl prints them, and how the pods are spread:
- * `pool=infra, one per node`.
- */
+/** Describes the node selectors and how the pods are spread, such as `disk=ssd, one per node`. */
 export function summarisePodPlacement(view: DerivedView, config: Config): string {
   const { hasEtcdStatefulSet } = deriveTopology(view.effectiveValues, config.chart)
   const components: readonly MainComponent[] = hasEtcdStatefulSet
@@ -51,13 +48,13 @@ export function summarisePodPlacement(view: DerivedView, config: Config): string
 
 /** Describes each label in the node selectors of the components and of CoreDNS, without duplicates. */
 function listNodeSelectorTexts(
-  effective: JsonObject,
+  effectiveValues: JsonObject,
   components: readonly MainComponent[],
 ): readonly string[] {
   const schedulingPaths = components.map((component) => `${podComponentPaths[component]}.scheduling`)
   const texts = new Set<string>()
   for (const sectionPath of [...schedulingPaths, podComponentPaths.coredns]) {
-    const nodeSelector = asMap(getDottedValue(effective, `${sectionPath}.nodeSelector`))
+    const nodeSelector = asMap(getDottedValue(effectiveValues, `${sectionPath}.nodeSelector`))
     for (const [key, value] of Object.entries(nodeSelector)) {
       texts.add(describeNodeLabel(key, value))
     }

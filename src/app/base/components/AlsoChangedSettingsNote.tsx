@@ -3,7 +3,7 @@ import { createLazyComponent } from '../loading/lazy-component.tsx'
 
 const ChangedSettingsList = createLazyComponent(() => import('./SideEffects.tsx'), { fallback: null })
 
-interface ChoiceNoteProps {
+interface AlsoChangedSettingsNoteProps {
   /** The ID of a control, or those of several controls that share one note. */
   readonly controlId: string | readonly string[]
   readonly stepId: string
@@ -13,7 +13,11 @@ interface ChoiceNoteProps {
  * Tells the user which other settings changed when they last used a form control. Place it below the
  * control's options.
  */
-export function AlsoChangedSettingsNote({ controlId, stepId }: ChoiceNoteProps): React.JSX.Element | null {
-  const recentAnswer = useRecentAnswer([controlId].flat())
+export function AlsoChangedSettingsNote({
+  controlId,
+  stepId,
+}: AlsoChangedSettingsNoteProps): React.JSX.Element | null {
+  const controlIds = [controlId].flat()
+  const recentAnswer = useRecentAnswer(controlIds)
   return recentAnswer && <ChangedSettingsList answer={recentAnswer} step={stepId} />
 }

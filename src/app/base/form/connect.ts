@@ -29,8 +29,8 @@ export default function TextFieldBridge({ name, onStateChange }: TextFieldBridge
       onBlur: inputState.onBlur,
     }),
   )
-  // The handlers are new in each render. As dependencies, they would make this and its parent render for
-  // ever.
+  // The handlers are new in each render. As dependencies of the effect, they would make this component and
+  // its parent render endlessly.
   useLayoutEffect(() => sendState(content, error), [content, error])
   return null
 }

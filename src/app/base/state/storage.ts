@@ -60,7 +60,7 @@ export function readSessionStorage(key: string): string | null {
   }
 }
 
-/** Writes to session storage; null removes the key. False if storage is full or blocked. */
+/** Writes to session storage; a null text removes the key. Returns false if storage is full or blocked. */
 export function writeSessionStorage(key: string, text: string | null): boolean {
   try {
     if (text === null) sessionStorage.removeItem(key)
@@ -71,7 +71,7 @@ export function writeSessionStorage(key: string, text: string | null): boolean {
   }
 }
 
-/** Existing storage keys with this prefix. */
+/** Lists the keys in local storage that start with a prefix. */
 export function listLocalStorageKeys(prefix: string): readonly string[] {
   try {
     return Object.keys(localStorage).filter((key) => key.startsWith(prefix))
@@ -80,7 +80,7 @@ export function listLocalStorageKeys(prefix: string): readonly string[] {
   }
 }
 
-/** The object in a stored text; null if it is missing or damaged. */
+/** Parses a stored text as a JSON object. Returns null if the text is missing or damaged. */
 export function parseStoredObject(text: string | null): JsonObject | null {
   try {
     const value = JSON.parse(text ?? 'null') as Json

@@ -38,7 +38,7 @@ export default function SharedSummary(): React.JSX.Element | null {
   const { config, view } = state
   const title = formatTitle(link, config)
   const titleRef = useStepHeadingRef('shared', title)
-  const isPhone = useIsNarrowScreen()
+  const isNarrowScreen = useIsNarrowScreen()
   if (!link) return null
   const userDraft = link.userDraftOfSameRelease
   const isUnedited = findUneditedLink(config) !== null
@@ -55,7 +55,7 @@ export default function SharedSummary(): React.JSX.Element | null {
       <p className={styles['aside']}>
         {isUnedited ? messages.firstEditCreatesCopy() : messages.copyWasCreated()}
       </p>
-      {isPhone && userDraft && <KeepMyDraftButton userDraft={userDraft} />}
+      {isNarrowScreen && userDraft && <KeepMyDraftButton userDraft={userDraft} />}
     </div>
   )
 }
@@ -81,10 +81,11 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
   const { notice: omissionNotice, userDraftOfSameRelease: userDraft, isIncomplete } = link
   const draftSecretsText = userDraft ? describeDraftSecrets(config, userDraft) : null
   const hasDraftSecrets = draftSecretsText !== null
-  // A missing chart would make the notice an error. If the link is also complete and has the chart of the
-  // draft, the notice asks for secrets, which the user already has.
-  const isNoticeAboutSecrets =
-    omissionNotice?.tone === 'info' && !isIncomplete && userDraft?.chart === config.chart
+  // A notice with the tone `info` is not about a missing chart, which would be an error.
+  const isInfoNotice = omissionNotice?.tone === 'info'
+  const hasSameChartAsDraft = userDraft?.chart === config.chart
+  // For a complete link with the chart of the draft, such a notice can only ask for secrets.
+  const isNoticeAboutSecrets = isInfoNotice && !isIncomplete && hasSameChartAsDraft
   const isNoticeRedundant = isNoticeAboutSecrets && hasDraftSecrets
   return (
     <>

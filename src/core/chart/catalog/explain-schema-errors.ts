@@ -8,7 +8,10 @@ import { resolveSchema } from './schema.ts'
 
 // Turns the errors of the JSON schema library into messages that name the user's settings.
 
-/** The library reports one error for each keyword of the schema that fails. */
+/**
+ * The library reports one error for each keyword of the schema that fails. Its `keywordLocation` points into
+ * the schema, and its `instanceLocation` into the values.
+ */
 type SchemaError = OutputUnit
 
 /** A reason why Helm's schema check rejects the values. */
@@ -23,9 +26,12 @@ interface ErrorContext {
   readonly schema: JsonObject
   readonly values: JsonObject
   readonly error: SchemaError
-  /** The place of the error in the values. */
+  /** The path of the invalid value. */
   readonly path: Path
-  /** An unknown key causes two errors in a row, and only the first leads to the schema of its map. */
+  /**
+   * An unknown key causes two errors in a row. Only the first, which is this one, points to the schema of the
+   * map that contains the key.
+   */
   readonly previousError: SchemaError | undefined
   /** This is undefined if the schema may not be that of vCluster. */
   readonly chartMinor: string | undefined
@@ -72,14 +78,14 @@ export function explainSchemaErrors(
 ): SchemaRejection[] {
   const rejections: SchemaRejection[] = []
   // A failed `oneOf` or `anyOf` is followed by an error for each alternative. Those errors are skipped.
-  let alternativesPrefix: string | null = null
+  let alternativesLocationPrefix: string | null = null
   for (const [index, error] of errors.entries()) {
     if (rejections.length >= maxRejections) break
     const isAboutAlternative =
-      alternativesPrefix !== null && error.keywordLocation.startsWith(alternativesPrefix)
+      alternativesLocationPrefix !== null && error.keywordLocation.startsWith(alternativesLocationPrefix)
     if (isAboutAlternative) continue
     if (error.keyword === 'oneOf' || error.keyword === 'anyOf')
-      alternativesPrefix = `${error.keywordLocation}/`
+      alternativesLocationPrefix = `${error.keywordLocation}/`
     const path = parseJsonPointer(error.instanceLocation)
     const message = describeError({
       schema,

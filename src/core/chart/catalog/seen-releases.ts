@@ -5,8 +5,8 @@ import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
 // differ.
 
 /**
- * The number 6 for `0.20` means that the charts from 0.20.0 to 0.20.6 are all verified. 0.37 is missing,
- * because only its built-in patch version is.
+ * The number 6 for `0.20` means that the charts from 0.20.0 to 0.20.6 are all verified. There is no entry for
+ * 0.37, of which only the built-in patch version is verified.
  * Source: chart/ at each tag of loft-sh/vcluster.
  */
 const lastVerifiedPatchByMinor: Readonly<Record<string, number>> = {

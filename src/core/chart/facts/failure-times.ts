@@ -6,8 +6,8 @@ export type SecondsRange = readonly [shortest: number, longest: number]
 
 /**
  * How long each kind of pod takes to start, and a volume to attach to another node. With its images already
- * on the node, the control plane responded after 7 to 63 seconds; its upper bound also allows for pulling
- * them. The other times are estimates. Source: our measurements with vCluster 0.36.1.
+ * on the node, the control plane responded after 7 to 63 seconds; its upper bound also allows for pulling the
+ * images. The other times are estimates. Source: our measurements with vCluster 0.36.1.
  * @checked 2026-12-17
  */
 export const recoverySecondsRanges = {
@@ -79,7 +79,7 @@ export function estimateFailoverSecondsRange({
   // At worst, a standby replica is late twice: in seeing the last renewal, from which it counts the duration,
   // and in seeing that the lease has expired.
   const longestSeconds = durationSeconds + 2 * maxRetryJitterFactor * retryPeriodSeconds
-  // The factor is not exact as a float, so rounding up at once could add a whole second.
+  // Floating-point errors could make `Math.ceil` add a whole second, so round to tenths first.
   const roundedToTenths = Math.round(10 * longestSeconds) / 10
   return [shortestSeconds, Math.ceil(roundedToTenths)]
 }

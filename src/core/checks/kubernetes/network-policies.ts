@@ -45,9 +45,11 @@ function validateIpBlock(
   for (const [index, exceptCidr] of exceptCidrs.entries()) {
     const formatFault = checkCidrFormat(exceptCidr, context)
     const exceptRange = parseIpRange(exceptCidr)
+    const isNotInsideBlock =
+      exceptRange && blockRange && !isProperSubrange({ outer: blockRange, inner: exceptRange })
     if (formatFault) {
       reporter.reject(formatFault, 'except', index)
-    } else if (exceptRange && blockRange && !isProperSubrange({ outer: blockRange, inner: exceptRange })) {
+    } else if (isNotInsideBlock) {
       reporter.reject(t`${exceptCidr} must be a smaller range inside ${blockCidr}`, 'except', index)
     }
   }

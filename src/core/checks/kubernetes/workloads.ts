@@ -87,7 +87,7 @@ function validateDeploymentSpec(spec: ApiServerDecoded<DeploymentSpec>, reporter
   }
 }
 
-/** This holds for 0, for `0%`, and for a text that does not start with a number. */
+/** Returns true for 0, for `0%`, and for a text that does not start with a number. */
 function countsAsZero(countOrPercentage: number | string): boolean {
   if (typeof countOrPercentage === 'number') return countOrPercentage === 0
   const percentage = Number.parseInt(countOrPercentage)

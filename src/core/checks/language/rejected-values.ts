@@ -15,7 +15,7 @@ import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes
 export type KubernetesTypeProblemFinder = typeof findKubernetesTypeProblems
 
 /** A setting that the chart passes on to Kubernetes. */
-interface PassedSetting {
+interface PassThroughSetting {
   readonly path: Path
   readonly value: Json
   /** Its Kubernetes type, such as `[]Toleration`. */
@@ -30,29 +30,32 @@ export function findKubernetesTypeProblems(
   catalog: Catalog,
   values: JsonObject,
 ): readonly KubernetesProblem[] {
-  const passedSettings = listPassedSettings(values, [], kubernetesTypesBySettingTree)
-  return passedSettings.flatMap((setting) => checkPassedSetting(catalog, setting))
+  const passThroughSettings = listPassThroughSettings(values, [], kubernetesTypesBySettingTree)
+  return passThroughSettings.flatMap((setting) => checkPassThroughSetting(catalog, setting))
 }
 
 /** Walks through a value and, in step with it, through the tree that maps paths to Kubernetes types. */
-function listPassedSettings(
+function listPassThroughSettings(
   value: Json,
   path: Path,
   treeNode: PathTreeNode<string>,
-): readonly PassedSetting[] {
-  const settings: PassedSetting[] = []
+): readonly PassThroughSetting[] {
+  const settings: PassThroughSetting[] = []
   const typeReference = treeNode.data
   if (typeReference !== null) settings.push({ path, value, typeReference })
   const isScalar = typeof value !== 'object' || value === null
   if (isScalar || treeNode.children.size === 0) return settings
   for (const [segment, childValue] of Object.entries(value)) {
     const childNode = findChildForSegment(treeNode, segment)
-    if (childNode) settings.push(...listPassedSettings(childValue, [...path, segment], childNode))
+    if (childNode) settings.push(...listPassThroughSettings(childValue, [...path, segment], childNode))
   }
   return settings
 }
 
-function checkPassedSetting(catalog: Catalog, setting: PassedSetting): readonly KubernetesProblem[] {
+function checkPassThroughSetting(
+  catalog: Catalog,
+  setting: PassThroughSetting,
+): readonly KubernetesProblem[] {
   if (!isKnownToChart(catalog, setting.path)) return []
   const problems: KubernetesProblem[] = []
   for (const problem of checkAgainstKubernetesType(setting.typeReference, setting.value)) {
@@ -65,7 +68,7 @@ function checkPassedSetting(catalog: Catalog, setting: PassedSetting): readonly 
   return problems
 }
 
-/** The chart's schema already reports a path that it does not know. */
+/** A path that the chart does not know is skipped here, because the chart's schema already reports it. */
 function isKnownToChart(catalog: Catalog, path: Path): boolean {
   return findChartSetting(catalog, path) !== null
 }

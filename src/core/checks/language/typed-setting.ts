@@ -195,8 +195,9 @@ export function listCommonMapKeys(chartData: EditorChartData, setting: TypedSett
 }
 
 function listCommonResourceNames(setting: TypedSetting): readonly string[] {
-  const isMapOfQuantities =
-    setting.kubernetesType?.name === '{}' && setting.kubernetesType.itemTypeText === 'quantity'
+  const { kubernetesType } = setting
+  const isMap = kubernetesType?.name === '{}'
+  const isMapOfQuantities = isMap && kubernetesType.itemTypeText === 'quantity'
   if (!isMapOfQuantities) return []
   return setting.nearestStructName === 'VolumeResourceRequirements'
     ? ['storage']

@@ -140,8 +140,8 @@ function needsOtherClusterIp(oldSpec: JsonObject, newSpec: JsonObject): boolean 
   const oldClusterIp = read.string(oldSpec, ['clusterIP'])
   const newClusterIp = read.string(newSpec, ['clusterIP'])
   if (newClusterIp !== '') return newClusterIp !== oldClusterIp
-  // An update that omits the cluster IP keeps the old one. That fails only if there is none, and the new type
-  // needs one.
+  // An update that omits the cluster IP keeps the old one. That fails only if the old Service is headless,
+  // and the new type needs a cluster IP.
   const isHeadless = oldClusterIp === 'None'
   return isHeadless && (hasType(newSpec, 'NodePort') || hasType(newSpec, 'LoadBalancer'))
 }

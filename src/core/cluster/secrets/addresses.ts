@@ -8,7 +8,7 @@ import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 // searched, and all results count. The upper limits in the patterns, such as `{1,200}`, only keep the search
 // fast on long texts.
 
-type FindSecrets = (text: string) => readonly SecretSpan[]
+type SecretFinder = (text: string) => readonly SecretSpan[]
 
 /** Every supported format has one of these separators, so a text without them can be skipped. */
 const urlSeparatorPattern = /[@=%]|:\S/
@@ -23,7 +23,7 @@ const wordPattern = /(?:(?!\\["n])[^\s"`]){4,9000}/g
 const urlWithSpacesPattern =
   /(?<![a-z\d+"'`])[a-z][a-z\d+]{0,30}:\/\/[\w.%-]{0,100}:(?!\d+\b)(?:(?!:\/\/)[^\n@]){1,200}@[^\s"'`]{1,300}/gi
 
-/** These patterns find where a login or connection string starts within a word. */
+/** These patterns find where a URL, a login, a value or a connection string starts within a word. */
 const startPatterns = {
   /** Matches `https://` in `(https://a)`. */
   scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
@@ -89,7 +89,11 @@ export function scanTextForUrlSecrets(text: string): readonly SecretSpan[] {
 export function findSecretsInUrlValue(value: string): SecretSpan[] {
   const hasSeparator = /[:=]/.test(value)
   if (!hasSeparator) return []
-  if (value !== value.trim()) return shiftSpans(findSecretsInUrlValue(value.trim()), value.search(/\S/))
+  const trimmedValue = value.trim()
+  if (trimmedValue !== value) {
+    const leadingSpaceLength = value.search(/\S/)
+    return shiftSpans(findSecretsInUrlValue(trimmedValue), leadingSpaceLength)
+  }
   const prefix = assignmentPrefixPattern.exec(value)?.[0]
   // In `Pwd=a:b;Server=db`, the prefix is the key of a password, and must not be cut off.
   if (prefix !== undefined && !passwordKeyPattern.test(prefix)) {
@@ -100,7 +104,7 @@ export function findSecretsInUrlValue(value: string): SecretSpan[] {
 }
 
 /** Searches each URL of a list such as `https://a,https://b`, and returns the positions in the whole list. */
-export function searchEachListedUrl(list: string, findSecrets: FindSecrets): SecretSpan[] {
+export function searchEachListedUrl(list: string, findSecrets: SecretFinder): SecretSpan[] {
   const separatorLength = 1
   let nextStart = 0
   return list.split(listSeparatorPattern).flatMap((url) => {
@@ -124,7 +128,7 @@ export function parseUrlHostsAndPath(
  * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
  * a match.
  */
-function searchEachMatch(text: string, pattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
+function searchEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
   return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
     const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
     return shiftSpans(findSecrets(unmaskedMatch), match.index)
@@ -132,7 +136,9 @@ function searchEachMatch(text: string, pattern: RegExp, findSecrets: FindSecrets
 }
 
 function searchBetweenQuotes(quotedText: string): SecretSpan[] {
-  return shiftSpans(findSecretsInUrlValue(quotedText.slice(1, -1)), 1)
+  const quoteLength = 1
+  const textWithoutQuotes = quotedText.slice(quoteLength, -quoteLength)
+  return shiftSpans(findSecretsInUrlValue(textWithoutQuotes), quoteLength)
 }
 
 /** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
@@ -145,7 +151,9 @@ function searchInAllFormats(text: string): SecretSpan[] {
 
 function hasLoginOrPasswordParameter(url: string): boolean {
   const hasLogin = url.includes('@') && parseUrlHostsAndPath(url) !== null
-  return hasLogin || (readSchemeWithSlashes(url) !== '' && passwordParameterPattern.test(url))
+  if (hasLogin) return true
+  const hasScheme = readSchemeWithSlashes(url) !== ''
+  return hasScheme && passwordParameterPattern.test(url)
 }
 
 function findUnusualLoginSecrets(text: string): SecretSpan[] {
@@ -187,7 +195,7 @@ function searchFromScheme(text: string): SecretSpan[] {
  * Searches from the first match to the end of the text. If the match is within single quotes, the search ends
  * at the last quote.
  */
-function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: FindSecrets): SecretSpan[] {
+function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
   const start = maskVariablesKeepingLength(text).search(startPattern)
   if (start < 0) return []
   const lastQuoteIndex = text.lastIndexOf("'")

@@ -2,7 +2,7 @@
 // Kubernetes store its data in MySQL or PostgreSQL. Examples: `mysql://user:pw@tcp(host:3306)/db` and
 // `postgres://user:pw@host:5432/db`.
 
-/** The parts of a data source. Each missing part is an empty string, except for the host. */
+/** The parts of a data source. A missing host is null, and any other missing part is an empty string. */
 interface DataSource {
   /** The scheme in lowercase. */
   readonly scheme: string
@@ -13,7 +13,10 @@ interface DataSource {
   readonly database: string
   /** Everything after `?`. */
   readonly query: string
-  /** This is null if the data source is well-formed, or if no correction can be derived. */
+  /**
+   * A well-formed version of a malformed data source. It is null if none is needed, or if none can be
+   * derived.
+   */
   readonly correctedDataSource: string | null
   /** Returns the whole data source with another database name. */
   readonly formatWithDatabaseName: (name: string) => string
@@ -47,7 +50,10 @@ const mysqlUrlPattern =
 const postgresAddressPattern =
   /^(?<host>\[[0-9a-f:.]+\]|[^/?#[\]@:%\s]+)(?::(?<port>\d{1,5}))?(?:\/(?<database>[^/?#\s]*))?(?:\?(?<query>[^#\s]*))?$/i
 
-/** Matches what Go's URL parser accepts as `user:password`. It takes the last `@` as their end. */
+/**
+ * Matches what Go's URL parser accepts as `user:password`. It may contain `@`, because only the last `@` ends
+ * it.
+ */
 const validLoginPattern = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})*$/
 
 const ipv6BracketPattern = /^\[|\]$/g
@@ -59,12 +65,13 @@ export function parseDataSource(text: string): DataSource {
   const scheme = writtenScheme.toLowerCase()
   if (scheme === 'mysql') return parseMysql(afterScheme)
   if (scheme === 'postgres' || scheme === 'postgresql') return parsePostgres(scheme, afterScheme)
+  // Other schemes are not taken apart. Of these, only SQLite is valid.
   return { ...createMalformedDataSource(scheme, text), isWellFormed: scheme === 'sqlite' }
 }
 
 /**
- * Returns the database of a data source, with kine's defaults. Returns null without a server, or if kine does
- * not support the format. Source: k3s-io/kine pkg/drivers.
+ * Returns the database of a data source, with kine's defaults. Returns null if the data source names no host,
+ * or if kine does not support its format. Source: k3s-io/kine pkg/drivers.
  */
 export function parseDatabaseAddress(dataSource: string): Database | null {
   const { scheme, host, port, database } = parseDataSource(dataSource)

@@ -33,7 +33,8 @@ const firstQuotePattern = /^(?<textBeforeQuote>[^"']*)(?<openQuote>["'])(?<shell
 /** Matches `${NAME}`, `${{ name }}` or `$(command)`. */
 const substitutionPattern = /\$\{+[^{}]*\}+|\$\([^()]*\)/g
 /**
- * Replaces strings and substitutions, because the characters in them are not shell syntax of this command.
+ * A word that stands in for each string and substitution, so that their characters are not mistaken for shell
+ * syntax.
  */
 const neutralWord = 'x'
 
@@ -66,8 +67,8 @@ const lastPipePattern = /(?:^|[;&|])(?<pipedInCommand>[^;&|]+)\|[^;&|]*$/
 /**
  * Reads the text between the start of a line and a program's name. Returns null if the program is only
  * mentioned, as after `echo "Run ` or `Now run `.
- * @param hasShellConditions whether the whole text has the `then` or `do` of a shell; otherwise `if` is taken
- *   for the start of a sentence
+ * @param hasShellConditions whether the whole script has the `then` or `do` of a shell; otherwise `if` is
+ *   taken for the start of a sentence
  */
 export function parseCommandPrefix(
   textBeforeProgram: string,
@@ -84,7 +85,8 @@ export function parseCommandPrefix(
   const textAfterKey = uncommentedText.replace(leadingKeyPattern, '')
   const { textBeforeQuote, openQuote, shellText } = splitAtOpenQuote(textAfterKey)
   // Within double quotes, `$(` still runs a command, which then does not end at the quote.
-  const enclosingQuote = shellText.endsWith('$(') ? null : openQuote
+  const isInCommandSubstitution = shellText.endsWith('$(')
+  const enclosingQuote = isInCommandSubstitution ? null : openQuote
   if (enclosingQuote !== null && !canRunString(textBeforeQuote)) return null
   if (!canPrecedeCommand(shellText, hasShellConditions)) return null
 

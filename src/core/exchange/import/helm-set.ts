@@ -30,7 +30,7 @@ export interface SetAssignment {
   readonly value: Json
 }
 
-/** The settings up to the first syntax error, and that error as Helm sees it. */
+/** The assignments up to the first syntax error, and a description of that error. */
 export interface ParsedSet {
   readonly assignments: readonly SetAssignment[]
   readonly syntaxError: string | null
@@ -44,7 +44,7 @@ const maxPathLength = 30
 const maxAssignments = 500
 const maxShownJsonLength = 40
 
-/** `0`, `42` or `-007`, but not `007`. */
+/** Matches `0`, `42` or `-007`, but not `007`. */
 const integerPattern = /^(?:0|[-+]\d+|[1-9]\d*)$/
 /** Matches a JSON string, number or keyword, exactly at `lastIndex`. */
 const jsonScalarPattern = /\s*(?:"(?:\\.|[^"\\])*"|[^\s,"[\]{}]+)/y
@@ -66,13 +66,18 @@ export function parseSetOption(text: string, kind: SetOptionKind = 'auto'): Pars
   const assignments: SetAssignment[] = []
   const reader: Reader = { text, kind, position: 0 }
   try {
-    if (kind === 'json' && /^\s*\{/.test(text)) {
+    const isWholeJsonObject = kind === 'json' && /^\s*\{/.test(text)
+    if (isWholeJsonObject) {
       const value = parseJson(text)
       return { assignments: [{ pathSegments: [], value }], syntaxError: null }
     }
-    while (reader.position < text.length && assignments.length < maxAssignments)
-      assignments.push({ pathSegments: readPath(reader), value: readValue(reader) })
-    return { assignments, syntaxError: reader.position < text.length ? t`there are too many settings` : null }
+    while (reader.position < text.length && assignments.length < maxAssignments) {
+      const pathSegments = readPath(reader)
+      const value = readValue(reader)
+      assignments.push({ pathSegments, value })
+    }
+    const hasUnreadText = reader.position < text.length
+    return { assignments, syntaxError: hasUnreadText ? t`there are too many settings` : null }
   } catch (error) {
     if (!(error instanceof SetSyntaxError)) throw error
     return { assignments, syntaxError: error.message }
@@ -94,7 +99,8 @@ function readToDelimiter(
       reader.position++
       return { text, delimiter: character }
     }
-    if (character === '\\' && reader.kind !== 'literal') reader.position++
+    const isEscapingBackslash = character === '\\' && reader.kind !== 'literal'
+    if (isEscapingBackslash) reader.position++
     text += reader.text.charAt(reader.position)
   }
   return { text, delimiter: null }
@@ -115,17 +121,17 @@ function readPath(reader: Reader): SetPath {
       path.push(text)
     }
     if (delimiter === '=') return path
-    if (delimiter === '[') path.push(readIndex(reader))
+    if (delimiter === '[') path.push(readListIndex(reader))
     else if (delimiter !== '.') throw new SetSyntaxError(t`${JSON.stringify(text)} has no value`)
     isAfterListIndex = delimiter === '['
   }
   throw new SetSyntaxError(t`the path is too long`)
 }
 
-function readIndex(reader: Reader): number {
+function readListIndex(reader: Reader): number {
   const { text, delimiter } = readToDelimiter(reader, ']')
-  if (delimiter === null || !/^\d+$/.test(text) || Number(text) > maxListIndex)
-    throw new SetSyntaxError(t`${JSON.stringify(text)} is not a list index`)
+  const isValidIndex = delimiter !== null && /^\d+$/.test(text) && Number(text) <= maxListIndex
+  if (!isValidIndex) throw new SetSyntaxError(t`${JSON.stringify(text)} is not a list index`)
   return Number(text)
 }
 
@@ -158,12 +164,15 @@ function skipCharacter(reader: Reader, character: string): void {
   if (reader.text.charAt(reader.position) === character) reader.position++
 }
 
-/** Only `--set` has types. Numbers beyond JavaScript's safe range stay strings, which loses no digits. */
+/**
+ * Only plain `--set` infers types. Numbers beyond JavaScript's safe range stay strings, which loses no
+ * digits.
+ */
 function toTypedValue(text: string, kind: SetOptionKind): Json {
   if (kind !== 'auto') return text
-  const word = text.toLowerCase()
-  if (word === 'true' || word === 'false') return word === 'true'
-  if (word === 'null') return null
+  const lowercaseText = text.toLowerCase()
+  if (lowercaseText === 'true' || lowercaseText === 'false') return lowercaseText === 'true'
+  if (lowercaseText === 'null') return null
   if (!integerPattern.test(text)) return text
   const number = Number(text)
   // `|| 0` turns -0 into 0.
@@ -182,7 +191,7 @@ function readJson(reader: Reader): Json {
 
 /** Finds the end of the JSON value at `start` by counting its brackets. It does not validate the value. */
 function findJsonValueEnd(text: string, start: number): number {
-  let openBrackets = 0
+  let openBracketCount = 0
   let end = start
   while (end < text.length) {
     // A scalar is skipped as a whole, so that brackets inside strings do not count.
@@ -190,14 +199,14 @@ function findJsonValueEnd(text: string, start: number): number {
     const scalar = jsonScalarPattern.exec(text)?.[0]
     if (scalar === undefined) {
       const character = text.charAt(end)
-      if (character === ',' && openBrackets === 0) return end
-      if ('{['.includes(character)) openBrackets++
-      if ('}]'.includes(character)) openBrackets--
+      if (character === ',' && openBracketCount === 0) return end
+      if ('{['.includes(character)) openBracketCount++
+      if ('}]'.includes(character)) openBracketCount--
       end++
     } else {
       end += scalar.length
     }
-    const isComplete = openBrackets <= 0 && text.slice(start, end).trim() !== ''
+    const isComplete = openBracketCount <= 0 && text.slice(start, end).trim() !== ''
     if (isComplete) return end
   }
   return end

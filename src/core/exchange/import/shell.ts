@@ -16,13 +16,15 @@ import {
 export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
-  /** The file or variable that standard input comes from; null if the text does not name one. */
+  /**
+   * The file or variable that standard input comes from. It is empty or null if the text does not name one.
+   */
   readonly stdinSource: string | null
   readonly firstLineIndex: number
   readonly lastLineIndex: number
   /**
-   * If a line lacks its final backslash but options follow, they are read anyway. This is the first such line
-   * of options.
+   * If a line lacks its final backslash but lines with options follow, the options are read anyway. This is
+   * the index of the first line after the missing backslash.
    */
   readonly lineAfterMissingBackslash: number | null
 }
@@ -83,13 +85,13 @@ const maxStringLength = 4000
 const standardInputName = '-'
 
 /**
- * Returns all `helm` and `vcluster` commands of a text, with known variables filled in. Commands after a
- * leading `#` are comments. But if all commands have one, it is read as the prompt of root, unless
- * `isHashAlwaysComment` is set.
+ * Returns all `helm` and `vcluster` commands of a text, with known variables filled in. A command in a line
+ * that starts with `#` is a comment and is left out. But if all commands are in such lines, `#` is read as
+ * the prompt of the root user, unless `isHashAlwaysComment` is set.
  */
 export function findShellCommands(
   originalText: string,
-  getLineVariables: (lineIndex: number) => ShellVariableLookup,
+  getVariableLookupForLine: (lineIndex: number) => ShellVariableLookup,
   { isHashAlwaysComment }: { readonly isHashAlwaysComment: boolean },
 ): readonly ShellCommand[] {
   const shellText = createShellText(originalText)
@@ -103,7 +105,7 @@ export function findShellCommands(
     if (!call) continue
     const rawArguments = readArguments(shellText.text, call)
     previousCommandEnd = rawArguments.end
-    const command = buildCommand(shellText, call, rawArguments, getLineVariables(call.lineIndex))
+    const command = buildCommand(shellText, call, rawArguments, getVariableLookupForLine(call.lineIndex))
     allCommands.push(command)
     if (!call.prefix.isAfterLeadingHash) commandsWithoutHash.push(command)
   }
@@ -198,7 +200,8 @@ function findPipedSource(
 ): string | null {
   const pipedInCommand = prefix.pipedInCommand ?? findPipeInPreviousLine(shellText, lineIndex)
   if (pipedInCommand === null) return null
-  if (pipedInCommand === '') return ''
+  const isPipedInCommandBlank = pipedInCommand === ''
+  if (isPipedInCommandBlank) return ''
   return findPrintedSource(pipedInCommand, findVariable)
 }
 

@@ -83,15 +83,17 @@ export function writeValueDifferences(
   if (!valuesOrigin) return null
   const { text: yamlText, valuesPath } = valuesOrigin
   const parsedYaml = readValues(yamlText)
-  let inlineValues = (parsedYaml.ok ? (getAtPath(parsedYaml.values, valuesPath) ?? {}) : {}) as JsonObject
+  // Only a part of the release's values may be written in this YAML text.
+  const oldEmbeddedValues = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
+  let embeddedValues = (oldEmbeddedValues ?? {}) as JsonObject
   for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
     const isRemoved = newValue === undefined
-    inlineValues = isRemoved ? unsetAtPath(inlineValues, path) : setAtPath(inlineValues, path, newValue)
+    embeddedValues = isRemoved ? unsetAtPath(embeddedValues, path) : setAtPath(embeddedValues, path, newValue)
   }
   const areValuesNested = valuesPath.length > 0 && parsedYaml.ok
   const newYamlContent = areValuesNested
-    ? setAtPath(parsedYaml.values, valuesPath, inlineValues)
-    : inlineValues
+    ? setAtPath(parsedYaml.values, valuesPath, embeddedValues)
+    : embeddedValues
   return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, newYamlContent))
 }
 

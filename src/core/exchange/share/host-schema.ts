@@ -9,13 +9,16 @@ export const platformSchema = z.enum(platformIds)
 
 const text = z.string()
 const nullableText = z.nullable(text)
-/** Missing if it was not read, and null if the object has none. */
+/**
+ * A text that is missing if it was not read from the cluster, and null if the Kubernetes object has no such
+ * value.
+ */
 const nullishText = z.optional(nullableText)
 const flag = z.boolean()
 const nullableCount = z.nullable(z.number())
-const amounts = z.record(text, text)
-const optionalAmounts = z.optional(amounts)
-/** Null if it was not read. */
+const quantitiesByResource = z.record(text, text)
+const optionalQuantities = z.optional(quantitiesByResource)
+/** A list that is null if it was not read from the cluster. */
 const nullableList = <Item extends z.ZodMiniType>(item: Item) => z.nullable(z.array(item))
 const nullableNames = nullableList(text)
 
@@ -53,15 +56,20 @@ const storageClassSchema = z.strictObject({
 /** `enforce` is the enforced Pod Security level. */
 const namespaceSchema = z.strictObject({ name: text, enforce: nullishText })
 
-const quotaSchema = z.strictObject({ namespace: text, name: text, hard: amounts, used: amounts })
+const quotaSchema = z.strictObject({
+  namespace: text,
+  name: text,
+  hard: quantitiesByResource,
+  used: quantitiesByResource,
+})
 
 const limitRangeItemSchema = z.strictObject({
   type: text,
-  min: optionalAmounts,
-  max: optionalAmounts,
-  default: optionalAmounts,
-  defaultRequest: optionalAmounts,
-  maxLimitRequestRatio: optionalAmounts,
+  min: optionalQuantities,
+  max: optionalQuantities,
+  default: optionalQuantities,
+  defaultRequest: optionalQuantities,
+  maxLimitRequestRatio: optionalQuantities,
 })
 
 const podSchema = z.strictObject({
@@ -89,7 +97,7 @@ const virtualClusterSchema = z.strictObject({
   // Its Kubernetes version.
   kubernetes: nullableText,
   replicas: nullableCount,
-  // The number of ready replicas, here and for etcd.
+  // `ready` is the number of ready replicas, both here and in `etcd`.
   ready: nullableCount,
   etcd: z.nullable(z.strictObject({ replicas: z.number(), ready: z.number() })),
   pods: nullableList(podSchema),
@@ -99,7 +107,8 @@ const virtualClusterSchema = z.strictObject({
 
 const kubeletVersionRangeSchema = z.strictObject({ oldest: text, newest: text })
 
-const readRecordSchema = z.object({
+/** Records when the facts were read, and how they were used. */
+const readingSchema = z.object({
   // When the facts were read, in milliseconds since 1970.
   at: z.number(),
   // The questions that were answered from the facts.
@@ -122,7 +131,7 @@ const hostFactsSchema = z.strictObject({
     z.strictObject({ namespace: text, name: text, limits: nullableList(limitRangeItemSchema) }),
   ),
   virtualClusters: nullableList(virtualClusterSchema),
-  reading: z.optional(readRecordSchema),
+  reading: z.optional(readingSchema),
 })
 
 /**

@@ -26,7 +26,10 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of
 // each step.
 
-/** Input for the steps of one upgrade. The inherited field `after` is the installation after the upgrade. */
+/**
+ * Input for the steps of one upgrade. The inherited field `contextAfterChange` is the installation after the
+ * upgrade.
+ */
 export interface UpgradeContext extends AppliedChange {
   /** The running installation. */
   readonly before: RunbookContext
@@ -47,8 +50,9 @@ const volumeZoneColumns =
 const etcdPath = 'controlPlane.backingStore.etcd'
 
 /**
- * The title and commands of each step in the cluster; corrections of the values are not included. Sources of
- * the commands: documentation of Kubernetes, Helm, Flux, Argo CD and vCluster.
+ * The title and commands of each step that the user performs in the cluster. Steps that only correct the
+ * values are not included. Sources of the commands: documentation of Kubernetes, Helm, Flux, Argo CD and
+ * vCluster.
  */
 export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter>>> = {
   'check-zones': {
@@ -242,23 +246,21 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
 
 function listEffectsNeedingStep(
   effects: readonly ChangeEffect[],
-  stepName: RemedyStepId,
+  stepId: RemedyStepId,
 ): readonly ChangeEffect[] {
-  return effects.filter(({ remedySteps }) => remedySteps.includes(stepName))
+  return effects.filter(({ remedySteps }) => remedySteps.includes(stepId))
 }
 
-function needsStep(effects: readonly ChangeEffect[], stepName: RemedyStepId): boolean {
-  return listEffectsNeedingStep(effects, stepName).length > 0
+function needsStep(effects: readonly ChangeEffect[], stepId: RemedyStepId): boolean {
+  return listEffectsNeedingStep(effects, stepId).length > 0
 }
 
 /** Lists the running workloads (control plane, etcd) that a step applies to. */
 function findAffectedWorkloads(
   { before, effects }: UpgradeContext,
-  stepName: RemedyStepId,
+  stepId: RemedyStepId,
 ): readonly NamedWorkload[] {
-  const components = listEffectsNeedingStep(effects, stepName).map(
-    ({ affectedComponent }) => affectedComponent,
-  )
+  const components = listEffectsNeedingStep(effects, stepId).map(({ affectedComponent }) => affectedComponent)
   // An effect that names no component concerns the control plane.
   const affectsControlPlane = components.includes(undefined)
   const workloads: NamedWorkload[] = []
@@ -365,8 +367,8 @@ function buildTwoControlPlanesWarning({
 }
 
 /**
- * A rollback fails once an object has been recreated: Kubernetes rejects the old value of an immutable field
- * like the new one. Measured with Kubernetes 1.34 and Helm 4.
+ * A rollback fails once an object has been recreated: to restore the old value of an immutable field is
+ * another change, which Kubernetes rejects too. Measured with Kubernetes 1.34 and Helm 4.
  */
 export function buildRecreatedObjectsWarning({
   effects,
@@ -392,7 +394,8 @@ function buildRemoveMigrationFlagBlocks({
   const installationWithoutEtcd = { ...contextAfterChange, deployedEtcd: null }
   const etcdObjects = contextAfterChange.view.manifests
     .filter(({ source }) => source.includes('templates/etcd-'))
-    .flatMap(({ object }) => (object ? [object] : []))
+    .map(({ object }) => object)
+    .filter((object) => object !== null)
   return [
     runbookBlock.text(
       t`Remove ${`${etcdPath}.embedded.migrateFromDeployedEtcd`} and ${`${etcdPath}.deploy`} from the values. The upgrade deletes the old etcd.`,

@@ -22,9 +22,8 @@ import { type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts
 export function buildInstallSection(context: RunbookContext): RunbookSection | null {
   const { config } = context
   if (config.release.isUpgrade) return null
-  const installBlocks = getFleetIfSupported(config.cluster)
-    ? [explainFleetInstall()]
-    : buildInstallBlocks(context)
+  const isFleetMember = Boolean(getFleetIfSupported(config.cluster))
+  const installBlocks = isFleetMember ? [explainFleetInstall()] : buildInstallBlocks(context)
   if (!installBlocks) return null
   return { id: 'install', title: t`Install`, blocks: [...buildSecretFileWarning(context), ...installBlocks] }
 }

@@ -4,12 +4,15 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 // Encodes UTF-8, base64 and SHA-256 with the same results as Go, which we need to render charts exactly like
 // Helm.
 
-// Browsers, workers and Node all have these two. They are declared here so that this file needs the types of
-// none of them.
+// Browsers, workers and Node all have `btoa` and `atob`. They are declared here so that this file does not
+// depend on the type definitions of any one runtime.
 declare function btoa(bytes: string): string
 declare function atob(encoded: string): string
 
-/** The most bytes that are passed as the arguments of one call. */
+/**
+ * The number of arguments of a call is limited, so `String.fromCharCode` gets at most this many bytes at
+ * once.
+ */
 const maxBytesPerCall = 4096
 
 const firstNonAsciiByte = 0x80
@@ -28,10 +31,11 @@ const minCodePointByByteCount: Readonly<Record<number, number>> = { 2: 0x80, 3: 
 const maxCodePoint = 0x10ffff
 
 /**
- * In a Go string, an invalid byte is stored as this code plus the byte, which gives an unpaired surrogate.
+ * A "Go string" is a JavaScript string that can hold any bytes. An invalid byte is stored as this code plus
+ * the byte, which gives an unpaired surrogate: 0xff becomes `\udcff`.
  */
 const escapedByteBase = 0xdc00
-/** Captures such a stored byte: a low surrogate that does not follow a high one. */
+/** Captures an invalid byte in a Go string: a low surrogate that does not follow a high one. */
 const escapedBytePattern = /(?<![\ud800-\udbff])([\udc80-\udcff])/
 
 /** Encodes a string as UTF-8. Unpaired surrogates become the replacement character. */
@@ -55,7 +59,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return text
 }
 
-/** Counts the ASCII bytes from an offset on, up to the number that fits into one call. */
+/** Counts the consecutive ASCII bytes from an offset on, up to `maxBytesPerCall`. */
 function measureAsciiChunk(bytes: Uint8Array, start: number): number {
   const limit = Math.min(bytes.length, start + maxBytesPerCall)
   let end = start
@@ -181,8 +185,8 @@ export const portableRenderEncoders: ChartRenderEncoders = { base64: encodeBase6
 
 /** Standard base64 with padding; line breaks are ignored, spaces are not. */
 export function isBase64(text: string): boolean {
-  const compact = /[\r\n]/.test(text) ? text.replaceAll(/[\r\n]/g, '') : text
-  return compact.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(compact)
+  const textWithoutLineBreaks = /[\r\n]/.test(text) ? text.replaceAll(/[\r\n]/g, '') : text
+  return textWithoutLineBreaks.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(textWithoutLineBreaks)
 }
 
 /**

@@ -56,24 +56,27 @@ export function formatBlockValue(
     const indent = position === 'after-key' ? style.mapIndent : itemIndent
     return { inlineText: blockScalar.inlineText, linesBelow: indentLines(blockScalar.linesBelow, indent) }
   }
-  let lines: readonly string[] = []
-  if (isObject(value)) lines = formatMapLines(value, style)
-  else if (Array.isArray(value)) lines = formatListLines(value, style)
+  const lines = formatCollectionLines(value, style)
   if (position === 'own-lines') return { inlineText: '', linesBelow: lines }
   const [firstLine, ...otherLines] = lines
   if (firstLine === undefined) return { inlineText: formatScalar(value, preferredQuote), linesBelow: [] }
   if (position === 'after-dash')
     return { inlineText: firstLine, linesBelow: indentLines(otherLines, itemIndent) }
-  return {
-    inlineText: '',
-    linesBelow: indentLines(lines, isObject(value) ? style.mapIndent : style.listIndent),
-  }
+  const collectionIndent = isObject(value) ? style.mapIndent : style.listIndent
+  return { inlineText: '', linesBelow: indentLines(lines, collectionIndent) }
+}
+
+/** Formats a map or a list in block style. A scalar or an empty collection has no lines. */
+function formatCollectionLines(value: Json, style: YamlStyle): readonly string[] {
+  if (isObject(value)) return formatMapLines(value, style)
+  return Array.isArray(value) ? formatListLines(value, style) : []
 }
 
 function formatMapLines(map: JsonObject, style: YamlStyle): readonly string[] {
   return Object.entries(map).flatMap(([key, value]) => {
     const { inlineText, linesBelow } = formatBlockValue(value, style, 'after-key')
-    return [inlineText === '' ? `${formatKey(key)}:` : `${formatKey(key)}: ${inlineText}`, ...linesBelow]
+    const keyLine = inlineText === '' ? `${formatKey(key)}:` : `${formatKey(key)}: ${inlineText}`
+    return [keyLine, ...linesBelow]
   })
 }
 
@@ -171,13 +174,15 @@ export function detectFlowStyle(document: ValuesDocument, node: YamlNode): FlowS
 }
 
 /**
- * Returns the indentation of a flow collection's children relative to it. It is empty if they are on the same
- * line.
+ * Returns how much further the children of a flow collection are indented than the collection itself. The
+ * result is empty if they are on its line.
  */
 function detectIndentStep(source: string, node: YamlNode): string {
   const [firstChild] = node.children
   if (!firstChild || !hasChildPerLine(source, node)) return ''
-  return getLineIndentation(source, firstChild.start).slice(getLineIndentation(source, node.start).length)
+  const parentIndentation = getLineIndentation(source, node.start)
+  const childIndentation = getLineIndentation(source, firstChild.start)
+  return childIndentation.slice(parentIndentation.length)
 }
 
 /** Returns the white space at the start of the line that contains an offset. */

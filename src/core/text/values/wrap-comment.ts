@@ -42,5 +42,8 @@ function findBreakingSpace(text: string, maxLength: number): number {
   return middleSpaceIndex > 0 ? middleSpaceIndex : lastSpaceIndex
 }
 
-/** Joins each comment line to the line above, to compare texts wherever their comments are wrapped. */
+/**
+ * Joins each comment line to the line above, so that two texts can be compared regardless of where their
+ * comments are wrapped.
+ */
 export const unwrapComments = (text: string): string => text.replaceAll(/\r?\n *# +/g, ' ')

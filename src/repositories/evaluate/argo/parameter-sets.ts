@@ -3,8 +3,8 @@ import type { Repository } from '../repository.ts'
 import { listTracedChildren, type TracedMap, type TracedValue } from '../traced.ts'
 import type { ParameterRenderer } from './parameter-templates.ts'
 
-// Has what all generators of an Argo CD ApplicationSet need. With `goTemplate: true`, a set of parameters is
-// a tree. Without it, a set is a flat map of strings.
+// The context and helpers that all generators of an Argo CD ApplicationSet share. A generator produces sets
+// of parameters. With `goTemplate: true`, such a set is a tree; without it, the set is a flat map of strings.
 
 export interface ArgoGeneratorContext {
   readonly repository: Repository

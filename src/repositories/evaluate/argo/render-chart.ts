@@ -117,8 +117,8 @@ function renderWithoutMarkers({ chart, release }: RenderInput, values: Json): re
 }
 
 /**
- * Has no outputs if the templates fail with markers. The documents are then still right, and only lack their
- * exact lines.
+ * Runs the templates with markers. If they fail, the result has no outputs. The rendered documents are then
+ * still right, and only lack their exact lines.
  */
 function renderWithMarkers(input: RenderInput, values: TracedValue): MarkedRendering {
   const markerRegistry = new MarkerRegistry()
@@ -129,7 +129,7 @@ function renderWithMarkers(input: RenderInput, values: TracedValue): MarkedRende
       outputsByTemplateName: new Map(outputs.map(({ source, text }) => [source, text])),
     }
   } catch (error) {
-    // The failure itself is not needed, but converting it throws again if it is a bug of ours.
+    // The error is ignored, unless it is a bug of ours: `convertToRenderFailure` rethrows such an error.
     convertToRenderFailure(error)
     return { markerRegistry, outputsByTemplateName: new Map() }
   }

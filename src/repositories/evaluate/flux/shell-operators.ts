@@ -18,8 +18,9 @@ const wildcardPattern = /[*?]/
 const maxGlobMatchLength = 256
 
 /**
- * Applies the part of an expression that follows the name. For example, `abcd` with `:1:2` gives `bc`. An
- * unknown operator changes nothing.
+ * Applies the modifier, which is the part of an expression that follows the name. For example, `abcd` with
+ * `:1:2` gives `bc`. Each helper returns null if the modifier does not have its operator, so an unknown
+ * operator changes nothing.
  */
 export function applyShellOperator(value: string, modifier: string): string {
   return (
@@ -88,7 +89,8 @@ function removeGlobMatch(
   const matchesGlob = compileGlobPattern(glob, 'shell')
   const maxLength = Math.min(value.length, maxGlobMatchLength)
   const ascendingLengths = Array.from({ length: maxLength + 1 }, (_, length) => length)
-  for (const affixLength of prefersLongest ? ascendingLengths.toReversed() : ascendingLengths) {
+  const lengthsToTry = prefersLongest ? ascendingLengths.toReversed() : ascendingLengths
+  for (const affixLength of lengthsToTry) {
     const splitOffset = isSuffix ? value.length - affixLength : affixLength
     const head = value.slice(0, splitOffset)
     const tail = value.slice(splitOffset)

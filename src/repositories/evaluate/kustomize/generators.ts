@@ -28,8 +28,8 @@ import {
 } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 
-// Evaluates the `configMapGenerator` and `secretGenerator` of a kustomization.yaml. It also has the function
-// with which they, and other fields, read the files that they name.
+// Evaluates the `configMapGenerator` and `secretGenerator` of a kustomization.yaml, and reads the files that
+// a kustomization names. A "traced" value knows the file and line that set it.
 
 /** The kustomization that is being built. */
 export interface KustomizationContext {
@@ -76,7 +76,7 @@ export function addGeneratedObjects(
       const { position, resource: existingResource } = sameObjectMatch
       resourceList.set(position, combineWithExisting(existingResource, newResource, generator))
     } else {
-      // The object to merge or replace may be one that we could not evaluate.
+      // A missing object is no error if some objects could not be evaluated, because it may be one of them.
       if (!build.hasUnknownObjects) requireCreateBehavior(generator)
       resourceList.add(newResource)
     }
@@ -99,7 +99,7 @@ function runGenerator(
   const optionMaps = [commonOptions, generatorOptions].filter((options) => options !== null)
   const mergedOptions =
     optionMaps.length > 0 ? optionMaps.reduce(mergeTraced) : createTracedMap(generator.settings.location)
-  // Once the hash suffix is disabled for all, a generator cannot turn it on again.
+  // If `generatorOptions` disables the hash suffix of the name, a single generator cannot turn it on again.
   const needsHashSuffix = !optionMaps.some((options) => isTracedTrue(options, ['disableNameSuffixHash']))
   const object = addLabelsAndAnnotations(createConfigMapOrSecret(context, generator), mergedOptions)
   return createResource(object, needsHashSuffix)
@@ -188,6 +188,7 @@ function readBehavior({ settings }: ObjectGenerator): string {
   return getTracedString(settings, ['behavior'])?.value ?? 'create'
 }
 
+/** Throws if the generator wants to merge or replace an object. It is called when no such object exists. */
 function requireCreateBehavior(generator: ObjectGenerator): void {
   const behavior = readBehavior(generator)
   const name = getStringOrEmpty(generator.settings, ['name'])

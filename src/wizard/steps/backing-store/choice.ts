@@ -55,8 +55,8 @@ function switchStore(config: Config, store: Store): Config {
 }
 
 /**
- * Checks whether an installed release uses deployed etcd. If the user has not provided its values, those in
- * the wizard stand in for them, but only for an upgrade.
+ * Checks whether an installed release uses deployed etcd. If the user upgrades without providing the
+ * installed values, the values in the wizard stand in for them.
  */
 function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
   const installedValues = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})

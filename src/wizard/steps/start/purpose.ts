@@ -15,15 +15,15 @@ import { generateStartingPointValues } from './write.ts'
 const pinMarkerId = 'purpose'
 
 /**
- * The marker is stored in the config's list of earlier answers. Such entries normally hold values to restore,
- * in `plain` and `wanted`, but only the presence of this one matters.
+ * The marker is stored among the config's saved answers. Such an entry normally holds values to restore, in
+ * `plain` and `wanted`. For the marker they are empty, because only its presence matters.
  */
 const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} })
 
 /**
- * Returns `newConfig` with the purpose of `oldConfig`, which is pinned only while the values suggest another.
- * For example, "Highly available" stays production after a switch to SQLite. A newly chosen starting point
- * brings its own purpose instead.
+ * Returns `newConfig` with the purpose of `oldConfig`. The purpose is pinned only if the new values would
+ * suggest another one. For example, "Highly available" stays production after a switch to SQLite. A newly
+ * chosen starting point brings its own purpose instead.
  */
 export function preventPurposeSideEffect(
   oldConfig: Config,

@@ -11,7 +11,8 @@ const capabilitiesKeys = [...securityContextKeys, 'capabilities']
 
 /**
  * Appends the capabilities that kube-vip needs to the `add` list of a security context, without duplicates.
- * @throws HelmError of the kind `render` (Go cannot evaluate the template) if a value has the wrong type
+ * @throws HelmError if a value has the wrong type, with the message that Helm reports when it renders the
+ *   chart
  */
 export function addKubeVipCapabilities(userSecurityContext: Json | undefined): JsonObject {
   const securityContext = requireMap(userSecurityContext, securityContextKeys)

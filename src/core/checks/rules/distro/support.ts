@@ -21,11 +21,13 @@ const docs = ['loft-sh/vcluster-docs docs/_partials/vcluster_supported_versions.
  * Returns the facts that the support of a version depends on: the date, and whether the user has vCluster
  * Platform.
  */
-const buildSupportQuery = (context: RuleContext) => ({
-  today: context.today ?? supportFactsDate,
-  hasPlatform:
-    isConnectedToVclusterPlatform(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
-})
+function buildSupportQuery(context: RuleContext) {
+  const hasPlatformLicence = ['free', 'paid'].includes(context.cluster.licence ?? '')
+  return {
+    today: context.today ?? supportFactsDate,
+    hasPlatform: isConnectedToVclusterPlatform(context) || hasPlatformLicence,
+  }
+}
 
 const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
   runningCluster === null && !release.isUpgrade
@@ -33,7 +35,7 @@ const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
 /**
  * Returns the minor version to use instead, or null if the chart is already the best choice.
  */
-function findRecommendedVersion(context: RuleContext): string | null {
+function findRecommendedMinor(context: RuleContext): string | null {
   const { minor } = adviseVersion(buildSupportQuery(context), { isNewCluster: isNewCluster(context) })
   return isMinorAtLeast(context.catalog.minor, minor) ? null : minor
 }
@@ -67,7 +69,7 @@ function buildVersionFix(context: RuleContext, recommendedMinor: string | null):
 }
 
 function buildSupportFinding(context: RuleContext, supportStatus: SupportStatus): RawFinding {
-  const recommendedMinor = findRecommendedVersion(context)
+  const recommendedMinor = findRecommendedMinor(context)
   const statusText = describeVersionSupport(context.catalog.minor, supportStatus)
   const message = `${statusText} ${suggestNextStep(context, recommendedMinor)}`
   const finding: RawFinding = { paths: [], configField: 'chart', message }
@@ -96,8 +98,9 @@ export const versionSupportRules: readonly Rule[] = [
       const getsNoFixes = supportStatus?.state === 'ended'
       if (!getsOnlySecurityFixes && !getsNoFixes) return []
       const finding = buildSupportFinding(context, supportStatus)
-      // Only the web page warns, and only if the user can switch at once. In a pipeline, a warning that
-      // appears with the date would fail a build in which nothing has changed.
+      // The finding is a warning only in the web page, and only if the user can switch at once. In a
+      // pipeline, a warning that appears merely because time passes would fail a build in which nothing has
+      // changed.
       const canSwitchInPage = context.isInWebPage === true && finding.fix !== undefined
       return [getsNoFixes && canSwitchInPage ? { ...finding, severity: 'warning' } : finding]
     },
@@ -155,7 +158,10 @@ export const patchTooOldRule: Rule = {
   },
 }
 
-/** `settingsAddedInPatches` lists the settings that were added within a minor version, such as in 0.37.7. */
+/**
+ * Reports the settings in use that were added in a later patch release of the same minor version, such as
+ * 0.37.7 for a chart 0.37.2.
+ */
 function checkSettingsExistInPatch({
   catalog,
   chartMinor,

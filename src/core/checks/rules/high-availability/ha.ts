@@ -163,11 +163,11 @@ export const haRequirementRules: readonly Rule[] = [
       )
       if (disabledProbes.length === 0) return []
       const disabledPaths = disabledProbes.map((name) => [...probesPath, name, 'enabled'])
-      const names = disabledProbes.join(', ')
+      const probeNameList = disabledProbes.join(', ')
       return [
         {
           paths: disabledPaths,
-          message: t`Without ${names}, Kubernetes may not notice that one of the ${topology.controlPlaneReplicas} replicas hangs.`,
+          message: t`Without ${probeNameList}, Kubernetes may not notice that one of the ${topology.controlPlaneReplicas} replicas hangs.`,
           fix: fix.safe(t`Enable the probes`, ...disabledPaths.map(editValue.unset)),
         },
       ]
@@ -285,7 +285,8 @@ function isRoleDisabled(values: JsonObject): boolean {
 }
 
 /**
- * Checks whether the control plane keeps its data on one given volume, which several replicas cannot share.
+ * Checks whether the control plane keeps its data on one specific volume, which several replicas cannot
+ * share.
  */
 function hasSingleDataVolume(topology: RuleContext['topology']): boolean {
   return topology.dataVolumeKind === 'volume'

@@ -9,8 +9,8 @@ import { buildRestrictedLevelFix, findWorkloadsRejectedByLevel } from './rejecte
 // Some platforms, such as Talos and RKE2, enforce a Pod Security level in all namespaces, without a label
 // that would show it. These rules warn if such a cluster-wide policy may reject the pods of the chart.
 
-const tenantLevelPath = splitDottedPath('policies.podSecurityStandard')
-const pathMapperPath = splitDottedPath('controlPlane.hostPathMapper.enabled')
+const tenantSecurityLevelPath = splitDottedPath('policies.podSecurityStandard')
+const hostPathMapperPath = splitDottedPath('controlPlane.hostPathMapper.enabled')
 /** A host cluster of these kinds may be Talos or RKE2 without the user saying so. */
 const selfManagedPlatforms: readonly (Platform | null)[] = ['bare-metal', 'other']
 
@@ -124,13 +124,13 @@ function isExemptFromClusterLevel({ host, release }: RuleContext): boolean {
 function listBaselineFaults(context: RuleContext): readonly string[] {
   const podFaults = findWorkloadsRejectedByLevel(context, 'baseline').flatMap((workload) => workload.faults)
   const faults = [...new Set(podFaults)]
-  if (read.isTrue(context.values, pathMapperPath)) faults.push('hostPathMapper')
+  if (read.isTrue(context.values, hostPathMapperPath)) faults.push('hostPathMapper')
   return faults
 }
 
 /** Reports that the virtual cluster accepts pods of tenants which Talos then rejects in the host cluster. */
 function checkTenantPodsOnTalos({ values }: RuleContext): readonly RawFinding[] {
-  const hasLevelForTenants = read.string(values, tenantLevelPath) !== ''
+  const hasLevelForTenants = read.string(values, tenantSecurityLevelPath) !== ''
   const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
   if (hasLevelForTenants || hasPrivateNodes) return []
   const finding = reportAtPlatformField(
@@ -138,7 +138,7 @@ function checkTenantPodsOnTalos({ values }: RuleContext): readonly RawFinding[] 
   )
   const baselineFix = fix.toConfirm(
     t`Reject them in the virtual cluster`,
-    editValue.set(tenantLevelPath, 'baseline'),
+    editValue.set(tenantSecurityLevelPath, 'baseline'),
   )
   return [{ ...finding, fix: baselineFix }]
 }

@@ -108,8 +108,9 @@ function buildSecurityEdits(
 }
 
 /**
- * Checks whether a field of a security context has a value that "restricted" accepts as well as the value of
- * the fix. The shape of the value tells which field it is.
+ * Checks whether a field of a security context differs from the fix in a way that "restricted" also accepts,
+ * such as another non-root user ID. Each test below fits only one kind of field, so the field's name is not
+ * needed.
  */
 function hasOtherAcceptedValue(values: JsonObject, fieldPath: Path): boolean {
   // The only numbers among the required fields are user and group IDs.

@@ -12,6 +12,6 @@ export function listObjectsRenderedWithoutPlaceholders(context: RuleContext): re
 
   // Callers that only validate the values provide no renderer.
   if (!renderObjectsForOverrides) return []
-  // The existing render used the values as they are written, whereas `overrides` has no placeholders.
+  // `renderedChart` is missing or was rendered with the placeholders, so render `overrides`, which has none.
   return renderObjectsForOverrides(context.overrides)
 }

@@ -168,7 +168,8 @@ function checkIfConfigured(context: RuleContext, checkSection: SectionCheck): re
   const sectionPath = findSnapshotSectionPath(context.values)
   if (!sectionPath) return []
   const [rootKey] = sectionPath
-  const expectedRootKey = context.chartMinor < firstMinorWithSnapshotsKey ? 'external' : 'snapshots'
+  const usesLegacySection = context.chartMinor < firstMinorWithSnapshotsKey
+  const expectedRootKey = usesLegacySection ? 'external' : 'snapshots'
   return rootKey === expectedRootKey ? checkSection(context, sectionPath) : []
 }
 
@@ -197,7 +198,9 @@ function reportUnsupportedStore(store: RuleContext['topology']['store']): RawFin
   return { paths: [], message }
 }
 
-/** The old section has a switch, `enabled`, without which its schedule is ignored. */
+/**
+ * Reports a schedule in the legacy section that is ignored, because the section lacks the switch `enabled`.
+ */
 function checkMissingLegacySwitch({ values, chartMinor }: RuleContext): readonly RawFinding[] {
   if (chartMinor >= firstMinorWithSnapshotsKey) return []
   const switchPath = [...legacySectionPath, 'enabled']

@@ -17,31 +17,28 @@ import { describeEffect } from '../../../cluster/changes/changed-settings.ts'
 // When the user changes a running virtual cluster, `context.changes` lists the "effects" of that change, such
 // as `service-removed`. This file turns effects into findings, for the rules in `running-cluster.ts`.
 
-/** Reports each effect of the change that has one of these names. */
+/** Returns a finding for each effect of the change that has one of the given IDs. */
 export function reportChangeEffects(
   context: RuleContext,
-  effectNames: readonly EffectId[],
+  effectIds: readonly EffectId[],
 ): readonly RawFinding[] {
   const { changes } = context
   if (!changes) return []
-  return selectEffects(changes, effectNames).map((effect) => {
+  return selectEffects(changes, effectIds).map((effect) => {
     const finding = reportEffect(context, changes, effect)
     return context.isInWebPage ? addUpgradeWorkaround(finding, effect) : finding
   })
 }
 
-/** Returns the highest severity among the effects of the change that have one of these names. */
-export function rateChangeEffects({ changes }: RuleContext, effectNames: readonly EffectId[]): Severity {
+/** Returns the highest severity among the effects of the change that have one of the given IDs. */
+export function rateChangeEffects({ changes }: RuleContext, effectIds: readonly EffectId[]): Severity {
   if (!changes) return 'info'
-  const [worstEffect] = selectEffects(changes, effectNames).toSorted(compareSeverity)
+  const [worstEffect] = selectEffects(changes, effectIds).toSorted(compareSeverity)
   return worstEffect?.severity ?? 'info'
 }
 
-function selectEffects(
-  { effects }: ChangeAnalysis,
-  effectNames: readonly EffectId[],
-): readonly ChangeEffect[] {
-  return effects.filter(({ name }) => effectNames.includes(name))
+function selectEffects({ effects }: ChangeAnalysis, effectIds: readonly EffectId[]): readonly ChangeEffect[] {
+  return effects.filter(({ name }) => effectIds.includes(name))
 }
 
 function reportEffect(context: RuleContext, changes: ChangeAnalysis, effect: ChangeEffect): RawFinding {
@@ -65,8 +62,8 @@ function reportEffect(context: RuleContext, changes: ChangeAnalysis, effect: Cha
 }
 
 /**
- * A finding points to those settings of the effect that its correction would edit, or else to all that the
- * chart has.
+ * Returns the paths that a finding points to: the corrected paths that lie within the effect's settings. If
+ * there are none, returns all of the effect's settings that the chart supports.
  */
 function chooseFindingPaths(
   { catalog }: RuleContext,
@@ -80,17 +77,23 @@ function chooseFindingPaths(
   return precisePaths.length > 0 ? precisePaths : effectPaths
 }
 
-/** If the new store would start empty, builds a fix that migrates the data to it, where that is possible. */
+/**
+ * If the new backing store would start empty, builds a fix that migrates the data to it, where that is
+ * possible.
+ */
 function buildMigrationFix({ runningRelease, newRelease }: ChangeAnalysis, effect: ChangeEffect): Fix | null {
-  if (effect.name !== 'tenant-emptied') return null
+  const wouldStoreStartEmpty = effect.name === 'tenant-emptied'
+  if (!wouldStoreStartEmpty) return null
   const migration = buildEtcdMigration(runningRelease, newRelease)
   return migration ? fix.toConfirm(migration.title, ...migration.edits) : null
 }
 
 /**
- * The web page can explain how to make a change that a plain upgrade cannot. If Kubernetes or vCluster merely
- * refuses the change, and manual steps make it possible, the finding becomes a warning. It stays an error if
- * skipping the steps causes damage, and in a pipeline, which would skip them.
+ * Adds the workaround for a change that a plain upgrade cannot make. If Kubernetes or vCluster merely refuses
+ * the change, and manual steps make it possible, the finding also becomes a warning. It stays an error if
+ * skipping the steps causes damage.
+ *
+ * Only the web page uses this, because a pipeline would skip the manual steps.
  */
 function addUpgradeWorkaround(finding: RawFinding, effect: ChangeEffect): RawFinding {
   const upgradeWorkaround = findUpgradeWorkaround(effect)

@@ -1,8 +1,8 @@
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 
-// These helpers tell the rules which features the values turn on, including sync of resources that another
-// setting implies.
+// These helpers tell the rules which features the values turn on, and which resources are synced from the
+// host cluster.
 
 /**
  * Checks whether the section with this dotted path, such as `sync.toHost.pods`, has `enabled` set to the

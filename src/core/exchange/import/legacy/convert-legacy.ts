@@ -23,6 +23,10 @@ export interface ConvertedValues {
   readonly notes: readonly LegacyNote[]
 }
 
+/**
+ * The old on/off settings that have no row in `legacyKeyMappings`, because functions in this file convert
+ * them.
+ */
 const switchKeysWithoutRow = [
   'embeddedEtcd.enabled',
   'proxy.metricsServer.nodes.enabled',
@@ -44,10 +48,11 @@ export function convertWholeLegacyFile(
   targetCatalog: Catalog,
   knownSettings: KnownSettingsTree,
 ): ConvertedValues {
-  const draft = startConversionDraft(distro === 'eks' ? 'k8s' : distro, targetCatalog, knownSettings)
+  const targetDistro = distro === 'eks' ? 'k8s' : distro
+  const draft = startConversionDraft(targetDistro, targetCatalog, knownSettings)
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
   draft.writeValue(['controlPlane', 'distro', draft.distro, 'enabled'], true)
-  keepPodManagementPolicy(draft)
+  keepOldPodManagementPolicy(draft)
   const rows = legacyKeyMappings.filter(({ distros }) => !distros || distros.includes(distro))
   convertMappedKeys(legacyValues, rows, draft)
   const hadDeployedEtcd =
@@ -84,8 +89,8 @@ export function convertLegacyExcerpt(
  * first, because the conversion of other keys depends on them.
  */
 function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
-  const keysInRows = legacyKeyMappings.flatMap(({ from, condition }) =>
-    condition ? [from, condition.path] : [from],
+  const keysInRows = legacyKeyMappings.flatMap(({ from: legacyKey, condition }) =>
+    condition ? [legacyKey, condition.path] : [legacyKey],
   )
   const switchKeys = [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchKeysWithoutRow]
   let normalizedValues = legacyValues
@@ -99,7 +104,7 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
   return normalizedValues
 }
 
-function keepPodManagementPolicy(draft: ConversionDraft): void {
+function keepOldPodManagementPolicy(draft: ConversionDraft): void {
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'podManagementPolicy']
   draft.writeValue(path, 'OrderedReady')
   draft.noteCaution(

@@ -25,13 +25,16 @@ export const readInstallInstructions: ImportReader = (input) => {
   const text = normalizeLineEndings(input.text)
   const inlineResult = readReleaseInInlineFiles(text, input)
   // A command may use files and variables from other code blocks, so it is better read with the whole text.
-  const inlineCommand = inlineResult?.ok && inlineResult.kind === 'command' ? inlineResult : null
-  if (inlineResult && !inlineCommand) return inlineResult
+  // The result for a single block is kept only as a fallback.
+  const isInlineCommand = inlineResult?.ok && inlineResult.kind === 'command'
+  if (inlineResult && !isInlineCommand) return inlineResult
+  const inlineCommandResult = inlineResult
 
-  const script = readPastedScriptOrGuide(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
-  if (!script.ok) return inlineCommand ?? script
-  if (script.releases.length > 0) return chooseRelease(script.releases, input.settingLifetimes, input.options)
-  return inlineCommand ?? readUnknownToolFile(parsedDocuments, input)
+  const scriptResult = readPastedScriptOrGuide(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
+  if (!scriptResult.ok) return inlineCommandResult ?? scriptResult
+  if (scriptResult.releases.length > 0)
+    return chooseRelease(scriptResult.releases, input.settingLifetimes, input.options)
+  return inlineCommandResult ?? readUnknownToolFile(parsedDocuments, input)
 }
 
 /**
@@ -54,8 +57,9 @@ function hasFoundReleases(result: ReaderResult): boolean {
 }
 
 /**
- * Runs the import on the here-documents and code blocks of a script or guide. Returns null if they have no
- * release. Plain values do not count, because they belong to the command that reads them.
+ * Runs the import on the "inline files" of a script or guide: its here-documents and code blocks. Returns
+ * null if they have no release. Plain values do not count, because they belong to the command that reads
+ * them.
  */
 function readReleaseInInlineFiles(text: string, input: ReaderInput): ReaderResult | null {
   const inlineFilesYaml = joinInlineFilesAsYaml(text)
@@ -86,7 +90,8 @@ function readUnknownToolDocument(
   allObjects: readonly JsonObject[],
 ): readonly ReaderResult[] {
   const results = findReleasesInDocument(document, objectsInFile)
-  if (!results.every(isBareChartReference)) return results
+  const hasOnlyBareReferences = results.every(isBareChartReference)
+  if (!hasOnlyBareReferences) return results
   // No values stand next to the chart. The document may be an excerpt of a known object, such as the `spec`
   // of a HelmRelease, which has them elsewhere.
   const releaseInExcerpt = findReleaseInExcerpt(document, allObjects)

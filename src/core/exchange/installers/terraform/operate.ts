@@ -13,13 +13,15 @@ import { terraformFileName } from './files.ts'
 // The commands that upgrade and remove a release which Terraform manages.
 
 /**
- * Builds `terraform apply`, which shows its plan and asks. A saved plan would be applied without a question.
+ * Builds `terraform apply`, which shows its plan and asks for confirmation. A saved plan is not used, because
+ * Terraform would apply it without asking.
  */
 function buildApplyCommand({ fileName = '', variableFile }: InstallerDetails): PrintedCommand {
   const options = variableFile === undefined ? [] : [['-var-file', markAsReadFile(variableFile)] as const]
   const command = buildShellCommand('terraform apply', ...options)
   const folder = getFolderPath(fileName)
-  // A command has the text to print, and a record of each program that it calls. Both need the option.
+  // A command has the text to print, and a record of each program that it calls. Both need the option
+  // `-chdir`.
   return {
     text: insertChdirOption(command.text, folder),
     programCalls: command.programCalls.map((call) => ({

@@ -26,7 +26,7 @@ const moveFilesScript = [
 
 /**
  * Builds the script that moves the SQLite files into another folder of their volume. Returns null unless the
- * distribution k8s keeps SQLite on a volume claim.
+ * virtual cluster uses the distribution k8s, and stores its data in SQLite on a volume claim.
  */
 export function buildMoveDatabaseScript(context: RunbookContext): PrintedCommand | null {
   const { controlPlane, topology, distro } = context
