@@ -61,7 +61,7 @@ export async function describeSettingAtPath(
 }
 
 /**
- * Formats the IDs and titles of the first few rules under a heading. Returns nothing if there are no rules.
+ * Formats the IDs and titles of the first few rules under a heading. Returns '' if there are no rules.
  */
 export function formatFirstRules(
   heading: string,

@@ -17,8 +17,8 @@ import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { createCliEnvironment } from './command.ts'
 import { describeRuleVersions, type DocumentedRule } from './documented-rules.ts'
 
-// Describes a rule for `rules`, `explain` and the manual, by running its examples. That takes seconds, so the
-// build replaces this module with its results (scripts/build/rule-summaries.ts).
+// Describes a rule for the commands `rules` and `explain` and for the manual, by running its examples. That
+// takes seconds, so the build replaces this module with its results (scripts/build/rule-summaries.ts).
 
 /** What the examples of a rule show. */
 export interface RuleSummary {
@@ -111,6 +111,7 @@ async function formatValuesFile(config: Config): Promise<string> {
  * cluster.
  */
 function describeNonDefaults({ chart: chartMinor, release, cluster }: Config): readonly string[] {
+  // The running release (`previous`) is described by `describeRunningRelease`.
   const { previous: _, fleet, ...hostCluster } = cluster
   const defaultsByName = new Map<string, unknown>(
     Object.entries({ ...defaultConfig.release, ...defaultConfig.cluster }),

@@ -4,7 +4,7 @@ import { isReleaseNameAssumed, inferReleaseNameFromSelectors } from './cluster/a
 import { isSameJson, type PathChange, setAtPath, unsetAtPath } from './text/values/tree.ts'
 
 // `applyPatch` is the only way to change a `Config`. Every edit of the user, every fix and every starting
-// point is a `Patch` that goes through it.
+// point is a `ConfigPatch` that goes through it.
 
 const configFields = [
   'chart',
@@ -29,17 +29,19 @@ const configFields = [
  */
 export function applyPatch(config: Config, patch: ConfigPatch): Config {
   const overrides = patchOverrides(config.overrides, patch)
+  // A field that the patch leaves undefined keeps its value, whereas null replaces it.
   const {
-    host: hostFacts = config.host,
+    host = config.host,
     text = config.text,
     invalidText = config.invalidText,
-    notSecret: nonSecrets = config.notSecret,
+    notSecret: notSecretMarks = config.notSecret,
   } = patch
+  const hasNotSecretMarks = notSecretMarks !== undefined && notSecretMarks.length > 0
   const nextConfig: Config = {
     chart: patch.chart ?? config.chart,
     release: mergeFields(updateAssumedName(config, overrides), patch.release),
     cluster: mergeFields(config.cluster, patch.cluster),
-    host: hostFacts,
+    host,
     overrides,
     text,
     invalidText,
@@ -51,15 +53,15 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
     // These are the answers that the user has switched away from.
     aside: replaceUnlessSame(config.aside, patch.aside, areBothEmpty),
     // The field exists only while the user has marked a value as "Not a secret".
-    ...(nonSecrets && nonSecrets.length > 0 && { notSecret: nonSecrets }),
+    ...(hasNotSecretMarks && { notSecret: notSecretMarks }),
   }
   const isUnchanged = configFields.every((field) => nextConfig[field] === config[field])
   return isUnchanged ? config : nextConfig
 }
 
 /**
- * Returns the edit that gives `path` the value `after`, or removes it if that is undefined. It takes an entry
- * of a `diff`.
+ * Converts a change into the edit that gives `path` the value `after`, or removes the setting if `after` is
+ * undefined.
  */
 export const toSetOrUnsetEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
   after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }

@@ -25,10 +25,10 @@ export function loadDiagnosisReferenceData(): Promise<DiagnosisReferenceData> {
 }
 
 async function loadAllData(): Promise<DiagnosisReferenceData> {
-  const [messages, lifetimeOf, lifetimes] = await Promise.all([
+  const [knownMessages, findSettingVersions, settingVersionTree] = await Promise.all([
     loadMessages(),
     loadLifetimeLookup(),
     loadKnownSettingsTree(),
   ])
-  return { knownMessages: messages, findSettingVersions: lifetimeOf, settingVersionTree: lifetimes }
+  return { knownMessages, findSettingVersions, settingVersionTree }
 }

@@ -2,7 +2,7 @@
 
 const urlPattern = /^https:\/\/\S+$/
 
-/** Matches a GitHub repository and a place in it, such as `k3s-io/kine pkg/tls/config.go`. */
+/** Matches a GitHub repository and a location in it, such as `k3s-io/kine pkg/tls/config.go`. */
 const repositorySourcePattern = /^(?<repository>\w[\w-]*\/\w[\w.-]*) (?<location>.+)$/
 
 /** Matches the start of `issues 390 and 2452` or `PR 229`. */
@@ -26,7 +26,8 @@ export function resolveSourceUrl(source: string): string | null {
 function resolveIssueUrl(repository: string, location: string): string | null {
   const { kind, number } = issuePattern.exec(location)?.groups ?? {}
   if (kind === undefined) return null
-  return `https://github.com/${repository}/${kind.startsWith('issue') ? 'issues' : 'pull'}/${number}`
+  const urlSection = kind.startsWith('issue') ? 'issues' : 'pull'
+  return `https://github.com/${repository}/${urlSection}/${number}`
 }
 
 function resolveFileUrl(repository: string, location: string): string | null {

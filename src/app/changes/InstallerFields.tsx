@@ -23,6 +23,10 @@ interface ReportProps {
   readonly report: InstallerReport | null | undefined
 }
 
+/**
+ * Chooses the colour for a changed field: red if the change is harmful, and a warning if it has an effect or
+ * may have one.
+ */
 export function chooseInstallerTone(change: InstallerChange): Tone {
   if (isHarmful(change)) return 'error'
   const hasKnownEffect = change.effect !== null

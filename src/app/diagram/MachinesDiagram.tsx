@@ -13,7 +13,7 @@ import { DiagramFrame } from './DiagramFrame.tsx'
 // The diagram for a virtual cluster without a host cluster: the machines of Standalone, or the containers of
 // the Docker driver. Clicking one switches it off and shows the effect.
 
-const rows: readonly GridRow[] = [{ component: 'controlPlane' }, { component: 'workloads' }]
+const gridRows: readonly GridRow[] = [{ component: 'controlPlane' }, { component: 'workloads' }]
 
 interface MachinesDiagramProps {
   readonly machinePlan: MachinePlan
@@ -58,7 +58,7 @@ export function MachinesDiagram({
       failureDetail={failureDetail}
       footer={canSimulate && <span>{messages.clickNodeHint()}</span>}
     >
-      <NodeGrid rows={rows} columns={columns} />
+      <NodeGrid rows={gridRows} columns={columns} />
     </DiagramFrame>
   )
 }

@@ -34,10 +34,9 @@ const messages = {
 }
 
 const fieldId = 'cloud-identity-account'
+const isEmptyOrValidAccount = (text: string): boolean => text === '' || parseServiceAccount(text) !== null
 const validationRules = buildValidationRules(
-  z
-    .string()
-    .check(z.refine((text) => !text || parseServiceAccount(text), { error: messages.invalidAccount })),
+  z.string().check(z.refine(isEmptyOrValidAccount, { error: messages.invalidAccount })),
 )
 
 /** The selected binding method survives a change of step, but is not stored in any file, link or draft. */

@@ -10,7 +10,8 @@ import type { RowColumn, RowShape } from '../../wizard/form/row-shape.ts'
 export interface EditableRow extends InputRow {
   /**
    * The original cells and value of the row; unset for a new row. A cell that still has its original text is
-   * "untouched", and keeps its value with its type. The browser tab saves invalid rows with this key.
+   * "untouched", and keeps its value with its type. The name `given` must stay, because invalid rows are
+   * stored for the browser tab.
    */
   readonly given?: { readonly cells: readonly string[]; readonly value: Json }
 }
@@ -56,7 +57,8 @@ export function splitCellsAtSeparators({ columns }: RowShape, row: EditableRow):
       return isEdited && cell.includes(separator)
     })
     const sourceText = earlierCells[sourceIndex]
-    if (sourceText === undefined) continue
+    const isSeparatorTyped = sourceText !== undefined
+    if (!isSeparatorTyped) continue
 
     const [keptText = '', ...laterPieces] = sourceText.split(separator)
     const movedText = laterPieces.join(separator).trim()

@@ -21,7 +21,7 @@ import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
 // The collapsed section "Options and notes" of the Install step. It has notes and options for the selected
-// export target, such as Helm, Flux or plain manifests, and further downloads.
+// download format (also called the target), such as Helm, Flux or plain manifests, and further downloads.
 
 interface InstallOptionsProps {
   readonly targetId: DownloadFormatId
@@ -31,12 +31,12 @@ interface InstallOptionsProps {
 const ociFormSchema = z.object({ ociChart: createParserSchema<string>(parseOciAddress) })
 
 export function InstallOptions({ targetId, notes }: InstallOptionsProps): React.JSX.Element {
-  const target = getDownloadFormat(targetId)
+  const format = getDownloadFormat(targetId)
   const isSingleCluster = useWizard(({ config }) => getFleetIfSupported(config.cluster) === null)
   // The files for several virtual clusters take their registry only from the values.
-  const canChooseOciRegistry = target.hasOciOption && isSingleCluster
+  const canChooseOciRegistry = format.hasOciOption && isSingleCluster
   // Standalone and Docker run without a host cluster, so they have no manifests.
-  const hasManifests = !findHostlessInstaller(target)
+  const hasManifests = !findHostlessInstaller(format)
   const hasNotes = notes.length > 0
   return (
     <InitiallyCollapsedSection
@@ -104,7 +104,7 @@ function OciAddressField(): React.JSX.Element {
 }
 
 /**
- * Validates an address by generating the files of the selected target with it, so that the field and the
+ * Validates an address by generating the files of the selected format with it, so that the field and the
  * generator cannot disagree.
  */
 function parseOciAddress(text: string): Parsed<string> {

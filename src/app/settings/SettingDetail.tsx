@@ -103,7 +103,8 @@ function ExistingSetting({ setting }: SettingProps): React.JSX.Element {
   const missingEntryIndex = useWizard((state) => findMissingEntryIndex(path, state))
   const isEditable = missingEntryIndex === null
   const schemaNode = useMemo(() => findTreeNode(buildCatalogTree(catalog), path), [catalog, path])
-  // A mere section accepts no value. A path inside a free-form map has no schema node, but accepts one.
+  // A section that only groups other settings accepts no value. A path inside a free-form map has no schema
+  // node, but accepts a value.
   const acceptsValue = schemaNode?.acceptsValue ?? true
   const hasFormField = isEditable && acceptsValue
   const hasEntriesWithSettings = schemaNode !== null && findEntrySchemaNode(schemaNode) !== null

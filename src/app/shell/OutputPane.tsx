@@ -33,7 +33,7 @@ const LazyValuesPane = createComponentLoadedAfterPaint(() => import('../output/V
   fallback: <ValuesEditorPlaceholder />,
 })
 const ManifestsPane = createLazyComponent(async () => (await loadScreenImports()).manifestsPane())
-const ToolPane = createLazyComponent(async () => (await loadScreenImports()).toolPane())
+const InstallerFilePane = createLazyComponent(async () => (await loadScreenImports()).toolPane())
 const YourFilesPane = createLazyComponent(async () => (await loadScreenImports()).yourFilesPane())
 const ComparePane = createLazyComponent(async () => (await loadScreenImports()).comparePane())
 
@@ -101,17 +101,19 @@ function useAvailableTabs(requestedTabId: string): readonly OutputTab[] {
   const canEditUserFiles = useWizard(({ config }) => canOfferFilePatch(config, userFiles))
 
   const tabs = [valuesTab]
-  // The next two tabs can share an ID: the first is only for a new cluster, the second only for a running
-  // one.
+  // The next two tabs never appear together, so they share an ID. The installer's file is only for a new
+  // cluster, and "Your files" only for a running one.
   if (installerFileName !== null) {
-    tabs.push({ id: 'tool', title: installerFileName, canShorten: true, Content: ToolPane })
+    tabs.push({ id: 'tool', title: installerFileName, canShorten: true, Content: InstallerFilePane })
   }
   if (canEditUserFiles) tabs.push({ id: 'tool', title: t`Your files`, Content: YourFilesPane })
   if (hasManifests) {
     tabs.push({ id: 'manifests', title: messages.manifests(), count: manifestCount, Content: ManifestsPane })
   }
-  if (requestedTabId === 'compare')
+  // The comparison has a tab only while it is open. The user opens it from the menu.
+  if (requestedTabId === 'compare') {
     tabs.push({ id: 'compare', title: messages.compare(), Content: ComparePane })
+  }
   return tabs
 }
 

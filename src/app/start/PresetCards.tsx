@@ -19,7 +19,7 @@ interface PresetOptionProps {
 }
 
 interface PresetSelection {
-  /** The ID of the preset that the values match, or else `ownValuesAnswer`. */
+  /** The ID of the preset that the values match. If they match none, this equals `ownValuesAnswer`. */
   readonly chosenId: string | null
   /** The ID of the extra option "Your own values"; null if that option is not offered. */
   readonly ownValuesAnswer: string | null
@@ -71,7 +71,9 @@ export function usePresetSelection(): PresetSelection {
 function PresetCard({ preset, isChosen, chartMinor }: PresetOptionProps): React.JSX.Element {
   const isEdited = usePresetSelection().isEdited && isChosen
   const needsHostCluster = !preset.deploymentMode
-  const resourcesLabel = needsHostCluster && <RequiredResourcesLabel resources={preset.requiredResources} />
+  const resourcesLabel = needsHostCluster ? (
+    <RequiredResourcesLabel resources={preset.requiredResources} />
+  ) : null
   return (
     <label className={joinClassNames(styles['card'], styles['preset'])}>
       <PresetRadio preset={preset} isChosen={isChosen} chartMinor={chartMinor} />
@@ -121,7 +123,8 @@ export function RequiredResourcesLabel({
 }
 
 /**
- * After an edit, the required resources may no longer be true. This label then takes their place and style.
+ * Says that the user has edited the preset. It replaces the label with the required resources, which may no
+ * longer be true.
  */
 export function EditedLabel(): React.JSX.Element {
   return <span className={styles['needs']}>{messages.edited()}</span>

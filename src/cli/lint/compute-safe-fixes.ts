@@ -40,18 +40,20 @@ export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOption
   const { verdict, chart, importResult, failOn } = inputs
   const deriveOptions = buildFixDeriveOptions(inputs)
   const isPrinted = createFindingFilter({ verdict, failOn, locateValue: importResult.locateValue }, options)
-  const printedFindingKeys = new Set(verdict.findings.filter(isPrinted).map(getKeyWithoutListIndices))
+  const printedFindingIds = new Set(verdict.findings.filter(isPrinted).map(formatIdWithoutListIndices))
   const runRules = (config: Config) =>
     runRulesHidingAssumedNamespace(config, chart, deriveOptions, inputs.assumedNames)
 
   const result = applyAllSafeFixes(verdict.config, runRules, {
-    shouldFix: (finding) => printedFindingKeys.has(getKeyWithoutListIndices(finding)),
+    shouldFix: (finding) => printedFindingIds.has(formatIdWithoutListIndices(finding)),
     applyFix: (config, patch) => applyFixLikeWebPage(config, patch, chart),
   })
 
   // A finding that is still there at the end must not be listed as fixed.
-  const remainingKeys = new Set(result.findings.map(getExactKey))
-  const resolvedFindings = result.applied.filter((finding) => !remainingKeys.has(getExactKey(finding)))
+  const remainingFindingIds = new Set(result.findings.map(formatExactId))
+  const resolvedFindings = result.applied.filter(
+    (finding) => !remainingFindingIds.has(formatExactId(finding)),
+  )
   return { ...result, applied: resolvedFindings }
 }
 
@@ -83,12 +85,15 @@ function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedC
   return { ...configWithSideEffects, cluster }
 }
 
-/** Identifies a finding by its rule and first path. List indices shift when a fix removes an earlier item. */
-function getKeyWithoutListIndices({ rule, paths }: Finding): string {
+/**
+ * Identifies a finding by its rule and first path. List indices are left out, because they shift when a fix
+ * removes an earlier item.
+ */
+function formatIdWithoutListIndices({ rule, paths }: Finding): string {
   const [firstPath = []] = paths
   return JSON.stringify([rule, firstPath.filter((key) => !listIndexPattern.test(key))])
 }
 
-function getExactKey({ rule, paths, message }: Finding): string {
+function formatExactId({ rule, paths, message }: Finding): string {
   return JSON.stringify([rule, paths, message])
 }

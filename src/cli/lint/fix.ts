@@ -13,8 +13,9 @@ import { getInputName } from '../read-input.ts'
 import { computeSafeFixes } from './compute-safe-fixes.ts'
 import type { FindingFilterOptions } from './report-findings.ts'
 
-// `lint --fix`. A virtual cluster in a repository may take its values from several files, so its fixes are
-// written back by `repair-repository.ts`. A single file is fixed by `fix-values-file.ts`.
+// Runs `lint --fix`. A "target" is one virtual cluster to check. In a repository, it may take its values from
+// several files, so its fixes are written back by `repair-repository.ts`. A single file is fixed by
+// `fix-values-file.ts`.
 
 interface FixOptions extends ReportOptions, FindingFilterOptions {
   /** Whether files are saved, instead of printing the values. */
@@ -150,18 +151,18 @@ async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io):
 
   const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } =
     lintedRelease.loadedRelease
-  const [source = emptyValuesFile] = inputFiles
+  const [originalFile = emptyValuesFile] = inputFiles
   const valuesFile = request.file?.[0]
-  const filePathToWrite = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
+  const outputFilePath = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
   return fixValuesFile(
     {
       ...fixInputs,
       restoreWholeFile,
       rewriteValuesInFile,
       versionFromComment,
-      originalFile: source,
+      originalFile,
       options,
-      outputFilePath: filePathToWrite,
+      outputFilePath,
     },
     io,
   )

@@ -52,7 +52,7 @@ function formatPlanMarkdown(change: ChangeDetails): string {
 
 function formatPlanText(change: ChangeDetails): string {
   const paragraphs: readonly Paragraph[] = [
-    formatMissingValues(change),
+    formatUnreadableValues(change),
     [toPrintableLine(formatPlannedChangeTitle(change, change.rows))],
     ...describeAssumptions(change).map((assumption) => [assumption]),
     formatInstallerChanges(change),
@@ -114,9 +114,9 @@ function listVersionRemarks(change: ChangeDetails): readonly string[] {
 }
 
 /** Warns about values that a file only refers to, and that the plan could not read. */
-function formatMissingValues({ unreadableValuesNotes: missingValuesWarnings }: ChangeDetails): Paragraph {
-  if (missingValuesWarnings.length === 0) return []
-  return [getIncompleteValuesWarning(), ...missingValuesWarnings.map(formatItem)]
+function formatUnreadableValues({ unreadableValuesNotes }: ChangeDetails): Paragraph {
+  if (unreadableValuesNotes.length === 0) return []
+  return [getIncompleteValuesWarning(), ...unreadableValuesNotes.map(formatItem)]
 }
 
 function formatInstallerChanges({ installerReport }: ChangeDetails): Paragraph {

@@ -35,12 +35,15 @@ function writeToStderr(text: string): void {
 async function writeOutput(text: string | Uint8Array): Promise<void> {
   if (isStdoutClosed) return
   try {
-    // For files, the stream does not notice when only a part fits on the disk.
-    if (fstatSync(stdoutDescriptor).isFile()) writeFileSync(stdoutDescriptor, text)
-    else
-      await new Promise<void>((resolve, reject) => {
-        process.stdout.write(text, (error) => (error ? reject(error) : resolve()))
-      })
+    // A file is written directly, because the stream does not notice when only a part fits on the disk.
+    const isRedirectedToFile = fstatSync(stdoutDescriptor).isFile()
+    if (isRedirectedToFile) {
+      writeFileSync(stdoutDescriptor, text)
+      return
+    }
+    await new Promise<void>((resolve, reject) => {
+      process.stdout.write(text, (error) => (error ? reject(error) : resolve()))
+    })
   } catch (error) {
     handleStdoutError(error as NodeJS.ErrnoException)
   }

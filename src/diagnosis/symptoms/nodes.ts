@@ -106,8 +106,8 @@ export const nodeSymptoms: readonly Symptom[] = [
     ],
     meaning: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
     causes: [
-      // The first two causes are the same fault. Only for the control plane and etcd, the repair is in the
-      // values.
+      // The first two causes are the same fault with different repairs. The control plane and etcd are
+      // repaired in the values, and any other pod in its own spec.
       {
         title: 'The node has too little disk or memory',
         appliesToRoles: ['other', 'workload', 'coredns'],

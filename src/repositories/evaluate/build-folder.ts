@@ -29,6 +29,8 @@ interface BuildOptions {
 const ignoredByFluxPattern =
   /(?:^|\/)\.(?:(?:github|circleci)\/|(?:travis|gitlab-ci|drone|goreleaser)\.yml|(?:sops|flux)\.yaml)$/
 
+const yamlFilePattern = /\.ya?ml$/
+
 /**
  * Returns the Kubernetes objects of a folder, each value with its file and line. A chart in `helmCharts` is
  * not rendered, but becomes one placeholder object. If Kustomize would reject the folder, this is reported,
@@ -39,12 +41,14 @@ export function buildFolder(
   folder: string,
   { addedFields, isBuiltByFlux = false }: BuildOptions = {},
 ): readonly TracedMap[] {
-  const file = findKustomizationFile(repository, folder)
+  const kustomizationFile = findKustomizationFile(repository, folder)
   const kustomization =
-    file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
+    kustomizationFile === null
+      ? generateKustomization(repository, folder)
+      : repository.readDocuments(kustomizationFile)[0]
   if (kustomization?.kind !== 'map') return []
 
-  const buildContext = { repository, folder, file: file ?? `${folder}/` }
+  const buildContext = { repository, folder, file: kustomizationFile ?? `${folder}/` }
   // Flux's own Kustomization object is often saved as kustomization.yaml, and is then not meant for
   // Kustomize.
   const isFluxObject = isKind(kustomization, 'kustomize.toolkit.fluxcd.io', 'Kustomization')
@@ -67,13 +71,14 @@ export function buildFolder(
  * and the kustomizations of subfolders.
  */
 export function listFilesToBuild(repository: Repository, folder: string): readonly string[] {
-  const file = findKustomizationFile(repository, folder)
-  if (file !== null) return [file]
+  const kustomizationFile = findKustomizationFile(repository, folder)
+  if (kustomizationFile !== null) return [kustomizationFile]
   const entries = repository.listFolder(folder).filter((entry) => !ignoredByFluxPattern.test(entry))
   repository.chargeWorkBudget(entries.length)
   return entries.flatMap((entry) => {
-    if (entry.endsWith('/')) return listFilesToBuild(repository, entry.slice(0, -1))
-    return /\.ya?ml$/.test(entry) ? [entry] : []
+    const isSubfolder = entry.endsWith('/')
+    if (isSubfolder) return listFilesToBuild(repository, entry.slice(0, -1))
+    return yamlFilePattern.test(entry) ? [entry] : []
   })
 }
 

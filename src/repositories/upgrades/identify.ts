@@ -98,17 +98,19 @@ export async function importIfAboutVcluster(
   // In another chart, the names of the folders say nothing about the file.
   const baseName = filePath.split(/[/\\]/).at(-1) ?? ''
   const nameHint = getFileNameHint(belongsToOtherChart ? baseName : filePath)
-  const evidence = { file, content, nameHint, isNamedByUser: isNamedByUser }
+  const evidence = { file, content, nameHint, isNamedByUser }
   const isAboutVcluster = importResult.ok
     ? await shouldKeepRelease(importResult, evidence)
     : await shouldReportFailure(importResult, evidence)
   return isAboutVcluster ? importResult : null
 }
 
-interface Evidence {
+/** The facts from which we judge whether a file is about vCluster. */
+interface FileEvidence {
   readonly file: NamedFile
   /** The file as a YAML map. */
   readonly content: JsonObject
+  /** How strongly the file's name or path suggests vCluster. */
   readonly nameHint: FileNameHint
   readonly isNamedByUser: boolean
 }
@@ -116,7 +118,7 @@ interface Evidence {
 /** The importer accepts almost any values, so this checks whether those that it has read are vCluster's. */
 async function shouldKeepRelease(
   release: ImportedRelease,
-  { file: { text }, content, nameHint, isNamedByUser }: Evidence,
+  { file: { text }, content, nameHint, isNamedByUser }: FileEvidence,
 ): Promise<boolean> {
   if (isNamedByUser || addsPlugin(content, text)) return true
   if (release.kind === 'legacy-values') return areLegacyVclusterValues(content, nameHint)
@@ -132,7 +134,7 @@ async function shouldKeepRelease(
 /** Checks whether a file that could not be imported seems to be meant for vCluster. */
 async function shouldReportFailure(
   { reason }: ImportFailure,
-  { file, content, nameHint, isNamedByUser }: Evidence,
+  { file, content, nameHint, isNamedByUser }: FileEvidence,
 ): Promise<boolean> {
   const hasUsualName = nameHint === 'usual-name'
   switch (reason) {
@@ -144,11 +146,8 @@ async function shouldReportFailure(
       return textDefinesVcluster(file.text) || isNamedByUser || areLegacyVclusterValues(content, nameHint)
     // The file cannot be parsed, so only its name and text can be judged.
     case 'unreadable':
-      return (
-        textDefinesVcluster(file.text) ||
-        hasUsualName ||
-        (nameHint === 'in-path' && looksLikeValuesFile(file))
-      )
+      if (textDefinesVcluster(file.text) || hasUsualName) return true
+      return nameHint === 'in-path' && looksLikeValuesFile(file)
     // The file is valid YAML in a format that the importer does not know.
     case 'unrecognised': {
       const mayBeValuesFile = hasUsualName && !('kind' in content)
@@ -171,7 +170,8 @@ function parseMap(text: string): JsonObject {
 }
 
 /**
- * Values of vCluster Platform are often next to those of virtual clusters, and share some names with them.
+ * Checks whether these are values for the chart of vCluster Platform. They are often next to the values of
+ * virtual clusters, and share some keys with them.
  */
 const arePlatformValues = (values: JsonObject): boolean =>
   'admin' in values || 'loftHost' in values || getAtPath(values, ['config', 'loftHost']) !== undefined

@@ -8,12 +8,15 @@ import { getFolderPath } from '../../core/text/basics.ts'
 
 /** Matches a command that prints a folder, such as `dirname "$0"`. */
 const folderCommandPattern = /(?:cd|dirname|git rev-parse|realpath|shell) [^}]*/
-/** Matches the names that Terraform, Terragrunt, GitHub Actions and just have for such a folder. */
+/**
+ * Matches the names that Terraform, Terragrunt, GitHub Actions and the task runner `just` have for the
+ * working or root folder.
+ */
 const builtInFolderPattern = /path\.(?:root|cwd)|get_repo_root\(\)|github\.workspace|justfile_directory\(\)/
 /** Matches the optional first word of a variable for a folder, such as `SCRIPT_` in `SCRIPT_DIR`. */
 const variablePrefixPattern =
   /\.?(?:(?:script|repo|project|root|base|top|taskfile|makefile|git|this|current|work|ci_project|github)s?_?)?/
-/** Matches the last word of such a variable. */
+/** Matches the last word of a variable for a folder, such as `DIR` in `SCRIPT_DIR`. */
 const variableSuffixPattern = /(?:dir|root|path|pwd|curdir|here|workspace)/
 
 const baseFolderAlternatives = [

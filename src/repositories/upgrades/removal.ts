@@ -12,8 +12,9 @@ import {
 import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
 // Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. That depends on the
-// chain of objects that install it: for example, a HelmRelease, then the Kustomization that applies it, and
-// then the Kustomization that applies that one. Each object is the owner of the one before it.
+// chain of objects that install it, from the innermost to the outermost: for example, a HelmRelease, then the
+// Kustomization that applies it, and then the Kustomization that applies that one. Each object is the owner
+// of the one before it. An owner "prunes" if it deletes the objects that have disappeared from Git.
 
 /** One object of the chain, before and after the change to the repository. */
 interface ObjectChange {
@@ -65,16 +66,17 @@ export function predictOutcomeOfMove(
 }
 
 /**
- * A virtual cluster is uninstalled only if the nearest remaining owner prunes, and each removed object passes
- * the deletion on to the one that it has installed.
+ * A virtual cluster is uninstalled only if the innermost remaining owner prunes, and each removed object
+ * passes the deletion on to the object that it has installed. An "obstacle" is an outcome in which one of
+ * these conditions fails.
  */
 function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
   const chain = changes.map(({ before }) => before)
-  const [nearestObject] = chain
-  if (!nearestObject) return null
+  const [innermostObject] = chain
+  if (!innermostObject) return null
   // Everything up to the outermost removed object counts as removed.
   const removedCount = changes.findLastIndex(({ after }) => after === null) + 1
-  const outermostRemovedObject = chain.slice(0, removedCount).at(-1) ?? nearestObject
+  const outermostRemovedObject = chain.slice(0, removedCount).at(-1) ?? innermostObject
   const remainingOwner = changes[removedCount]?.after
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findReasonNotToPrune(remainingOwner)
@@ -84,7 +86,7 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
   // One obstacle that keeps the cluster for certain outweighs those that only may keep it.
   const decisiveObstacle = obstacles.find(({ kind }) => kind === 'kept') ?? obstacles[0]
-  return decisiveObstacle ?? { kind: 'uninstalled', decidingObject: nearestObject }
+  return decisiveObstacle ?? { kind: 'uninstalled', decidingObject: innermostObject }
 }
 
 /**
@@ -100,7 +102,9 @@ function listObstaclesOfRemovedObjects(
     const ownerIndex = index + 1
     const owner = chain[ownerIndex]
     const isOwnerRemoved = ownerIndex < removedCount
-    const protection = owner && findProtectiveMetadata(object, owner, isOwnerRemoved ? 'Delete' : 'Prune')
+    // A removed owner deletes its objects, whereas a remaining owner prunes them.
+    const deletionKind = isOwnerRemoved ? 'Delete' : 'Prune'
+    const protection = owner && findProtectiveMetadata(object, owner, deletionKind)
     if (protection) obstacles.push(protection)
     const reasonToOrphan = findReasonToOrphan(object, owner)
     if (reasonToOrphan) obstacles.push(reasonToOrphan)
@@ -123,10 +127,11 @@ function findObjectAfterChange(
   const installedObject = findInChains(object, installedClusters)
   if (installedObject) return installedObject
 
-  // The object no longer leads to an installed cluster. It remains only if its file still has it, and it does
-  // not lead to a cluster that nothing installs. (`isInstallerFound` is null if that is unknown.)
+  // The object is in the chain of no installed cluster. It counts as removed if its file no longer has it.
   const newContent = findObjectInSourceFile(object, newSnapshot)
   if (!newContent) return null
+  // It also counts as removed if it is in the chain of a cluster that certainly has no installer.
+  // (`isInstallerFound` is null if that is unknown.)
   const uninstalledClusters = newSnapshot.clusters.filter(
     ({ isInstallerFound }) => isInstallerFound === false,
   )

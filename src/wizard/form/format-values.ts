@@ -10,7 +10,7 @@ type BinaryUnit = keyof typeof bytesPerBinaryUnit
 /** Matches a quantity such as `512Mi`, `1.5` or `200m`. */
 const quantityPattern = /^(?<amount>[\d.]+)(?<unit>[A-Za-z]*)$/
 /** Matches a number such as `1.5`. */
-const fractionPattern = /^\d+\.\d+$/
+const decimalNumberPattern = /^\d+\.\d+$/
 
 const minSecondsShownAsMinutes = 90
 
@@ -23,8 +23,8 @@ export function formatQuantityWithSpace(value: Json | undefined): string {
   const { amount, unit } = quantityPattern.exec(text)?.groups ?? {}
   if (amount === undefined || unit === undefined) return text.trim()
   if (isBinaryUnit(unit)) return formatBytes(Number(amount) * bytesPerBinaryUnit[unit])
-  // A fraction gets the decimal mark of the reader's language.
-  const localAmount = fractionPattern.test(amount) ? formatLocalNumber(Number(amount)) : amount
+  // A decimal number gets the decimal mark of the reader's language.
+  const localAmount = decimalNumberPattern.test(amount) ? formatLocalNumber(Number(amount)) : amount
   return `${localAmount} ${unit}`.trim()
 }
 

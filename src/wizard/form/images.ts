@@ -17,7 +17,7 @@ export const defaultImageRegistryPath = 'controlPlane.advanced.defaultImageRegis
 interface ImageFieldOptions {
   readonly registry?: Partial<FieldEntry>
   readonly repository?: Partial<FieldEntry>
-  /** Without this, no field is built for the tag, because it has one elsewhere. */
+  /** Without this option, no field is built for the tag, because the form then asks for the tag elsewhere. */
   readonly tag?: Pick<FieldEntry, 'help' | 'suggestions'>
 }
 

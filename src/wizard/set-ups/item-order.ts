@@ -63,6 +63,7 @@ function moveBeforeHigherRanks(
   const newIndex = earlierManifests.findIndex(
     (other) => getListItemRank(hostManifestsPath, other, values) > rank,
   )
-  if (newIndex === -1) return manifests
+  const isAlreadyInOrder = newIndex === -1
+  if (isAlreadyInOrder) return manifests
   return manifests.toSpliced(oldIndex, 1).toSpliced(newIndex, 0, manifest)
 }

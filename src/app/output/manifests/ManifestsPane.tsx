@@ -27,8 +27,9 @@ import { FleetMemberSelect } from '../../base/components/ClusterChoice.tsx'
 import { type ExplanationState, useExplanation } from './use-explanation.ts'
 import { findPositionLines, useManifestPosition } from './use-manifest-position.ts'
 
-// The output tab "Manifests". It shows the Kubernetes objects that Helm would create, and the settings that
-// their lines come from. It opens at the control plane, and follows the form.
+// The output tab "Manifests". It shows the Kubernetes objects that Helm would create, with an "explanation":
+// the settings that their lines come from. It opens at the control plane, and scrolls along as the user works
+// in the form.
 
 /** The tab shows a list of the objects, all their lines, or only the lines from the user's values. */
 type ViewMode = 'objects' | 'all' | 'yours'
@@ -40,9 +41,9 @@ export default function ManifestsPane(): React.JSX.Element {
   // If the config describes several virtual clusters, the first one is shown until the user selects another.
   const view = useShownMemberState('first-member', (state) => state.view)
   const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
-  const explanations = useExplanation(objects)
-  const explanation = explanations.upToDate
-  const findings = useFindingsAtLines(view, explanations)
+  const explanationState = useExplanation(objects)
+  const explanation = explanationState.upToDate
+  const findings = useFindingsAtLines(view, explanationState)
   const [position, setPosition] = useManifestPosition(objects, changes)
   const positionLines = useMemo(
     () => findPositionLines(position, changes, explanation),
@@ -63,15 +64,15 @@ export default function ManifestsPane(): React.JSX.Element {
     if (position.kind === 'cursor') setPosition({ kind: 'line', lineNumber: position.lineNumber })
   }
 
+  const currentObject =
+    viewMode === 'objects' ? undefined : findObjectAtLine(objects, positionLines.currentLine)
   return (
     <>
       <div className={styles['bar']}>
         <FleetMemberSelect defaultView="first-member" />
         <ObjectCombobox
           objects={objects}
-          currentObject={
-            viewMode === 'objects' ? undefined : findObjectAtLine(objects, positionLines.currentLine)
-          }
+          currentObject={currentObject}
           changes={changes}
           onSelect={(object) => goToLine(findKindLineNumber(object))}
         />
@@ -91,7 +92,7 @@ export default function ManifestsPane(): React.JSX.Element {
           <ChangeStepper changes={changes} position={position} onPositionChange={setPosition} />
           <ManifestLines
             objects={objects}
-            explanations={explanations}
+            explanations={explanationState}
             findings={findings}
             shouldFold={viewMode === 'yours'}
             position={position}
@@ -127,7 +128,10 @@ function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
   return { objects, objectsBeforeEdit, changes }
 }
 
-/** Returns no findings until the origins of all lines are known. */
+/**
+ * Assigns the findings to lines of the manifests. The result is empty until the origins of all lines are
+ * known.
+ */
 function useFindingsAtLines(
   { findings }: DerivedView,
   { upToDate: explanation }: ExplanationState,

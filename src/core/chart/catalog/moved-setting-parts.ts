@@ -117,6 +117,10 @@ export function listSnapshotRulesParts(snapshotRules: Json): readonly MovedSetti
   return getAtPath(snapshotRules, ['enabled']) === 'auto' ? [discardKey('enabled')] : []
 }
 
+/**
+ * Discards the `registry` and the `repository` of an image, each only if it is the official one of
+ * Kubernetes.
+ */
 function discardOfficialImageKeys(image: Json): readonly MovedSettingPart[] {
   const officialKeys = ['registry', 'repository'].filter((key) =>
     officialImagePattern.test(read.string(image, [key])),

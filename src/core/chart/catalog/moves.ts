@@ -15,6 +15,13 @@ interface SuggestedMove extends SettingMove {
   readonly isLossy?: boolean
 }
 
+/** What the migration from an older chart does within one rejected setting. */
+interface SettingMigration {
+  readonly moves: readonly SettingMove[]
+  /** The first value that cannot be carried over, if there is one. */
+  readonly firstDroppedPath: Path | undefined
+}
+
 /** How many levels are searched below the section in which the user wrote an unknown key. */
 const maxSearchedLevels = 3
 
@@ -53,17 +60,15 @@ export function applyMove(overrides: JsonObject, { edits }: SettingMove): JsonOb
  */
 function suggestMigration(
   oldPath: Path,
-  {
-    moves,
-    firstDroppedPath,
-  }: { readonly moves: readonly SettingMove[]; readonly firstDroppedPath: Path | undefined },
+  { moves, firstDroppedPath }: SettingMigration,
   catalog: Catalog,
 ): SuggestedMove | null {
   const setEdits = moves.flatMap((move) => move.edits.filter(({ op }) => op === 'set'))
   const edits: SettingMove['edits'] = [{ op: 'unset', path: oldPath }, ...setEdits]
   const newPaths = moves.flatMap((move) => move.newPaths)
   const isLossy = firstDroppedPath !== undefined
-  if (!isLossy || newPaths.length > 0) return { oldPath, newPaths, edits, isLossy }
+  const dropsEverything = isLossy && newPaths.length === 0
+  if (!dropsEverything) return { oldPath, newPaths, edits, isLossy }
 
   // No value carries over, but there may be a setting to use instead, such as the distro k8s for k3s.
   const successorPaths = findSuccessors(catalog, firstDroppedPath)

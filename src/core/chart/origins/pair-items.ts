@@ -9,8 +9,8 @@ export interface ItemPairing {
   /** For each item of the old list, its index in the new list; undefined if it has no partner. */
   readonly partners: readonly (number | undefined)[]
   /**
-   * Old items that are repeated more often than in the new list, if it is unclear which are gone: `[a, a]` to
-   * `[a]`.
+   * The indexes of equal old items of which some are gone, if it is unclear which. From `[a, a]` to `[a]`,
+   * both indexes are ambiguous.
    */
   readonly ambiguousIndexes: ReadonlySet<number>
 }
@@ -56,9 +56,9 @@ function pairUnchangedItems(allItems: Candidates): void {
 }
 
 /**
- * Tells repeated items apart by their paired neighbours: from `[a, x, a]` to `[x, a]`, the first `a` is gone.
- * In a stretch that kept its length, the position tells them apart: from `[a, a]` to `[b, a]`, the first has
- * changed.
+ * Pairs equal items within each "stretch", which is a run of unpaired items between paired neighbours. This
+ * tells repeated items apart: from `[a, x, a]` to `[x, a]`, the first `a` is gone. In a stretch that kept its
+ * length, the position tells them apart: from `[a, a]` to `[b, a]`, the first has changed.
  */
 function pairWithinStretches(allItems: Candidates, ambiguousIndexes: Set<number>): void {
   for (const stretch of listUnpairedStretches(allItems)) {

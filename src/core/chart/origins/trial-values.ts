@@ -57,7 +57,8 @@ function listAlternatives(value: Json): Alternatives {
     return [listOfStrings, listOfMaps]
   }
   if (isObject(value)) return [{ trial: 'trial' }, { trial: { enabled: true } }]
-  // A text may be a version, which must stay valid. So the second alternative is a version in both cases.
+  // The setting may be a version, which the chart rejects unless it is valid. So the second alternative is a
+  // valid version for an empty value, and changes only the last digit of any other text.
   const isEmpty = typeof value !== 'string' || value === ''
   if (isEmpty) return ['trial', 'v1.30.0']
   const withOtherLastDigit = value.replace(lastDigitPattern, (digit) => (digit === '1' ? '2' : '1'))

@@ -57,8 +57,11 @@ const similarityPoints = {
   commonKey: 0.5,
 }
 
-/** The depth of a setting adds only a fraction of a point, so that the deeper setting wins a tie. */
-const pathKeysPerPoint = 100
+/**
+ * The depth of a setting is divided by this. It adds only a fraction of a point, so that the deeper setting
+ * wins a tie.
+ */
+const depthScoreDivisor = 100
 
 const listIndexPattern = /^\d+$/
 
@@ -154,7 +157,7 @@ function createLikelihoodSorter(rejection: ApiServerRejection): SortByLikelihood
       scoreValue(value, rejectedValue) +
       similarityPoints.commonLastKey * countCommonLastKeys(keys, rejectedKeys) +
       similarityPoints.commonKey * commonKeyCount +
-      path.length / pathKeysPerPoint
+      path.length / depthScoreDivisor
     )
   }
   return (settings) =>
@@ -191,8 +194,8 @@ function countCommonLastKeys(path: Path, otherPath: Path): number {
 }
 
 /**
- * Returns an ID by which a rejection is recognized in a trial. It leaves out the positions in lists, which
- * change when an item is removed.
+ * Returns an ID by which a rejection is recognized in a trial. It leaves out list indices, which change when
+ * an item is removed.
  */
 export function formatRejectionId({ object, path, reason }: ApiServerRejection): string {
   return JSON.stringify([formatObjectId(object), omitListIndices(path), reason])

@@ -35,16 +35,19 @@ export function requireConfirmationIfUnsafe(fix: Fix, finding: Finding, context:
 }
 
 function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): boolean {
-  // A fix that does more than edit single values is not safe. Only for an error may it change the release.
-  if (patch.chart !== undefined || patch.cluster || patch.overrides) return false
+  const doesMoreThanEditValues = patch.chart !== undefined || patch.cluster || patch.overrides
+  if (doesMoreThanEditValues) return false
+  // Only the fix of an error may change the release, such as its name or namespace.
   if (patch.release && finding.severity !== 'error') return false
   const { edits = [] } = patch
   const diff = computeFixDiff(edits, context)
-  if (!diff.removals.every((removal) => isHarmlessRemoval(removal, diff, finding, context))) return false
+  const losesInput = diff.removals.some((removal) => !isHarmlessRemoval(removal, diff, finding, context))
+  if (losesInput) return false
   if (edits.some((edit) => scalesOrDisables(edit, context))) return false
-  return !diff.additions.some(
+  const hasRiskyAddition = diff.additions.some(
     (addition) => writesAssumedName(addition, diff, context) || tightensLimit(addition, diff, context),
   )
+  return !hasRiskyAddition
 }
 
 function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {
@@ -63,6 +66,7 @@ function isHarmlessRemoval(
   finding: Finding,
   context: RuleContext,
 ): boolean {
+  // The real value behind a placeholder is filled in elsewhere, so we cannot tell what would be lost.
   if (hasExternalPlaceholder(removal.value)) return false
   return (
     changesOnlySpelling(removal) ||
@@ -147,6 +151,7 @@ function scalesOrDisables(edit: Edit, { values }: RuleContext): boolean {
   return isScaling || isDisabling
 }
 
+/** Checks whether a fix newly writes the release name into the values, although that name is only assumed. */
 function writesAssumedName(addition: UnmatchedValue, { removals }: FixDiff, context: RuleContext): boolean {
   if (!isNameUnknown(context)) return false
   const containsName = ({ value }: UnmatchedValue): boolean =>
@@ -177,6 +182,8 @@ function tightensLimit(
   const isOnlyMoved = removals.some((removal) => isSameJson(removal.value, value))
   if (isOnlyMoved) return false
   const currentLimit = getAtPath(context.values, path) ?? findLimitRangeDefault(path, context)
+  // Any first limit is tighter than none. A current limit that is no valid quantity counts as 0, so it may be
+  // replaced.
   const currentAmount = currentLimit === undefined ? Infinity : (quantityToNumber(currentLimit) ?? 0)
   return newAmount < currentAmount
 }
@@ -187,6 +194,7 @@ function isResourceLimitPath(path: Path): boolean {
   return isSameJson(parentPath.slice(-2), ['resources', 'limits'])
 }
 
+/** Returns the limit that the chart's LimitRange gives to a container that sets none for this resource. */
 function findLimitRangeDefault(limitPath: Path, context: RuleContext): Json | undefined {
   const hasLimitRange = isPolicyRendered(context, policyEnabledPaths.limitRange)
   if (!hasLimitRange) return undefined

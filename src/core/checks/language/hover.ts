@@ -46,15 +46,16 @@ function findHoveredWord(text: string, offset: number): HoveredWord | null {
   if (cursor?.isFlow) return findWordInBrackets(text, cursor)
   const node = findNodeAtOffset(parseTolerantly(text), offset)
   if (!node) return null
-  // Inside brackets, only the case above can tell which setting is meant.
+  // A word inside brackets was handled by `findWordInBrackets`. The node only knows the setting around them.
   const isAfterOpeningBracket = node.valueKind === 'flow' && offset > node.valueStart
   if (isAfterOpeningBracket) return null
   return { path: getTolerantNodePath(node), start: node.start, end: node.end }
 }
 
-/** Finds the innermost setting in a value such as `{a: [1, 2]}`. */
+/** Finds the innermost setting in a flow value, which is YAML in brackets such as `{a: [1, 2]}`. */
 function findWordInBrackets(text: string, { kind, path, start, end }: CursorContext): HoveredWord | null {
-  if (start === end) return null
+  const isWordEmpty = start === end
+  if (isWordEmpty) return null
   if (kind !== 'key') return { path, start, end }
   return { path: [...path, unquoteFlowKey(text.slice(start, end))], start, end }
 }

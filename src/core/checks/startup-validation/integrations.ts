@@ -23,6 +23,7 @@ interface IntegrationResource {
   readonly lastChartMinor?: number
 }
 
+/** The control plane has this check since chart 0.25. */
 const firstMinorWithCheck = 25
 
 const integrationResources: readonly IntegrationResource[] = [

@@ -44,8 +44,8 @@ let validator: SchemaValidator | null = null
 
 /** Reads the file and checks it against its published schema. An empty file is valid. */
 export function readTeamFile(fileText: string): ReadTeamResult {
-  const { text, unrepairableDamage: unrepairedPasteDamage } = cleanPaste(fileText, noKnownSettings)
-  if (unrepairedPasteDamage) return { ok: false, problems: [{ ...unrepairedPasteDamage, column: 1 }] }
+  const { text, unrepairableDamage } = cleanPaste(fileText, noKnownSettings)
+  if (unrepairableDamage) return { ok: false, problems: [{ ...unrepairableDamage, column: 1 }] }
 
   const parsed = parseYaml(text)
   if (!parsed.ok) {
@@ -79,7 +79,8 @@ function findSchemaProblems(content: JsonObject): readonly ProblemAtPath[] {
 
 /** Replaces the schema's message about a date, which would only show a regular expression. */
 function clarifyDateMessage({ message, path = [] }: ProblemAtPath): ProblemAtPath {
-  if (path.at(-1) !== 'until') return { message, path }
+  const isDateField = path.at(-1) === 'until'
+  if (!isDateField) return { message, path }
   return { message: t`${formatPath(path)} must be a date, such as 2027-03-31.`, path }
 }
 

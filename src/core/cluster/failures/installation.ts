@@ -55,8 +55,14 @@ interface WorkloadContext {
   readonly hostModel: HostModel
   readonly manifests: readonly Manifest[]
   readonly store: InstallationOnHost['store']
-  /** It is null if it is unknown. */
+  /** As in `ModelOptions`; null if unknown. */
   readonly taintedNodeCount: number | null
+}
+
+/** The result of rendering the chart. */
+interface RenderedChart {
+  readonly manifests: readonly Manifest[]
+  readonly effectiveValues: JsonObject
 }
 
 /** The rendered workloads. etcd and CoreDNS are null unless they run in pods of their own. */
@@ -72,10 +78,7 @@ interface RenderedWorkloads {
  */
 export function buildInstallationModel(
   { chart, cluster, host }: Pick<Config, 'chart' | 'cluster'> & Partial<Pick<Config, 'host'>>,
-  {
-    manifests,
-    effectiveValues,
-  }: { readonly manifests: readonly Manifest[]; readonly effectiveValues: JsonObject },
+  { manifests, effectiveValues }: RenderedChart,
   options: ModelOptions = {},
 ): InstallationModel | null {
   if (!findControlPlaneWorkload(manifests)) return null
@@ -112,10 +115,10 @@ export function buildInstallationModel(
 }
 
 /** Reads the timing of the leader election among the replicas of the control plane. */
-export function readLeaseSettings(effective: JsonObject): InstallationOnHost['lease'] {
+export function readLeaseSettings(effectiveValues: JsonObject): InstallationOnHost['lease'] {
   return {
-    duration: read.number(effective, valuePaths.leaseDuration) ?? 0,
-    retry: read.number(effective, valuePaths.retryPeriod) ?? 0,
+    duration: read.number(effectiveValues, valuePaths.leaseDuration) ?? 0,
+    retry: read.number(effectiveValues, valuePaths.retryPeriod) ?? 0,
   }
 }
 
@@ -172,9 +175,9 @@ function isDataStoredInComponent(component: SimulatedComponent, store: Installat
 }
 
 /**
- * A spread constraint over nodes that ignores taints counts a tainted node as an empty one, which limits
- * every other node to maxSkew pods. The model has no tainted nodes, so it gets the same limit from a
- * minDomains that can never be met.
+ * Imitates the effect of tainted nodes, which the model lacks. A spread constraint over nodes that ignores
+ * taints counts a tainted node as an empty one, which limits every other node to `maxSkew` pods. A
+ * `minDomains` that can never be met gives the same limit.
  */
 function accountForTaintedNodes(rule: PlacementRule): PlacementRule {
   const isTaintedNodeCounted = rule.kind === 'spread' && rule.domainKind === 'node' && !rule.honorsTaints

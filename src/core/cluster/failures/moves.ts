@@ -63,7 +63,9 @@ export function simulateNodeDrain(
   for (const pod of podsBeforeDrain) {
     if (pod.node?.name !== drainedNodeName) continue
     const { disruptionBudget } = pod.workload
-    if (disruptionBudget && countRunningReplicas(pod, pods) <= disruptionBudget.minHealthyPods) {
+    const isBlockedByBudget =
+      disruptionBudget !== null && countRunningReplicas(pod, pods) <= disruptionBudget.minHealthyPods
+    if (isBlockedByBudget) {
       blockedEvictions.push({ pod: pod.name, node: drainedNodeName, budget: disruptionBudget.name })
     } else {
       pods = reschedulePod(pod, pods, hostNodes)

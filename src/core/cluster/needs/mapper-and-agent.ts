@@ -16,8 +16,9 @@ import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
  */
 function readMapperMode(values: JsonObject): 'own' | 'central' | null {
   const mapper = read.object(values, splitDottedPath('controlPlane.hostPathMapper'))
-  if (!read.isTrue(mapper, ['enabled']) || read.isTrue(values, splitDottedPath('privateNodes.enabled')))
-    return null
+  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+  const needsMapper = read.isTrue(mapper, ['enabled']) && !hasPrivateNodes
+  if (!needsMapper) return null
   return read.isTrue(mapper, ['central']) ? 'central' : 'own'
 }
 
@@ -32,8 +33,8 @@ export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
   { release: { name, namespace } },
 ) => {
   if (readMapperMode(values) !== 'own') return []
-  const install = buildMapperInstallCommand(values, name, namespace)
-  const wait = buildShellCommand(
+  const installCommand = buildMapperInstallCommand(values, name, namespace)
+  const waitCommand = buildShellCommand(
     'kubectl rollout status',
     'daemonset/vcluster-hpm-hostpath-mapper',
     ['--namespace', namespace],
@@ -49,7 +50,7 @@ export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
       id: 'mapper',
       title: t`Install the host path mapper`,
       note: notes.join(' '),
-      commands: [chainCommands(install, wait).text],
+      commands: [chainCommands(installCommand, waitCommand).text],
       runsInVirtualCluster: false,
     },
   ]

@@ -4,8 +4,8 @@ import { listValidNotSecretMarks } from './marks.ts'
 import { createSecretsAtPathLookup } from './redact.ts'
 
 // The user can mark a value as "Not a secret", so that it is not redacted. If a value has several suspected
-// secrets, the `part` of a mark is the substring that it applies to. Links, and drafts up to version 1.4.0,
-// do not store that substring, so this file works it out after loading.
+// secrets, the `part` of a mark is the substring that it applies to. Neither links nor the drafts of wizard
+// versions up to 1.4.0 store that substring, so this file works it out after loading.
 
 /** Adds the missing substrings to the marks of a config, and drops the marks that are ambiguous. */
 export function completeNotSecretMarks(config: Config): Config {
@@ -15,14 +15,17 @@ export function completeNotSecretMarks(config: Config): Config {
 
   const listSuspectedSecrets = createSecretsAtPathLookup(config.overrides)
   const incompleteMarksByPath = groupItems(incompleteMarks, (mark) => JSON.stringify(mark.path))
-  const completeMarks = marks.filter((mark) => mark.part !== undefined)
+  const alreadyCompleteMarks = marks.filter((mark) => mark.part !== undefined)
   const restoredMarks = [...incompleteMarksByPath.values()].flatMap((marksOfValue) =>
-    completeMarksOfValue(marksOfValue, listSuspectedSecrets),
+    restoreMarksOfValue(marksOfValue, listSuspectedSecrets),
   )
-  return withNotSecretMarks(config, [...completeMarks, ...restoredMarks])
+  return withNotSecretMarks(config, [...alreadyCompleteMarks, ...restoredMarks])
 }
 
-function completeMarksOfValue(
+/**
+ * Gives the marks of one value their substrings. Returns no marks if it is unclear which secrets they meant.
+ */
+function restoreMarksOfValue(
   marks: readonly NotSecretMark[],
   listSuspectedSecrets: (path: NotSecretMark['path']) => readonly string[],
 ): readonly NotSecretMark[] {

@@ -26,7 +26,7 @@ export function createImportFailure(
   return { ok: false, reason, message: fullMessage, line, column }
 }
 
-/** The parts that the text does not show are missing. */
+/** A field is absent if the imported text does not state it. */
 export interface ReleaseNameAndNamespace {
   readonly name?: string
   readonly namespace?: string
@@ -220,8 +220,13 @@ export interface ImportedRelease {
 }
 
 /**
- * Why nothing was imported. `ambiguous`: values before 0.20 that fit several distributions; `several`: the
- * text installs more than one virtual cluster. Retry with one of `options`.
+ * Why nothing was imported:
+ * - `unreadable`: the text cannot be parsed.
+ * - `unrecognised`: the text has no format that the import knows.
+ * - `ambiguous`: the values are from before 0.20, and fit several distributions.
+ * - `several`: the text installs more than one virtual cluster.
+ *
+ * In the last two cases, the caller can retry with one of `options`.
  */
 export type ImportFailure = {
   readonly ok: false

@@ -32,7 +32,9 @@ interface CallBlock extends LineSpan {
   readonly body: HclBody
 }
 
-/** What the calling file knows, in the two forms that the evaluation needs. */
+/**
+ * The variables and locals of the calling file: as a plain table, and as a scope for evaluating expressions.
+ */
 interface CallerContext {
   readonly variablesAndLocals: TerraformValuesByName
   readonly scope: HclScope
@@ -113,8 +115,8 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
 }
 
 /**
- * Evaluates a string of one line. In a longer text, such as a heredoc with values, only plain references are
- * replaced. A map stays as it is.
+ * Resolves the expressions in one input. A string of one line is fully evaluated. In a longer text, such as a
+ * heredoc with values, only plain references are replaced. The strings inside a map are not filled in.
  */
 function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
   const isSingleLine = typeof input === 'string' && !input.includes('\n')

@@ -59,7 +59,7 @@ function createSoleInstance(
   return { loopState, loopItem: unknownLoopExpression, resolveItemExpressions: (value) => value }
 }
 
-/** Searches all arguments and nested blocks. */
+/** Checks whether `count.index` occurs in any argument or nested block. */
 function usesCountIndex(body: HclBody): boolean {
   return JSON.stringify(body).includes('count.index')
 }

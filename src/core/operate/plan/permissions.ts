@@ -43,24 +43,25 @@ export function buildPermissionSteps(
 ): readonly PlanStep[] {
   // Standalone and the Docker driver have no host cluster, and so no roles in one.
   if (input.runningRelease.deploymentMode) return []
-  const releases = upgrades.map(({ to }) => to)
+  const releases = upgrades.map((upgrade) => upgrade.to)
   const steps: PlanStep[] = []
   for (const role of chartRoles) {
     const missingPermissions = findMissingPermissions(input, releases, role)
     if (missingPermissions.size === 0) continue
-    const finalInstallation = findRunbookContextOfState(input, releases.at(-1) ?? input.newRelease)
-    if (!finalInstallation) continue
+    const finalRelease = releases.at(-1) ?? input.newRelease
+    const runbookContext = findRunbookContextOfState(input, finalRelease)
+    if (!runbookContext) continue
     steps.push({
       id: `permissions-${role.kind.toLowerCase()}`,
       title: t`Add permissions to your ${role.kind}`,
-      blocks: buildPermissionBlocks(finalInstallation, role, missingPermissions),
+      blocks: buildPermissionBlocks(runbookContext, role, missingPermissions),
     })
   }
   return steps
 }
 
 function buildPermissionBlocks(
-  installation: RunbookContext,
+  runbookContext: RunbookContext,
   role: ChartRole,
   permissions: VerbsByResource,
 ): readonly RunbookBlock[] {
@@ -68,7 +69,7 @@ function buildPermissionBlocks(
     [...permissions].map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`),
   )
   // The user's rules are either in the values, or in a role of their own if the chart's role is disabled.
-  const areRulesInValues = !isRoleDisabled(installation.view.effectiveValues, role)
+  const areRulesInValues = !isRoleDisabled(runbookContext.view.effectiveValues, role)
   if (areRulesInValues) {
     const rulesPath = `rbac.${role.valuesKey}.overwriteRules`
     return [
@@ -79,7 +80,7 @@ function buildPermissionBlocks(
     ]
   }
   const checkCommands = [...permissions].map(([resource, verbs]) =>
-    buildCheckCommand(installation, role, { resource, verbs }),
+    buildCheckCommand(runbookContext, role, { resource, verbs }),
   )
   return [
     runbookBlock.introduction(t`The control plane needs these as well, and the chart does not add them:`),

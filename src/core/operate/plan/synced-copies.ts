@@ -16,6 +16,7 @@ interface SyncedResource {
   readonly isClusterWide: boolean
 }
 
+/** The keys below `sync.toHost` whose resources have no namespace. */
 const clusterWideKeys: ReadonlySet<string> = new Set([
   'namespaces',
   'persistentVolumes',
@@ -35,12 +36,12 @@ const apiVersionSuffixPattern = /\/.*$/
  * `sync.toHost.ingresses.enabled`.
  */
 export function buildDeleteCopiesBlocks(
-  installation: RunbookContext,
+  context: RunbookContext,
   switchPaths: readonly Path[],
 ): readonly RunbookBlock[] {
-  const resources = switchPaths.map((path) => identifyResource(installation, path))
+  const resources = switchPaths.map((path) => identifyResource(context, path))
   const blocks: RunbookBlock[] = []
-  if (syncsNamespaces(installation)) {
+  if (syncsNamespaces(context)) {
     blocks.push(
       runbookBlock.command(
         declarePlaceholderVariable('HOST_NAMESPACE', 'NAME'),
@@ -48,8 +49,8 @@ export function buildDeleteCopiesBlocks(
       ),
     )
   }
-  const listCommands = resources.map((resource) => buildCopiesCommand(installation, 'get', resource))
-  const deleteCommands = resources.map((resource) => buildCopiesCommand(installation, 'delete', resource))
+  const listCommands = resources.map((resource) => buildCopiesCommand(context, 'get', resource))
+  const deleteCommands = resources.map((resource) => buildCopiesCommand(context, 'delete', resource))
   return [
     ...blocks,
     runbookBlock.titledCommand(
@@ -75,16 +76,16 @@ function identifyResource({ view }: RunbookContext, switchPath: Path): SyncedRes
 }
 
 function buildCopiesCommand(
-  installation: RunbookContext,
+  context: RunbookContext,
   verb: 'get' | 'delete',
   { resourceType, isClusterWide }: SyncedResource,
 ): PrintedCommand {
-  const { name, namespace } = installation.config.release
+  const { name, namespace } = context.config.release
   // vCluster labels cluster-wide copies with `NAMESPACE-x-NAME`, and all others with the name of the release.
   const ownerLabel = isClusterWide ? joinAndShortenName(namespace, 'x', name) : name
   const selector = ['--selector', `vcluster.loft.sh/managed-by=${ownerLabel}`] as const
   if (isClusterWide) return buildShellCommand(`kubectl ${verb}`, resourceType, selector)
-  if (!syncsNamespaces(installation)) return kubectl(installation, verb, resourceType, selector)
+  if (!syncsNamespaces(context)) return kubectl(context, verb, resourceType, selector)
   // The copies are in many host namespaces. A command for all namespaces would match other virtual clusters
   // with this name.
   return buildShellCommand(`kubectl ${verb}`, resourceType, selector, [

@@ -56,14 +56,15 @@ function buildHelmStatusChecks(context: RunbookContext): readonly RunbookBlock[]
 }
 
 function describeEtcdPods({ replicas }: NamedWorkload): string {
-  const isOneOrZero = replicas <= 1
-  if (isOneOrZero) return t`${replicas} etcd pod${pluralSuffix(replicas)}, all Running and ready.`
+  const hasAtMostOnePod = replicas <= 1
+  if (hasAtMostOnePod) return t`${replicas} etcd pod${pluralSuffix(replicas)}, all Running and ready.`
   return t`${replicas} etcd pods, all Running and ready, on different nodes if anti-affinity requires it.`
 }
 
 function describeControlPlanePods({ replicas }: NamedWorkload): string {
-  const isOneOrZero = replicas <= 1
-  if (isOneOrZero) return t`${replicas} control-plane pod${pluralSuffix(replicas)}, all Running and ready.`
+  const hasAtMostOnePod = replicas <= 1
+  if (hasAtMostOnePod)
+    return t`${replicas} control-plane pod${pluralSuffix(replicas)}, all Running and ready.`
   return t`${replicas} control-plane pods, all Running and ready, on different nodes if anti-affinity requires it.`
 }
 
@@ -105,7 +106,8 @@ function buildClaimChecks(context: RunbookContext): readonly RunbookBlock[] {
 }
 
 function buildLeaderChecks(context: RunbookContext): readonly RunbookBlock[] {
-  if (context.controlPlane.replicas < 2) return []
+  const hasLeaderElection = context.controlPlane.replicas >= 2
+  if (!hasLeaderElection) return []
   const { lease, leaseNamespace, leaseHolderSuffix } = getSecretAndLeaseNames(context)
   const output = 'jsonpath={.spec.holderIdentity}{"\\n"}{.spec.renewTime}{"\\n"}'
   return [

@@ -14,13 +14,13 @@ interface Comparison {
   readonly precision: 'none' | 'major' | 'minor' | 'patch'
 }
 
-const optionalOperator = '(?<operator>!=|>=|=>|<=|=<|~>|[=<>~^])?'
-const numberOrWildcard = String.raw`\d+|[xX*]`
-const versionWithWildcards = String.raw`v?(?<major>${numberOrWildcard})(?:\.(?<minor>${numberOrWildcard}))?(?:\.(?<patch>${numberOrWildcard}))?`
-const separatorOrEnd = String.raw`(?:\s*,\s*|\s+|$)`
+const optionalOperatorSource = '(?<operator>!=|>=|=>|<=|=<|~>|[=<>~^])?'
+const numberOrWildcardSource = String.raw`\d+|[xX*]`
+const versionWithWildcardsSource = String.raw`v?(?<major>${numberOrWildcardSource})(?:\.(?<minor>${numberOrWildcardSource}))?(?:\.(?<patch>${numberOrWildcardSource}))?`
+const separatorOrEndSource = String.raw`(?:\s*,\s*|\s+|$)`
 /** Matches the first comparison of a text with the separator after it, such as `>= 1.20-0, `. */
 const firstComparisonPattern = new RegExp(
-  String.raw`^${optionalOperator}\s*${versionWithWildcards}${prereleaseAndBuildSource}${separatorOrEnd}`,
+  String.raw`^${optionalOperatorSource}\s*${versionWithWildcardsSource}${prereleaseAndBuildSource}${separatorOrEndSource}`,
 )
 /** Matches `1.2 - 1.4`. */
 const hyphenRangePattern = /(?<lowest>\S+)\s+-\s+(?<highest>\S+)/g

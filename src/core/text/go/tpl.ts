@@ -46,8 +46,8 @@ export function tpl(text: string, context: TplContext): string {
   const values = deepCopyGoValue(context.values) as GoMap
   context.replaceValues?.(values as JsonObject)
   const dot = buildDot(values, context)
-  // The text of the chart's named templates is not available here. Only their output for `include "name" $`
-  // is.
+  // We do not have the source of the chart's named templates, only their output for `include "name" $`. So an
+  // include works only if it passes the whole dot.
   const includeChartTemplate = (name: string, data: GoValue): string => {
     const output = data === dot ? context.includeTemplate?.(name) : undefined
     if (output === undefined) throw createUnsupportedError(`include of "${name}"`)

@@ -32,6 +32,7 @@ export interface ScannedValue {
 
 /** Matches white space and the characters that have a special meaning at the start of a YAML key. */
 const invalidKeyStartPattern = /[\s&*!|>%@`#[\]{},]/
+/** Matches the ` #` that starts a comment. */
 const commentStartPattern = /\s#/
 /** Matches any anchors and tags before a value, such as `&name !!str `. */
 const anchorsAndTagsPattern = /(?:[&!][^\s,[\]{}]*(?:[ \t]+|(?=[\r\n]|$)))*/y
@@ -48,7 +49,8 @@ export function scanLineKey(text: string, from: number, end: number): ScannedKey
 
 function scanQuotedKey(text: string, from: number, end: number, quote: Quote): ScannedKey | null {
   const quoteEnd = findClosingQuote(text, from + 1, end, quote)
-  if (quoteEnd < 0) return null
+  const isQuoteUnclosed = quoteEnd < 0
+  if (isQuoteUnclosed) return null
   let colonOffset = quoteEnd
   while (colonOffset < end && text[colonOffset] === ' ') colonOffset++
   if (!isKeyColon(text, colonOffset, end)) return null
@@ -90,7 +92,8 @@ export function scanLineValue(text: string, from: number, end: number): ScannedV
   if (start >= end || isComment) return { kind: 'none', start: from, end: from, continuation: null }
   if (isQuote(firstCharacter)) {
     const quoteEnd = findClosingQuote(text, start + 1, end, firstCharacter)
-    if (quoteEnd >= 0) return { kind: 'scalar', start, end: quoteEnd, continuation: null }
+    const isQuoteClosed = quoteEnd >= 0
+    if (isQuoteClosed) return { kind: 'scalar', start, end: quoteEnd, continuation: null }
     return { kind: 'scalar', start, end, continuation: { kind: 'quote', quote: firstCharacter } }
   }
   if (firstCharacter === '[' || firstCharacter === '{') {
@@ -137,8 +140,8 @@ export function findLineCommentStart(text: string, from: number, end: number): n
 }
 
 /**
- * Counts the brackets and braces of a flow value that are still open at the end of the line. If all are
- * closed earlier, `valueEnd` is the offset after the last one.
+ * Counts the brackets and braces of a flow value, such as `[a, {b: 1}]`, that are still open at the end of
+ * the line. If all are closed earlier, `valueEnd` is the offset after the last one.
  */
 export function scanFlowBrackets(
   text: string,
@@ -153,7 +156,9 @@ export function scanFlowBrackets(
     if (startsComment) break
     if (isQuote(character)) {
       const quoteEnd = findClosingQuote(text, offset + 1, end, character)
-      if (quoteEnd < 0) break
+      const isQuoteUnclosed = quoteEnd < 0
+      if (isQuoteUnclosed) break
+      // Jump to the closing quote, so that brackets inside the string are not counted.
       offset = quoteEnd - 1
     } else if (character === '[' || character === '{') {
       openBracketCount++

@@ -38,11 +38,11 @@ const parameterNamePattern = /\.?(?<name>[A-Za-z_][\w.[\]-]*)/g
 
 /** Creates the renderer for the template syntax and options that an ApplicationSet has chosen. */
 export function createParameterRenderer(applicationSet: TracedMap): ParameterRenderer {
-  const hasGoSyntax = isTracedTrue(applicationSet, ['spec', 'goTemplate'])
-  const renderString: TemplateStringRenderer = hasGoSyntax
+  const usesGoTemplates = isTracedTrue(applicationSet, ['spec', 'goTemplate'])
+  const renderString: TemplateStringRenderer = usesGoTemplates
     ? createGoTemplateRenderer(readMissingKeyOption(applicationSet))
     : replacePlainParameters
-  const findParameter = hasGoSyntax ? findNestedParameter : findFlatParameter
+  const findParameter = usesGoTemplates ? findNestedParameter : findFlatParameter
   const useCountsByName = countParameterUses(applicationSet)
   const prepareParameters = memoizePerObject((parameters: TracedMap) =>
     clearSharedLocations(parameters, useCountsByName),
@@ -51,7 +51,7 @@ export function createParameterRenderer(applicationSet: TracedMap): ParameterRen
   const renderScalar = (scalar: TracedScalar, generatorParameters: TracedMap): TracedScalar => {
     if (typeof scalar.value !== 'string' || !scalar.value.includes(openingBraces)) return scalar
     const parameters = prepareParameters(generatorParameters)
-    // A string that consists of one parameter is changed on the line of that parameter.
+    // If the string consists of one parameter, the user changes it by editing the line of that parameter.
     const { name } = singleParameterPattern.exec(scalar.value)?.groups ?? {}
     const singleParameter = name === undefined ? undefined : findParameter(parameters, name)
     const location = getEditableLocation(singleParameter) ?? scalar.location
@@ -63,7 +63,7 @@ export function createParameterRenderer(applicationSet: TracedMap): ParameterRen
     return mapScalarsAndKeys(node, renderValue, renderKey)
   }
   return {
-    usesGoTemplates: hasGoSyntax,
+    usesGoTemplates,
     render: (node, parameters) => renderTree(node, parameters) as typeof node,
   }
 }
@@ -78,6 +78,7 @@ function findFlatParameter(parameters: TracedMap, name: string): TracedValue | u
   return parameters.entries.get(name)
 }
 
+/** Returns undefined if the parameter has no line to edit, as after `clearSharedLocations`. */
 function getEditableLocation(parameter: TracedValue | undefined): FileLine | undefined {
   return parameter?.location === noFileLine ? undefined : parameter?.location
 }
@@ -152,9 +153,9 @@ function replacePlainParameters(template: TracedScalar, parameters: TracedMap): 
     if (nameEnd < 0) break
     const actionEnd = nameEnd + closingBraces.length
     const parameter = findFlatParameter(parameters, remainingText.slice(nameStart, nameEnd).trim())
-    output += remainingText.slice(0, actionStart)
-    output +=
-      parameter?.kind === 'scalar' ? String(parameter.value) : remainingText.slice(actionStart, actionEnd)
+    const actionText = remainingText.slice(actionStart, actionEnd)
+    const replacement = parameter?.kind === 'scalar' ? String(parameter.value) : actionText
+    output += remainingText.slice(0, actionStart) + replacement
     remainingText = remainingText.slice(actionEnd)
   }
   return { ...template, value: output + remainingText }

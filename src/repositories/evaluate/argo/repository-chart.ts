@@ -36,7 +36,8 @@ const maxChartDepth = 10
 /** Matches the kinds of objects that can install a virtual cluster, such as `kind: HelmRelease`. */
 const installerKindPattern = /\bkind:\s*["']?(?:Application|ApplicationSet|HelmRelease|Kustomization)\b/
 
-const getInstallerAnswersByFolder = memoizePerObject(() => new Map<string, boolean>())
+/** Returns a repository's cache of the results of `canRenderInstallerObjects`, by chart folder. */
+const getInstallerSearchCache = memoizePerObject(() => new Map<string, boolean>())
 
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
   files.has(toNormalizedPath(folder, 'Chart.yaml'))
@@ -189,14 +190,14 @@ function collectChartFiles(repository: Repository, folder: string, depth = 0): C
  * Other charts need not be rendered.
  */
 export function canRenderInstallerObjects(repository: Repository, folder: string): boolean {
-  const answersByFolder = getInstallerAnswersByFolder(repository)
-  const cachedAnswer = answersByFolder.get(folder)
-  if (cachedAnswer !== undefined) return cachedAnswer
-  // A provisional answer stops the recursion if charts contain each other.
-  answersByFolder.set(folder, false)
-  const answer = searchForInstallerTemplates(repository, folder)
-  answersByFolder.set(folder, answer)
-  return answer
+  const resultsByFolder = getInstallerSearchCache(repository)
+  const cachedResult = resultsByFolder.get(folder)
+  if (cachedResult !== undefined) return cachedResult
+  // A provisional result stops the recursion if charts contain each other.
+  resultsByFolder.set(folder, false)
+  const hasInstallerObjects = searchForInstallerTemplates(repository, folder)
+  resultsByFolder.set(folder, hasInstallerObjects)
+  return hasInstallerObjects
 }
 
 function searchForInstallerTemplates(repository: Repository, folder: string): boolean {

@@ -30,8 +30,8 @@ interface LoadedValues {
   readonly readableFilePaths: readonly string[]
 }
 
-/** The `encryptedText` of the stand-in for a file that the repository does not have. */
-const absentEncryptedText = ''
+/** A file that the repository does not have is treated like an encrypted file without content. */
+const contentOfAbsentFile = ''
 
 /**
  * Adds one placeholder object for each entry of `helmCharts`, so that the kustomization's `namespace` applies
@@ -129,7 +129,7 @@ function mergeLikeKustomize({
   return mergePatch(base, overrides, { shouldTakePatchLocation: true })
 }
 
-/** The values are empty if there is no path, or if the file is encrypted or absent. */
+/** Reads one values file. The values are empty if there is no path, or if the file is encrypted or absent. */
 function loadValuesFile(
   context: KustomizationContext,
   chart: TracedMap,
@@ -143,7 +143,7 @@ function loadValuesFile(
   if (!relativePath) return noValues
   const content = readFileNamedByKustomization(context, relativePath)
   if (!content || isEncryptedText(content.value)) {
-    const encryptedText = content?.value ?? absentEncryptedText
+    const encryptedText = content?.value ?? contentOfAbsentFile
     const standIn = createUnreadableTextPlaceholder(relativePath.value, encryptedText, relativePath.location)
     return { ...noValues, unreadableFiles: [standIn] }
   }

@@ -15,8 +15,8 @@ interface FlagOccurrence {
 const wholeNumberPattern = /^\d+$/
 
 /**
- * Reads and writes a numeric flag in a list of arguments. `flagName` includes the leading dashes. A value
- * that is not a whole number is read as text.
+ * Builds the lens, a pair of functions that read and write one numeric flag in a list of arguments.
+ * `flagName` includes the leading dashes. A value that is not a whole number is read as text.
  */
 export function buildNumberFlagLens(flagName: string, defaultValue: number): Lens {
   return {
@@ -29,7 +29,8 @@ export function buildNumberFlagLens(flagName: string, defaultValue: number): Len
       return isWholeNumber ? Number(text) : text
     },
     write: (args, value) => {
-      const newArgs = withFlag(asList(args), flagName, typeof value === 'number' ? String(value) : undefined)
+      const flagValue = typeof value === 'number' ? String(value) : undefined
+      const newArgs = withFlag(asList(args), flagName, flagValue)
       return newArgs.length > 0 ? newArgs : undefined
     },
   }

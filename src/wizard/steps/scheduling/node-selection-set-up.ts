@@ -54,7 +54,8 @@ export const nodeSelectionSetUp: SetUp = {
 function updateToggledComponents(before: FormState, after: FormState): JsonObject {
   const answer = readNodesAnswer(before)
   let values = after.config.overrides
-  if (answer === null || answer === 'any') return values
+  const isRestrictedToSomeNodes = answer !== null && answer !== 'any'
+  if (!isRestrictedToSomeNodes) return values
   const hasAnswerChanged = answer !== readComponentNodesAnswer(values, schedulingPathByComponent.controlPlane)
   if (hasAnswerChanged) return values
 
@@ -82,8 +83,8 @@ function hasPoolName({ config }: FormState): boolean {
 }
 
 /**
- * Makes the backup job avoid spot nodes whenever etcd does. In that case, it also spells out etcd's default
- * anti-affinity, which any other affinity would replace.
+ * Makes the backup job avoid spot nodes whenever etcd does. etcd then has an affinity of its own, which would
+ * replace its default anti-affinity, so that default is added to it explicitly.
  */
 function alignBackupJobWithEtcd(values: JsonObject, oldValues: JsonObject, releaseName: string): JsonObject {
   const etcdAffinityPath = `${schedulingPathByComponent.etcd}.affinity`
@@ -118,17 +119,19 @@ function translateNodeLabels(oldValues: JsonObject, change: PlatformChange): Jso
 
 /**
  * Changes the pool label to the new platform's usual one. A custom label is kept, and so is the label of a
- * node manager that also runs on the new platform, such as Karpenter.
+ * node provisioner that also runs on the new platform, such as Karpenter.
  */
 function translatePoolLabel(
   selector: Json | undefined,
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
   const { labelKey = '', name = '' } = findNodePool(selector) ?? {}
-  const isOldUsualLabel = labelKey === getPoolLabel(oldPlatform)
-  const newPlatformLabels = listPossibleNodeProvisioners(newPlatform).map((manager) => manager.poolLabel)
+  const isUsualLabelOfOldPlatform = labelKey === getPoolLabel(oldPlatform)
+  const newPlatformLabels = listPossibleNodeProvisioners(newPlatform).map(
+    (provisioner) => provisioner.poolLabel,
+  )
   const isLabelOfOtherPlatform = poolLabels.includes(labelKey) && !newPlatformLabels.includes(labelKey)
-  if (!isOldUsualLabel && !isLabelOfOtherPlatform) return selector
+  if (!isUsualLabelOfOldPlatform && !isLabelOfOtherPlatform) return selector
   return withNodePool(selector, { labelKey: getPoolLabel(newPlatform), name })
 }
 
@@ -138,9 +141,9 @@ function translateSpotLabels(
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
   if (!doesAffinityAvoidSpotNodes(affinity)) return affinity
-  const matchesGeneratedAffinity = (mode: { readonly isAutoMode: boolean }): boolean =>
+  const equalsGeneratedAffinity = (mode: { readonly isAutoMode: boolean }): boolean =>
     isSameJson(affinity, withSpotNodesExcluded(affinity, oldPlatform, mode))
   const isUnedited =
-    matchesGeneratedAffinity({ isAutoMode: false }) || matchesGeneratedAffinity({ isAutoMode: true })
+    equalsGeneratedAffinity({ isAutoMode: false }) || equalsGeneratedAffinity({ isAutoMode: true })
   return isUnedited ? withSpotNodesExcluded(affinity, newPlatform) : affinity
 }

@@ -14,7 +14,7 @@ export interface ValueToFillIn {
   readonly title: string
 }
 
-interface Named<Id extends string> {
+interface TitledItem<Id extends string> {
   readonly id: Id
   readonly title: string
 }
@@ -34,7 +34,7 @@ export type PresetId =
   | 'docker'
   | 'docker-workers'
 
-export interface Preset extends Named<PresetId> {
+export interface Preset extends TitledItem<PresetId> {
   /** One sentence about its effect for the user. */
   readonly summary: string
   /** The first minor version of the chart that has all of its settings. */
@@ -165,7 +165,7 @@ export const allPresets: readonly Preset[] = [...mainPresets, ...specialPresets,
 export type PresetOptionId = 'offline' | 'rootless' | 'untrusted'
 
 /** Additional requirements that the user can choose for any preset. */
-export const availablePresetOptions: readonly Named<PresetOptionId>[] = [
+export const availablePresetOptions: readonly TitledItem<PresetOptionId>[] = [
   { id: 'offline', title: 'No internet access' },
   { id: 'rootless', title: 'Non-root pods only' },
   { id: 'untrusted', title: 'Harden shared nodes' },

@@ -70,7 +70,7 @@ export const buildPolicyRule = (
   ruleVerbs: readonly string[],
 ): PolicyRule => ({ apiGroups: [apiGroup], resources: [...resources], verbs: [...ruleVerbs] })
 
-/** Creates a source that returns the rules only if the condition holds. */
+/** Creates a function that returns the rules if the condition holds, and otherwise none. */
 export const grantRulesWhen =
   (condition: TemplateCondition, ...rules: readonly PolicyRule[]): PolicyRulesBuilder =>
   (context) =>
@@ -82,7 +82,7 @@ export const grantRulesWhen =
 export const renderUserRules = (rules: Json | undefined): readonly PolicyRule[] =>
   Array.isArray(rules) ? emulateToYaml(rules) : []
 
-/** Creates a source of the user's own rules at a dotted path. */
+/** Creates a function that returns the user's own rules at a dotted path. */
 export const createExtraRuleSource =
   (path: string): PolicyRulesBuilder =>
   (context) =>

@@ -16,7 +16,7 @@ interface NameSetting {
   readonly name: string
 }
 
-const secretPath = splitDottedPath('exportKubeConfig.secret')
+const mainSecretPath = splitDottedPath('exportKubeConfig.secret')
 const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
 
 export const exportSecretNameRule: Rule = {
@@ -56,12 +56,12 @@ export const exportSecretNameRule: Rule = {
 
 /** Lists the names and namespaces that the values set for exported Secrets. */
 function listNameSettings({ values }: RuleContext): readonly NameSetting[] {
-  const secretPaths: readonly Path[] = [
-    secretPath,
+  const allSecretPaths: readonly Path[] = [
+    mainSecretPath,
     ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, String(index)]),
   ]
   const settings: NameSetting[] = []
-  for (const sectionPath of secretPaths) {
+  for (const sectionPath of allSecretPaths) {
     for (const key of ['name', 'namespace'] as const) {
       const path = [...sectionPath, key]
       const name = read.string(values, path)
@@ -92,6 +92,7 @@ function suggestValidName(name: string): string | null {
   // These names may start with a digit, so they need no prefix.
   const noPrefix = ''
   const suggestedName = toValidObjectName(name, noPrefix)
-  const isValid = suggestedName !== '' && checkDnsLabel(suggestedName) === ''
-  return isValid ? suggestedName : null
+  if (suggestedName === '') return null
+  const errorMessage = checkDnsLabel(suggestedName)
+  return errorMessage === '' ? suggestedName : null
 }

@@ -85,8 +85,8 @@ export function findVersionsWithSetting(
   { catalog, overrides }: RuleContext,
   path: Path,
 ): SettingOfOtherVersions | null {
-  const officialVersion = getBuiltInChartMinor(catalog)
-  return findSettingInOtherVersions(officialVersion, path, getAtPath(overrides, path))
+  const builtInChartMinor = getBuiltInChartMinor(catalog)
+  return findSettingInOtherVersions(builtInChartMinor, path, getAtPath(overrides, path))
 }
 
 /**
@@ -113,8 +113,8 @@ function chooseVersionWithSetting({ today }: RuleContext, versionRange: SettingO
   // If the setting is a section, a key that the user set in it may be even newer than the section.
   const newestKeyRange = versionRange.newestNestedSetting
   const { first: firstVersion, last: lastVersion } = newestKeyRange ?? versionRange
-  const isRemovedAgain = lastVersion !== null
-  if (isRemovedAgain) return lastVersion
+  const isRemovedInLaterChart = lastVersion !== null
+  if (isRemovedInLaterChart) return lastVersion
   const advisedVersion = adviseVersion({ today: today ?? supportFactsDate }).minor
   return isMinorAtLeast(advisedVersion, firstVersion) ? advisedVersion : firstVersion
 }

@@ -78,7 +78,8 @@ export const persistenceRules: readonly Rule[] = [
   },
   {
     id: 'persistence-unneeded',
-    // A running StatefulSet cannot drop its volumes, and the user may need custom claims for something else.
+    // This is only a note for a running cluster, whose StatefulSet cannot drop its volumes, and for custom
+    // claims, which the user may need for something else.
     severity: ({ values, runningCluster }) =>
       runningCluster || hasClaimTemplates(values) ? 'info' : 'warning',
     skipIfAmbiguous: 'store',

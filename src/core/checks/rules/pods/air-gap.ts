@@ -56,7 +56,8 @@ function checkRewriteHostsImage({ values, catalog }: RuleContext): readonly RawF
   if (!isAirGapped(values) || !read.isTrue(values, [...rewriteHostsPath, 'enabled'])) return []
   const image = getAtPath(values, rewriteHostsImagePath) ?? null
   const defaultImage = getAtPath(catalog.defaults, rewriteHostsImagePath) ?? null
-  if (!isSameJson(image, defaultImage)) return []
+  const isCustomImage = !isSameJson(image, defaultImage)
+  if (isCustomImage) return []
   const message = t`Copy ${toShortText(formatImageName(image))} too: StatefulSet pods in the virtual cluster start with it.`
   return [{ paths: [rewriteHostsImagePath], message }]
 }

@@ -75,9 +75,10 @@ function checkPodAffinityTerm(context: RuleContext, term: AffinityTerm): readonl
 }
 
 /**
- * Lists the reasons for which the API server rejects a term. An entry of the required list must look like
- * `{ labelSelector, topologyKey }`. The preferred list wraps the same fields: `{ weight, podAffinityTerm: {
- * labelSelector, topologyKey } }`.
+ * Lists the reasons for which the API server rejects a term. The entries of the two lists must look like
+ * this:
+ * - required: `{ labelSelector, topologyKey }`
+ * - preferred: `{ weight, podAffinityTerm: { labelSelector, topologyKey } }`
  */
 function listTermFaults(term: AffinityTerm): readonly string[] {
   const { listEntry } = term

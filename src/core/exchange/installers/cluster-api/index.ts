@@ -20,9 +20,8 @@ export const clusterApiInstaller: InstallerSupport = {
     // The provider may create the objects of the chart some time after `kubectl apply` has returned.
     createsObjectsLater: true,
   },
-  // The file is not meant for Git, and needs no special instruction for secrets.
-  commitEffect: null,
-  adaptSecretsInstruction: null,
+  commitEffect: null, // The file is not meant for Git.
+  adaptSecretsInstruction: null, // The usual instruction for secrets applies.
   licenceDelivery: 'secret',
   // Cluster API installs only one virtual cluster at a time.
   fleetSupport: null,

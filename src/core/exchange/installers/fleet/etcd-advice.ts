@@ -35,8 +35,8 @@ export function prependEtcdStartAdvice(
 }
 
 /**
- * The virtual cluster of a pull request is installed automatically, so nobody can start it with 1 member
- * first.
+ * Warns against several etcd members in the virtual cluster of a pull request. It is installed automatically,
+ * so nobody can start it with 1 member first.
  */
 export function listPullRequestEtcdWarnings(input: FleetInput): readonly string[] {
   if (!fleetHasSeveralEtcdMembers(input)) return []

@@ -24,8 +24,8 @@ export interface FleetInput extends SharedAndPerClusterValues {
 }
 
 /**
- * A placeholder for the name of the virtual cluster in secret values. The workflow or the ApplicationSet
- * replaces it.
+ * A placeholder for the name of the virtual cluster in secret values. The GitHub workflow or the Argo CD
+ * ApplicationSet replaces it.
  */
 export const secretValuesNamePlaceholder = '__VCLUSTER_NAME__'
 
@@ -61,8 +61,8 @@ export interface FleetSupport {
   /** Null if the tool cannot create a virtual cluster for each pull request. */
   readonly writePullRequestFleet: FleetWriter | null
   /**
-   * Returns the `Installer` fields that differ for a member of a fleet, such as the name of its Application
-   * or its values files.
+   * Returns the details of the installer that differ for a member of a fleet, such as the name of its Argo CD
+   * Application or its values files.
    */
   readonly getClusterInstallerFields: (member: FleetMember) => Partial<InstallerDetails>
   /** The files contain the URL of the Git repository that they are committed to. */

@@ -37,7 +37,8 @@ export function chooseValuesDelivery(
   hasSecrets: boolean,
 ): ValuesDelivery {
   const fileOptions = buildValuesFileOptions(...files.map(({ name }) => name))
-  if (Object.keys(allValues).length === 0) return { options: [], stdinText: '', reasonForFile: null }
+  const hasNoValues = Object.keys(allValues).length === 0
+  if (hasNoValues) return { options: [], stdinText: '', reasonForFile: null }
   if (toolReadsFrom === 'file') return { options: fileOptions, stdinText: '', reasonForFile: 'always' }
   if (hasSecrets) return { options: fileOptions, stdinText: '', reasonForFile: 'secret' }
   // Only secrets go into a second file, so here the first file has all values.

@@ -80,7 +80,7 @@ ${valuesFileNames.map(formatTerraformValuesLine).join('\n')}
  */
 const ignoreFile = createFleetFile('.gitignore', '.terraform/\n*.tfstate*\n', 'text')
 
-const terraformInFleetFolder = `terraform -chdir=${fleetFolder}`
+const terraformCommandPrefix = `terraform -chdir=${fleetFolder}`
 
 export const writeTerraformFleet: FleetWriter = (input) => {
   const files = [createFleetFile('main.tf', formatMainFile(input), 'hcl'), ...buildFleetValuesFiles(input)]
@@ -100,8 +100,8 @@ function buildApplyStep(input: FleetInput): FleetStep {
       ? t`Several etcd members that start at the same time may form separate clusters. Set ${valuePaths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
       : explainAddingToFleet(input),
     commands: [
-      formatCommandText(`${terraformInFleetFolder} init`),
-      formatCommandText(`${terraformInFleetFolder} apply`),
+      formatCommandText(`${terraformCommandPrefix} init`),
+      formatCommandText(`${terraformCommandPrefix} apply`),
     ],
   }
 }
@@ -109,10 +109,10 @@ function buildApplyStep(input: FleetInput): FleetStep {
 function listNotes(input: FleetInput): readonly string[] {
   const resourceAddress = 'helm_release.vcluster["NAME"]'
   const namespace = addVclusterPrefix('NAME')
-  const removeFromStateCommand = formatInlineCommand(`${terraformInFleetFolder} state rm`, resourceAddress)
+  const removeFromStateCommand = formatInlineCommand(`${terraformCommandPrefix} state rm`, resourceAddress)
   const uninstallCommand = formatInlineCommand('helm uninstall', 'NAME', ['--namespace', namespace])
   const importCommand = formatInlineCommand(
-    `${terraformInFleetFolder} import`,
+    `${terraformCommandPrefix} import`,
     resourceAddress,
     `${namespace}/NAME`,
   )

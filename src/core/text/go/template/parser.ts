@@ -13,7 +13,7 @@ import { createGoError } from './value.ts'
 // Parses a Go template into a syntax tree, with the same errors as Go's text/template. An "action" is the
 // part between `{{` and `}}`.
 
-const commandEnds: readonly TokenKind[] = ['actionEnd', 'closingParenthesis', 'pipe']
+const commandEndTokenKinds: readonly TokenKind[] = ['actionEnd', 'closingParenthesis', 'pipe']
 
 /** The types of expressions that cannot follow a `|`. */
 const nonExecutableTypes: readonly Expression['type'][] = ['bool', 'dot', 'nil', 'number', 'string']
@@ -47,6 +47,7 @@ class Parser {
   private loopDepth = 0
   /** The offset in the template of the action that is being parsed. */
   private actionOffset = 0
+  /** `$` always exists, and holds the data that the template was called with. */
   private variablesInScope = ['$']
   private readonly definitions = new Map<string, readonly Statement[]>()
 
@@ -162,7 +163,7 @@ class Parser {
     if (closingKeyword === 'else') elseBody = this.parseElse(type)
     else this.expect('actionEnd')
     // Forget the variables that the branch declared.
-    this.variablesInScope.length = outerVariableCount
+    this.variablesInScope.splice(outerVariableCount)
     return { type, offset: actionOffset, pipeline, body, elseBody }
   }
 
@@ -286,10 +287,10 @@ class Parser {
     const args: Expression[] = []
     while (this.peek().kind === 'space') {
       this.skipSpace()
-      if (commandEnds.includes(this.peek().kind)) break
+      if (commandEndTokenKinds.includes(this.peek().kind)) break
       args.push(this.parseOperand())
     }
-    if (!commandEnds.includes(this.peek().kind)) throw createUnexpectedTokenError(this.peek())
+    if (!commandEndTokenKinds.includes(this.peek().kind)) throw createUnexpectedTokenError(this.peek())
     return [firstOperand, ...args]
   }
 

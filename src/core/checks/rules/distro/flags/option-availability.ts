@@ -8,7 +8,7 @@ import type { OptionAvailability, KubernetesOptionTable } from '../../../../char
 
 /** An option that the user gives to a component, but that its Kubernetes version does not have. */
 interface UnsupportedOption {
-  /** The name as the table spells it. */
+  /** The name as our table of Kubernetes options spells it. */
   readonly name: string
   readonly nameAsWritten: string
   readonly component: string
