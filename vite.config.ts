@@ -91,6 +91,9 @@ export default defineConfig({
     // an import.
     rolldownOptions: {
       output: {
+        // The first load lists the names of many files, and hashes do not compress.
+        chunkFileNames: 'assets/[name]-[hash:6].js',
+        assetFileNames: 'assets/[name]-[hash:6][extname]',
         postBanner: compileHint,
         codeSplitting: {
           groups: [

@@ -13,6 +13,7 @@ import {
   assessReadiness,
   type Edit,
   type Config,
+  type Platform,
 } from '../core/index.ts'
 import { allPresets } from '../wizard/steps/start/presets.ts'
 import { generateStartingPointFile } from '../wizard/steps/start/write.ts'
@@ -22,7 +23,6 @@ import { openPage } from './page.fixture.tsx'
 import { chooseDiagramHeadline, isUnableToRun } from './diagram/headline.ts'
 import { computeStepStatuses } from './shell/step-status.ts'
 import { runsOf } from '../testing/test-depth.setup.ts'
-import type { Platform } from '../core/chart/facts/platform.ts'
 
 beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./diagram/WhatIf.tsx')]))
 

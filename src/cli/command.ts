@@ -11,10 +11,21 @@ import type { ChartPackageFile } from '../core/chart/package/open-package.ts'
 import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
-import type { PathOrText } from './read-input.ts'
+import type { FileEncoding } from '../core/text/values/decode-file.ts'
 
 // What every command of the command line implements (`CliCommand`), and what it gets from its surroundings:
 // input and output (`Io`), and the services of Node.js that the core lacks.
+
+/** The text of a file, and its name in messages. */
+export interface NamedText {
+  readonly name: string
+  readonly text: string
+  /** Null if the file is binary. `text` is then empty. */
+  readonly encoding?: FileEncoding | null
+}
+
+/** A file path, `-` for standard input, or a text with its name in messages. */
+export type PathOrText = string | NamedText
 
 /** 0: success. 1: the input is rejected or has errors. 2: usage error, or a file cannot be read. */
 export type ExitCode = 0 | 1 | 2

@@ -1,8 +1,8 @@
 import { type HostFacts, parseKubectlOutput, mergeHostFacts } from '../core/cluster/host/index.ts'
-import { type ReadingIo } from './command.ts'
+import { type PathOrText, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { summarizeFacts } from './cluster/describe-facts.ts'
-import { type PathOrText, readPathOrText, getInputName } from './read-input.ts'
+import { readPathOrText, getInputName } from './read-input.ts'
 
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.

@@ -7,7 +7,7 @@ import type { OptionTable } from './options/table.ts'
 import { toLogSafeText } from './safe-text.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
-import type { NamedText } from './read-input.ts'
+import type { NamedText } from './command.ts'
 
 // The public functions of the npm package, which `api.d.ts` declares and documents. Each one does the work of
 // the command with the same name, and loads that code on first use. They have no file access, so their

@@ -27,11 +27,11 @@ import {
   listSourceFiles,
 } from '../repositories/index.ts'
 import { loadChartOption, importPackageSupport, findBuiltInMinorOrNewest } from './charts.ts'
-import { type ReadingIo, helmTemplateDefaults } from './command.ts'
+import { type NamedText, type PathOrText, type ReadingIo, helmTemplateDefaults } from './command.ts'
 import { addDependencyVersions } from './read-files.ts'
 import { printRemarks } from './print-remarks.ts'
 import { type HelmSetOptionValues, applyHelmSetOptions } from './set-values.ts'
-import { type PathOrText, type NamedText, readPathOrText } from './read-input.ts'
+import { readPathOrText } from './read-input.ts'
 import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
 
 // Turns the files and options of a command into one release: its values, its name and namespace, and its

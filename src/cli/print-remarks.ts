@@ -1,7 +1,6 @@
 import type { ImportedRelease, ImportResult } from '../core/exchange/import/index.ts'
-import type { ReadingIo } from './command.ts'
+import type { NamedText, ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
-import type { NamedText } from './read-input.ts'
 import { type FileRemark, listFileRemarks } from './remarks.ts'
 
 // Prints on standard error what the import of a command's files has found: remarks on the files, or the

@@ -1,10 +1,10 @@
 import { inputLimits, importFileText } from '../core/exchange/import/index.ts'
 import { decodeFile } from '../core/index.ts'
 import { isZip, type NamedFile, readRelevantEntries, unzip } from '../repositories/index.ts'
-import { type ReadingIo } from './command.ts'
+import { type NamedText, type PathOrText, type ReadingIo } from './command.ts'
 import { addFileSecrets } from './secrets/add-file-secrets.ts'
 import { UsageError } from './usage-error.ts'
-import { type PathOrText, type NamedText, readBytes, readPathOrText } from './read-input.ts'
+import { readBytes, readPathOrText } from './read-input.ts'
 
 // Reads the files that a command is given: single files, folders and zip archives. It also reads the
 // `Chart.yaml` beside a values file, to find the version of vCluster.

@@ -1,20 +1,9 @@
-import { decodeFile, type FileEncoding } from '../core/index.ts'
-import type { ReadingIo } from './command.ts'
+import { decodeFile } from '../core/index.ts'
+import type { NamedText, PathOrText, ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
 
 // Reads what a command is given: a file, standard input, or a text that the library or the MCP server passes
 // directly.
-
-/** The text of a file, and its name in messages. */
-export interface NamedText {
-  readonly name: string
-  readonly text: string
-  /** Null if the file is binary. `text` is then empty. */
-  readonly encoding?: FileEncoding | null
-}
-
-/** A file path, `-` for standard input, or a text with its name in messages. */
-export type PathOrText = string | NamedText
 
 const byteOrderMarkPattern = /^\ufeff/
 

@@ -1,10 +1,10 @@
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { type Finding } from '../core/index.ts'
 import { readTeamFile, type TeamConfig, buildTeamPolicy } from '../core/checks/team/index.ts'
-import { type ReadingIo, createCliEnvironment } from './command.ts'
+import { type PathOrText, type ReadingIo, createCliEnvironment } from './command.ts'
 import { teamFileName } from './options/common.ts'
 import { UsageError } from './usage-error.ts'
-import { type PathOrText, readPathOrText, getInputName } from './read-input.ts'
+import { readPathOrText, getInputName } from './read-input.ts'
 
 // A team can keep its own rules and its default options in one YAML file, which applies to all folders below
 // it. This module finds and loads that file.

@@ -15,7 +15,7 @@ import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
 import accessStepStyles from './AccessMethods.module.css'
-import type { Platform } from '../../core/chart/facts/platform.ts'
+import type { Platform } from '../../core/index.ts'
 
 // Lets the user choose between a public and an internal load balancer (its "scheme"). The answer is written
 // as Service annotations, so the question is asked only on platforms, such as EKS, whose annotations are

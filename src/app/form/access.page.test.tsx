@@ -1,9 +1,8 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, getAtPath, type JsonObject, type Platform } from '../../core/index.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 test('the address is one field, says that it is to fill in, and moves to another access method', async () => {
   const { user, values } = await openPage({ at: 'access' })

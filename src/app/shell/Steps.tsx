@@ -11,11 +11,14 @@ import { useStepsVisibleFromView, useDeploymentMode } from '../base/state/deploy
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
+import { loadScreenImports } from './lazy-views.ts'
 
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCheckStatus = createLazyComponent(() => import('../host/HostFactsSummary.tsx'), { fallback: null })
+const HostCheckStatus = createLazyComponent(async () => (await loadScreenImports()).hostFactsSummary(), {
+  fallback: null,
+})
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
   waitBeforeImport: waitForRulesAndTemplates,
 })

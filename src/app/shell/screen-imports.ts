@@ -1,6 +1,6 @@
 /**
- * Imports the code of each view, pane and dialog. The build adds to each import a list of the files to preload.
- * These lists take 3 KiB, so this table loads after the first paint, and not with the first page.
+ * Imports the code of each view, pane and dialog. The build adds to each import a list of the files to
+ * preload. These lists take 3 KiB, so this table loads after the first paint, and not with the first page.
  */
 export const screenImports = {
   changes: () => import('../changes/Changes.tsx'),
@@ -10,6 +10,7 @@ export const screenImports = {
   findings: () => import('../findings/Findings.tsx'),
   helpDialogs: () => import('./HelpDialogs.tsx'),
   hostDialog: () => import('../host/HostDialog.tsx'),
+  hostFactsSummary: () => import('../host/HostFactsSummary.tsx'),
   install: () => import('../install/Install.tsx'),
   installFooterButton: () => import('../install/InstallFooterButton.tsx'),
   manifestsPane: () => import('../output/manifests/ManifestsPane.tsx'),

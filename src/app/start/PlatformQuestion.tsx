@@ -1,9 +1,8 @@
-import { isMinorAtLeast, resolveHostlessMode, type Config } from '../../core/index.ts'
+import { isMinorAtLeast, resolveHostlessMode, type Config, type Platform } from '../../core/index.ts'
 import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The question "Where will it run?" on the first step, with one card for each answer. The platform decides
 // about storage and warnings. Two platforms lead to a second question, about running without a host cluster.

@@ -7,7 +7,7 @@ import {
   listUnreadableSettings,
 } from '../../core/index.ts'
 import { memoize } from '../../repositories/index.ts'
-import type { NamedText } from '../read-input.ts'
+import type { NamedText } from '../command.ts'
 
 // A fix is safe only if it overrides no value that we cannot read, and duplicates no object that the user
 // already has. This module collects both for the rules.

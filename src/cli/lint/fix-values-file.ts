@@ -1,6 +1,6 @@
 import type { DeriveOptions } from '../../core/derive.ts'
 import { diffValues, isSameJson, formatPath, type PathChange, type Release } from '../../core/index.ts'
-import { type ExitCode, type Io, printUnredacted } from '../command.ts'
+import { type NamedText, type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import {
   type ImportResult,
@@ -22,7 +22,6 @@ import { runRulesHidingAssumedNamespace } from './assumed-namespace.ts'
 import type { LoadedRelease } from '../load-release.ts'
 import { findBuiltInMinorOrNewest } from '../charts.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'
-import type { NamedText } from '../read-input.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
 // reports the findings that remain.

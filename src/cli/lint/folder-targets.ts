@@ -12,7 +12,7 @@ import {
 } from '../../repositories/index.ts'
 import type { Coverage } from './coverage.ts'
 import { type EvaluatedCluster, addDuplicateKeysAndSpellings } from './value-sources.ts'
-import type { NamedText } from '../read-input.ts'
+import type { NamedText } from '../command.ts'
 
 // Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
 // folder that cannot be read or evaluated.

@@ -1,5 +1,5 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
-import type { OptionsWithInlineFiles } from '../command.ts'
+import type { PathOrText, OptionsWithInlineFiles } from '../command.ts'
 import type { HostFactsLoader } from '../host-files.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
 import {
@@ -11,7 +11,6 @@ import {
   teamOptions,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import type { PathOrText } from '../read-input.ts'
 
 // The options of `lint`, and the exit code that follows from `--fail-on`.
 

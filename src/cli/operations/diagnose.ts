@@ -16,7 +16,12 @@ import {
   type SettingAtFault,
 } from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
-import { type ReadingIo, createCliEnvironment, type OptionsWithInlineFiles } from '../command.ts'
+import {
+  type PathOrText,
+  type ReadingIo,
+  createCliEnvironment,
+  type OptionsWithInlineFiles,
+} from '../command.ts'
 import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../load-release.ts'
 import { checkValues } from '../lint/check-values.ts'
@@ -26,7 +31,7 @@ import { type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingInValuesFile } from '../diagnosis-report.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { type PathOrText, readPathOrText, getInputName } from '../read-input.ts'
+import { readPathOrText, getInputName } from '../read-input.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
-import { type ReadingIo } from '../command.ts'
+import { type PathOrText, type ReadingIo } from '../command.ts'
 import { createHostFactsLoader } from '../host-files.ts'
 import { type LintedRelease, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
 import { type Coverage, listGapFindings } from '../lint/coverage.ts'
@@ -13,7 +13,7 @@ import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { getInputName, type PathOrText } from '../read-input.ts'
+import { getInputName } from '../read-input.ts'
 
 // The work behind `lint`, shared by the command, the library, the language server and the MCP server. It
 // finds the releases in the given files and folders, and checks the values of each.

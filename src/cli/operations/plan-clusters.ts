@@ -6,10 +6,10 @@ import {
   type AssessedCluster,
   type ClustersAssessment,
 } from '../../repositories/index.ts'
-import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { type PathOrText, type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
-import { type PathOrText, getInputName } from '../read-input.ts'
+import { getInputName } from '../read-input.ts'
 
 // The work behind `plan FOLDER`: the next safe upgrade of every virtual cluster in a repository or on a host
 // cluster.

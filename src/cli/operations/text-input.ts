@@ -1,5 +1,5 @@
 import { decodeFile } from '../../core/index.ts'
-import type { NamedText } from '../read-input.ts'
+import type { NamedText } from '../command.ts'
 
 /**
  * Wraps a text as the input of an operation. It is decoded like a file, so binary data is rejected in the

@@ -7,9 +7,9 @@ import {
   type Release,
   type Licence,
   type ClusterPurpose,
+  type Platform,
 } from '../../core/index.ts'
 import type { OptionTable, OptionValues } from './table.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Declares the options that several commands share. Parsing, help and shell completion are generated from
 // these declarations.

@@ -2,9 +2,9 @@ import { dirname } from 'node:path'
 import { type InstallerDetails, isSameJson } from '../../core/index.ts'
 import { isInSecretsFolder, getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import type { InputFiles } from '../../core/operate/plan/plan.ts'
-import type { PathOrText } from '../read-input.ts'
 import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
+import type { PathOrText } from '../command.ts'
 
 // The steps of `plan --from FILE --to FILE` are commands that the user runs. This file decides which of the
 // user's own files and folders those commands can name. The "running side" is the release as `--from`

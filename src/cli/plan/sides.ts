@@ -7,11 +7,11 @@ import {
   type Release,
 } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease } from '../../core/exchange/import/index.ts'
-import { type ReadingIo } from '../command.ts'
+import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
 import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { PlanChangeOptions } from './options.ts'
-import { type PathOrText, type NamedText, readPathOrText } from '../read-input.ts'
+import { readPathOrText } from '../read-input.ts'
 import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
 import { reportAndUnwrapImport } from '../print-remarks.ts'
 

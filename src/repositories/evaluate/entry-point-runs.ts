@@ -4,7 +4,9 @@ import { type Repository, TooMuchWorkError } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 import type { TracedMap } from './traced.ts'
 
-// An entry point is a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo CD Application. This module simulates applying each one, and drops those that another one installs.
+// An entry point is a folder or file at which an installation may start, such as the bootstrap folder of Flux
+// or an Argo CD Application. This module simulates applying each one, and drops those that another one
+// installs.
 
 /** The simulation of one entry point, with everything that applying it installs. */
 export interface EntryPointRun extends ApplyResult {
@@ -43,12 +45,16 @@ export function runIndependentEntryPoints(repository: Repository): readonly Entr
     context,
   ).toReversed()
 
-  // Suppose that A installs B in the trial. The backward pass may drop A, or find it installed with other settings, so that nothing installs B any more. The last pass catches such a B.
+  // Suppose that A installs B in the trial. The backward pass may drop A, or find it installed with other
+  // settings, so that nothing installs B any more. The last pass catches such a B.
   const leftoverRuns = runUninstalledEntryPoints(entryPoints, installedSourceIds, context)
   return [...bootstrapRuns, ...independentRuns, ...leftoverRuns]
 }
 
-/** Runs the entry points in order, without their sources that are in `installedSourceIds`. It adds to that set what each run installs. */
+/**
+ * Runs the entry points in order, without their sources that are in `installedSourceIds`. It adds to that set
+ * what each run installs.
+ */
 function runUninstalledEntryPoints(
   entryPoints: readonly EntryPoint[],
   installedSourceIds: Set<string>,

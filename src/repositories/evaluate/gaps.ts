@@ -15,7 +15,9 @@ import {
 import { isTemplateFile, type Repository } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 
-// A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster, by following the references between files.
+// A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most
+// gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster,
+// by following the references between files.
 
 interface GapAssessment {
   /** Whether the gap can hide or change a virtual cluster. */
@@ -36,7 +38,8 @@ const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
 const unknownUrl = '?'
 
 /**
- * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to it.
+ * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to
+ * it.
  * @param contributingFiles the files from which virtual clusters take their name, version or values
  */
 export function findRelevantGaps(
@@ -56,7 +59,10 @@ export function findRelevantGaps(
   return relevantGaps
 }
 
-/** The code that reported a gap may have marked it as being about vCluster. We overrule that if it also lists the gap's files, and none of them could select vCluster. */
+/**
+ * The code that reported a gap may have marked it as being about vCluster. We overrule that if it also lists
+ * the gap's files, and none of them could select vCluster.
+ */
 function isFalseAlarm(
   { isAboutVcluster, usedFiles }: RepositoryGap,
   index: RepositoryReferenceIndex,
@@ -65,7 +71,10 @@ function isFalseAlarm(
   return !usedFiles.some((file) => maySelectVcluster(file, index))
 }
 
-/** Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not enough. */
+/**
+ * Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not
+ * enough.
+ */
 function maySelectVcluster(file: string, { repository, vclusterFiles }: RepositoryReferenceIndex): boolean {
   if (vclusterFiles.has(file)) return true
   const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
@@ -78,7 +87,9 @@ function hasVclusterInSourceField(text: string): boolean {
   return sourceFields.some(hasVclusterInName)
 }
 
-/** Checks whether a gap is marked as being about vCluster, or uses another file that has its chart or values. */
+/**
+ * Checks whether a gap is marked as being about vCluster, or uses another file that has its chart or values.
+ */
 function isKnownToConcernVcluster(gap: RepositoryGap, { vclusterFiles }: RepositoryReferenceIndex): boolean {
   if (gap.isAboutVcluster) return true
   return (gap.usedFiles ?? []).some((file) => file !== gap.file && vclusterFiles.has(file))
@@ -171,7 +182,10 @@ function isNamedAfterVcluster(
   return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
 }
 
-/** The evaluation only looks into a ConfigMap or Secret when a virtual cluster takes values from it. So if one has a gap, a virtual cluster needs it. */
+/**
+ * The evaluation only looks into a ConfigMap or Secret when a virtual cluster takes values from it. So if one
+ * has a gap, a virtual cluster needs it.
+ */
 function mayHoldVclusterValues(
   file: string,
   objectText: string,
@@ -181,7 +195,10 @@ function mayHoldVclusterValues(
   return contributingFiles.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
-/** Adds all files that belong to a gap. If it expects a folder in this very repository, that folder is really missing, which is not our limitation. */
+/**
+ * Adds all files that belong to a gap. If it expects a folder in this very repository, that folder is really
+ * missing, which is not our limitation.
+ */
 function completeGap(
   gap: RepositoryGap,
   affectedPaths: readonly string[],

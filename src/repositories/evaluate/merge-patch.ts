@@ -5,8 +5,15 @@ interface MergePatchOptions {
   readonly shouldTakePatchLocation?: boolean
 }
 
-/** Applies a JSON merge patch (RFC 7386) to a map whose values carry their file and line: maps are merged, null removes a key, and any other value replaces the old one. */
-export function mergePatch(original: TracedMap, patch: TracedMap, options: MergePatchOptions = {}): TracedMap {
+/**
+ * Applies a JSON merge patch (RFC 7386) to a map whose values carry their file and line: maps are merged,
+ * null removes a key, and any other value replaces the old one.
+ */
+export function mergePatch(
+  original: TracedMap,
+  patch: TracedMap,
+  options: MergePatchOptions = {},
+): TracedMap {
   const entries = new Map(original.entries)
   for (const [key, patchValue] of patch.entries) {
     const isRemoval = patchValue.kind === 'scalar' && patchValue.value === null

@@ -1,21 +1,30 @@
 import { toNormalizedPath } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-// Finds the root of a repository: the folder to which the paths in Flux and Argo CD objects are relative. The paths of the opened files may have folders above it, because a zip file or a dropped folder has the repository in a folder of its own, and a command may name it from anywhere.
+// Finds the root of a repository: the folder to which the paths in Flux and Argo CD objects are relative. The
+// paths of the opened files may have folders above it, because a zip file or a dropped folder has the
+// repository in a folder of its own, and a command may name it from anywhere.
 
 const fluxOrArgoApiGroupPattern = /\b(?:toolkit\.fluxcd\.io|argoproj\.io)\//
 
-/** Each of these matches a reference in a Flux or Argo CD object. One reference may match several, and then counts more than once. */
+/**
+ * Each of these matches a reference in a Flux or Argo CD object. One reference may match several, and then
+ * counts more than once.
+ */
 const folderReferencePatterns = [
   // A whole path: `path: clusters/prod` gives `clusters/prod`.
   /\bpath["']?:[ \t]*["']?(?<folder>[\w./ -]*\w)/g,
   // The folder of a values file: `$values/teams/shop.yaml` gives `teams`.
   /\$[\w-]+\/(?<folder>[\w./ -]*\w)\//g,
-  // The folder above a wildcard or a chart: `path: tenants/*` gives `tenants`, and `chart: charts/web` gives `charts`.
+  // The folder above a wildcard or a chart: `path: tenants/*` gives `tenants`, and `chart: charts/web` gives
+  // `charts`.
   /\b(?:path|chart)["']?:[ \t]*["']?(?<folder>[\w./ -]*\w)\//g,
 ]
 
-/** Tries the common folder of all files and each of its parents, and returns the one under which most references exist. The deepest wins a tie. Returns an empty path if the files have no common folder. */
+/**
+ * Tries the common folder of all files and each of its parents, and returns the one under which most
+ * references exist. The deepest wins a tie. Returns an empty path if the files have no common folder.
+ */
 export function findRepositoryRoot(textByPath: ReadonlyMap<string, string>): string {
   const filePaths = [...textByPath.keys()].map((filePath) => toNormalizedPath(filePath))
   const commonFolder = findCommonFolder(filePaths)
@@ -25,7 +34,9 @@ export function findRepositoryRoot(textByPath: ReadonlyMap<string, string>): str
   const referencedFolders = [...textByPath.values()].flatMap(listReferencedFolders)
   let best = { root: commonFolder, matchCount: 0 }
   for (const root of listFolderAndParents(commonFolder)) {
-    const matchCount = referencedFolders.filter((folder) => existingFolders.has(toNormalizedPath(root, folder))).length
+    const matchCount = referencedFolders.filter((folder) =>
+      existingFolders.has(toNormalizedPath(root, folder)),
+    ).length
     if (matchCount > best.matchCount) best = { root, matchCount }
   }
   return best.root

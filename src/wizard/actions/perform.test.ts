@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { applyPatch, defaultConfig, emptyStartingPoint, type Config } from '../../core/index.ts'
+import {
+  applyPatch,
+  defaultConfig,
+  emptyStartingPoint,
+  type Config,
+  type Platform,
+} from '../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
@@ -20,7 +26,6 @@ import {
   typedText,
   viewOf,
 } from './wander.fixture.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const at = ({ overrides }: Config, path: string) => getDottedValue(overrides, path)
 const startOf = (config: Config) => controlsOf(config).find(({ name }) => name === 'preset')

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { applyPatch, getAtPath, type Config } from '../../core/index.ts'
+import { applyPatch, getAtPath, type Config, type Platform } from '../../core/index.ts'
 import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const platforms = ['eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
 

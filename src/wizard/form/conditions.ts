@@ -9,9 +9,9 @@ import {
   type Licence,
   type ClusterPurpose,
   type Edit,
+  type Platform,
 } from '../../core/index.ts'
 import type { ConfigCondition } from './step.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted
 // paths such as `controlPlane.distro.k8s`, and the lists of distributions, purposes, licenses and platforms.

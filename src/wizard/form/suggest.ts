@@ -6,11 +6,11 @@ import {
   isStorageClassUsable,
   findUnmetKubeVersionForClass,
   chooseStartingPointStorageClass,
+  type Platform,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { rankHostStorageClasses } from './host-classes.ts'
 import type { SuggestionProvider, Suggestion } from './step.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a
 // short note.

@@ -4,14 +4,19 @@ import { nestedValues } from '../../core/cluster/changes/rendered-release.fixtur
 import { derive } from '../../core/derive.ts'
 import { type DownloadFormatId, getDownloadFormat } from '../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../core/exchange/installers/shared/install.ts'
-import { defaultConfig, type JsonObject, chartMinorsNewestFirst, type Config } from '../../core/index.ts'
+import {
+  defaultConfig,
+  type JsonObject,
+  chartMinorsNewestFirst,
+  type Config,
+  type Platform,
+} from '../../core/index.ts'
 import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { joinScriptParts } from '../../core/text/shell/script.ts'
 import { setUps } from './index.ts'
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
 async function install(

@@ -1,6 +1,5 @@
-import type { JsonArray, JsonObject, InstallContributions } from '../../core/index.ts'
+import type { JsonArray, JsonObject, InstallContributions, Platform } from '../../core/index.ts'
 import type { QuestionEntry, FormState, ConfigCondition, MultiSettingTextInput } from '../form/step.ts'
-import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // A set-up is a feature that takes several settings. For example, the audit log takes API server flags, a
 // volume and a manifest. Each set-up declares which parts of the values it owns, so that the wizard can add,

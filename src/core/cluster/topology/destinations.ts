@@ -6,32 +6,12 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { doesAccountHaveGkeIdentity, findSettingNeedingPodIdentity } from './cloud-use.ts'
 import { hostApiAddressVariable } from './env-variables.ts'
-import { createNetworkEndpoint, type NetworkEndpoint } from './network-endpoint.ts'
+import { createNetworkEndpoint, type Destination } from './network-endpoint.ts'
 import { listExternalStoreDestinations, listInternalEtcdDestinations } from './store-destinations.ts'
 import { clusterDnsSuffixes, listProxyAndWebDestinations } from './web-destinations.ts'
 
 // Lists everything that the control plane connects to, such as etcd, a database or a bucket. A network policy
 // must allow these destinations, and with an HTTP proxy, some of them must be entries of NO_PROXY.
-
-/** One server that the control plane connects to. */
-export interface Destination extends NetworkEndpoint {
-  readonly kind:
-    | 'deployed-etcd'
-    | 'embedded-etcd'
-    | 'external-etcd'
-    | 'database'
-    | 'host-api'
-    | 'identity'
-    | 'proxy'
-    | 'issuer'
-    | 'bucket'
-  /** The setting that causes the connection. */
-  readonly path: Path
-  /** The variable whose proxy the client uses. It is null if the client never uses a proxy. */
-  readonly proxyVariable: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
-  /** The entry that NO_PROXY needs. It is null if a proxy can usually reach the server. */
-  readonly noProxyEntry: string | null
-}
 
 interface InstallationContext {
   readonly release: Pick<Release, 'name' | 'namespace'>

@@ -1,5 +1,5 @@
+import type { Path, JsonObject } from '../../text/json.ts'
 import { extractValidHost } from '../../text/formats/host-name.ts'
-import type { JsonObject } from '../../text/json.ts'
 import { isLoopback } from './no-proxy.ts'
 
 // Reads the host and port of a server that the control plane connects to, and works out whether the network
@@ -11,6 +11,26 @@ export interface NetworkEndpoint {
   readonly port: number
   /** The egress rule to add. It is null if the network policy of the chart already allows the connection. */
   readonly requiredEgressRule: JsonObject | null
+}
+
+/** One server that the control plane connects to. */
+export interface Destination extends NetworkEndpoint {
+  readonly kind:
+    | 'deployed-etcd'
+    | 'embedded-etcd'
+    | 'external-etcd'
+    | 'database'
+    | 'host-api'
+    | 'identity'
+    | 'proxy'
+    | 'issuer'
+    | 'bucket'
+  /** The setting that causes the connection. */
+  readonly path: Path
+  /** The variable whose proxy the client uses. It is null if the client never uses a proxy. */
+  readonly proxyVariable: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
+  /** The entry that NO_PROXY needs. It is null if a proxy can usually reach the server. */
+  readonly noProxyEntry: string | null
 }
 
 /** The network policy of the chart lets the control plane connect to these ports everywhere. */

@@ -2,7 +2,6 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import type { InstallCommand } from './command.ts'
 import {
   isStandardInput,
   type KnownFiles,
@@ -21,6 +20,7 @@ import { applySetOptions, sortSetOptions } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
 import type { InlineFileContent } from './inline-files.ts'
+import type { InstallCommand } from './install-command.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
 // files and `--set` options. A file can only be read if the script itself writes it, as in

@@ -1,38 +1,11 @@
 import { parseCommandOptions } from './command-options.ts'
-import type { FoundRelease } from './found-release.ts'
 import { parseHelmInstallCommand } from './helm-command.ts'
-import type { SetOption } from './helm-set.ts'
-import type { ImportNote, ReleaseNameAndNamespace } from './result.ts'
 import type { ShellCommand } from './shell.ts'
 import { parseVclusterCreateCommand } from './vcluster-command.ts'
+import type { InstallCommand } from './install-command.ts'
 
 // Recognises the commands that install vCluster: `helm install`, `helm upgrade`, `helm template` and
 // `vcluster create`.
-
-/** The parsed arguments of a command that installs vCluster. */
-export interface InstallCommand {
-  /** The values files in order; `-` is standard input. */
-  readonly valuesFileNames: readonly string[]
-  /** `--set`, `--set-string` and the like. */
-  readonly setOptions: readonly SetOption[]
-  readonly chart: Omit<FoundRelease['chart'], 'versionSource'>
-  readonly release: ReleaseNameAndNamespace
-  /** The release name as the command spells it, also if it has a variable: `team-${ID}`. */
-  readonly rawReleaseName: string | null
-  /**
-   * `upgrade` replaces the values of an earlier command for the same release. `reuse` is an upgrade that
-   * merges its values into them.
-   */
-  readonly operation: 'install' | 'upgrade' | 'reuse'
-  /** Whether it only prints what it would install. */
-  readonly isPreview: boolean
-  /**
-   * Whether it has something that the command that we print would lack, such as another context, repository
-   * or plugin.
-   */
-  readonly hasUnreproducibleOptions: boolean
-  readonly notes: readonly ImportNote[]
-}
 
 /** Matches a word as in a sentence: `install` or `chart,`, but not `--wait` or `loft/vcluster`. */
 const plainWordPattern = /^[a-z][a-z-]*[,.:]?$/i

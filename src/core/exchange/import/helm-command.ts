@@ -1,5 +1,4 @@
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
-import type { InstallCommand } from './command.ts'
 import {
   collectSetOptions,
   createUnknownArgumentsNote,
@@ -10,6 +9,7 @@ import { buildPostRendererNote, toNameAndNamespace } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import type { ImportNote } from './result.ts'
+import type { InstallCommand } from './install-command.ts'
 
 // Interprets the arguments of a pasted `helm install`, `helm upgrade` or `helm template`. Source:
 // `helm upgrade --help`, for Helm 3 and 4.

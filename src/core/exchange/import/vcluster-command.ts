@@ -1,6 +1,5 @@
 import { t } from '../../../i18n/index.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
-import type { InstallCommand } from './command.ts'
 import {
   collectSetOptions,
   createUnknownArgumentsNote,
@@ -12,6 +11,7 @@ import type { SetOption } from './helm-set.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
 import { buildSetOption } from './set-options.ts'
+import type { InstallCommand } from './install-command.ts'
 
 // Interprets the arguments of a pasted `vcluster create`, and of `vcluster platform create vcluster`, which
 // takes the same options. Source: `vcluster create --help`, and pkg/cli/flags/create in loft-sh/vcluster.

@@ -29,12 +29,13 @@ import {
 } from '../traced.ts'
 import { createTracedFieldReader } from '../traced-fields.ts'
 import { findKustomizationFile } from '../kustomize/kustomize.ts'
-import { type ArgoChartSource, mergeArgoHelmValues } from './helm-values.ts'
+import { mergeArgoHelmValues } from './helm-values.ts'
 import { NotEvaluatedError, EvaluatorLimitationError, tryEvaluating } from './not-evaluated.ts'
 import { evaluateRepositoryChart } from './evaluate-chart.ts'
 import { isChartFolder } from './repository-chart.ts'
 import { listSourceOverrideFiles, applySourceOverrides } from './source-overrides.ts'
 import { readArgoDirectorySource } from './directory-source.ts'
+import type { ArgoChartSource } from './values-files.ts'
 
 // Works out what an Argo CD Application installs. Each of its sources is a Helm chart, a Kustomize folder, a
 // plain directory or a plugin. The files and folders that it uses are added to `installedPaths`, so that they

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { type ArgoSource, readArgoParameters } from '../../../core/exchange/import/argo-helm-call.ts'
+import { readArgoParameters } from '../../../core/exchange/import/argo-helm-call.ts'
 import { parseSetOption } from '../../../core/exchange/import/helm-set.ts'
 import { isEncryptedText } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
@@ -15,26 +15,14 @@ import {
   getTracedString,
   createTracedMap,
   type TracedMap,
-  type TracedString,
   traceJson,
 } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
-import { type ArgoValuesFile, listArgoValuesFiles } from './values-files.ts'
+import { type ArgoChartSource, type ArgoValuesFile, listArgoValuesFiles } from './values-files.ts'
 
 // Merges the Helm values of an Argo CD Application in Argo CD's order: `valueFiles`, then `values` or
 // `valuesObject`, then `parameters` and `fileParameters`. The values are "traced": each knows the file and
 // line that set it.
-
-/** A source of an Application that installs a chart. */
-export interface ArgoChartSource {
-  readonly source: TracedMap
-  /** The folder of the chart; null if it is in a registry. */
-  readonly folder: string | null
-  /** The other sources of the Application, by their `ref`. */
-  readonly sourcesByRef: ReadonlyMap<string, TracedMap>
-  /** The fields of the Application and of this source, in the form that `argo-helm-call.ts` reads. */
-  readonly fieldReaders: ArgoSource<TracedString>
-}
 
 type MergedValues = Pick<TracedCluster, 'values' | 'unreadableValues' | 'gitOpsValuesFiles'>
 

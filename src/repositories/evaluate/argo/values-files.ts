@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { fillArgoVariables } from '../../../core/exchange/import/argo-helm-call.ts'
+import { type ArgoSource, fillArgoVariables } from '../../../core/exchange/import/argo-helm-call.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import {
@@ -10,12 +10,22 @@ import {
   type TracedMap,
   type TracedString,
 } from '../traced.ts'
-import type { ArgoChartSource } from './helm-values.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { isGlobPattern, listPathsMatchingGlob, type GlobStyle } from './glob-patterns.ts'
 
 // Finds the files that `helm.valueFiles` of an Argo CD Application names. An entry can be a path, a glob
 // pattern, a URL, or a path in another source of the Application, such as `$values/teams/shop.yaml`.
+
+/** A source of an Application that installs a chart. */
+export interface ArgoChartSource {
+  readonly source: TracedMap
+  /** The folder of the chart; null if it is in a registry. */
+  readonly folder: string | null
+  /** The other sources of the Application, by their `ref`. */
+  readonly sourcesByRef: ReadonlyMap<string, TracedMap>
+  /** The fields of the Application and of this source, in the form that `argo-helm-call.ts` reads. */
+  readonly fieldReaders: ArgoSource<TracedString>
+}
 
 export interface ArgoValuesFile {
   /** The path in the repository. For a file that is elsewhere, this is only a name for messages. */

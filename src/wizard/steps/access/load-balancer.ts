@@ -5,11 +5,11 @@ import {
   isObject,
   type JsonObject,
   type Edit,
+  type Platform,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Makes the load balancer in front of the API public or internal, which is called its scheme. Each cloud has
 // its own Service annotations for that, and a `LoadBalancerAnnotations` lists them.

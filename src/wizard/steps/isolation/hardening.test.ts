@@ -9,11 +9,11 @@ import {
   asList,
   chartMinorsNewestFirst,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { acted, clicked, viewOf, typed, firstVisit } from '../../actions/wander.fixture.ts'
 import { isHardened } from './hardening.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const at = (value: Json | undefined, path: string) =>
   getAtPath({ value: value ?? null }, ['value', ...path.split('.')])

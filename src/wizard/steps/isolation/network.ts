@@ -9,11 +9,11 @@ import {
   type JsonObject,
   asList,
   mayUseCloudIdentity,
+  type Platform,
 } from '../../../core/index.ts'
 import { listAdmittedNamespaces, withAdmittedNamespaces } from './namespace-rules.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Works out what the network policy must contain under network isolation, and writes it next to the user's
 // own items. Isolation blocks traffic that other features need, such as DNS or an external database. An item

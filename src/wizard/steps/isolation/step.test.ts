@@ -10,6 +10,7 @@ import {
   chartMinorsNewestFirst,
   type Edit,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { enforcementCheckId } from '../../../core/cluster/needs/enforcement.ts'
 import { getDottedValue } from '../../form/conditions.ts'
@@ -21,7 +22,6 @@ import { allPresets } from '../start/presets.ts'
 import { generateStartingPointFile } from '../start/write.ts'
 import { summariseIsolation } from './step.ts'
 import { endsOf, pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 import { listAdmittedNamespaces, buildNamespacesLens } from './namespace-rules.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {

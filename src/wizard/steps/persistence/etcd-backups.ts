@@ -19,6 +19,7 @@ import {
   updateManifests,
   readLiteralBackupSetting,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -27,7 +28,6 @@ import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import { describeBackupJob } from './describe-backup-job.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Scheduled backups of deployed etcd. The chart has no setting for them, so the wizard writes a backup job
 // into the manifests that the chart deploys on the host cluster. The form's fields edit the text of that

@@ -8,6 +8,7 @@ import {
   poolLabels,
   setBackupAffinity,
   updateManifests,
+  type Platform,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { FormState } from '../../form/step.ts'
@@ -24,7 +25,6 @@ import {
 } from './nodes-answer.ts'
 import { doesAffinityAvoidSpotNodes, withSpotNodesExcluded } from './spot-nodes.ts'
 import { whichNodesQuestion } from './which-nodes.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // The form asks whether vCluster runs on any node, on no spot nodes, or in a node pool. This file keeps the
 // scheduling settings true to that answer when something else changes: a component is turned on or off, a

@@ -6,6 +6,7 @@ import {
   type JsonObject,
   getPoolLabel,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { podComponentPaths } from '../../form/pod-components.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -20,7 +21,6 @@ import {
   hasRequiredNodeAffinity,
   withSpotNodesExcluded,
 } from './spot-nodes.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Reads and writes the answer to the form's question on which nodes the control plane, etcd and CoreDNS run.
 // The answer is not stored as such: it is expressed in the node selector, tolerations and affinity of each

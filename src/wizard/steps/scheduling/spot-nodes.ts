@@ -10,12 +10,12 @@ import {
   setAtPath,
   spotLabels,
   unsetAtPath,
+  type Platform,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { parseLabelOrTaint } from './node-pool.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Keeps pods off spot nodes. Regular nodes often have no label for their capacity type, so a node selector
 // cannot exclude spot nodes. That needs a node affinity with NotIn.

@@ -9,12 +9,12 @@ import {
   buildDefaultInstaller,
   type ConfigPatch,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { setUps } from '../../set-ups/index.ts'
 import { patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { buildStartingPointInput } from './write.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
 // as its platform. `cluster.previous` is set if the virtual cluster is already installed.

@@ -11,11 +11,11 @@ import {
   readFileHeader,
   type ConfigPatch,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { platformHeadingSuffixes } from './write.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Builds the config patches for opening another values file, and for typing or pasting in the editor. A
 // "download" is a values file that the wizard wrote. Its comments tell us the chart version, the platform,

@@ -13,6 +13,7 @@ import {
   type DerivedView,
   resolveHostlessMode,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { dropOutdatedHeadingName } from '../../../core/exchange/values-file/file-heading.ts'
@@ -22,7 +23,6 @@ import { allPresets, availablePresetOptions, type Preset, mainPresets, hostlessP
 import { generateStartingPointFile } from './write.ts'
 import { presetLayers } from './preset-layers.ts'
 import { endsOf, sampleOf } from '../../../testing/test-depth.setup.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const versions = new Map<string, LoadedChart | null>()
 for (const minor of chartMinorsNewestFirst) versions.set(minor, await loadChartOfMinor(minor))

@@ -11,6 +11,7 @@ import {
   requiredZoneCount,
   type JsonObject,
   type Path,
+  type Platform,
 } from '../../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import {
@@ -18,7 +19,6 @@ import {
   hasDisruptionBudgets,
   withDnsDisruptionBudget,
 } from '../high-availability/budgets.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // The pieces of Helm values from which the presets are built. A preset is a ready-made configuration such as
 // "Highly available", which the page calls a starting point.

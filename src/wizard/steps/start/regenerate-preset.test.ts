@@ -7,13 +7,13 @@ import {
   emptyStartingPoint,
   readValues,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { allPresets, availablePresetOptions } from './presets.ts'
 import { withDetectedPreset } from './detect-preset.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 import { withPreset, withPresetOption } from './switch-preset.ts'
 
 const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))

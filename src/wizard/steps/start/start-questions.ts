@@ -7,6 +7,7 @@ import {
   platformIds,
   deriveTopology,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import {
@@ -29,7 +30,6 @@ import {
 import { allPresets, platformByDeploymentMode } from './presets.ts'
 import { getPresetIdOfAnswer, readSelectedPresetAnswer } from './preset-guarantees.ts'
 import { generateStartingPointValues } from './write.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Reads and applies the answers of the form's Start step: the host platform, the deployment mode (host
 // cluster, Standalone or Docker), the preset and its options. A preset is a ready-made configuration such as

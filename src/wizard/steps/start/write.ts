@@ -17,6 +17,7 @@ import {
   wrapComment,
   type AppliedStartingPoint,
   type Config,
+  type Platform,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
 import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
@@ -25,7 +26,6 @@ import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from '
 import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
 import { presetLayers } from './preset-layers.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
-import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Generates the values and the commented values file of a starting point, which is a ready-made configuration
 // such as "Highly available". The values are merged from layers: the preset (the base values of the starting

@@ -1,9 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import {
-  type Destination,
-  listEgressDestinations,
-  listRequiredNoProxyEntries,
-} from '../../../cluster/topology/destinations.ts'
+import { listEgressDestinations, listRequiredNoProxyEntries } from '../../../cluster/topology/destinations.ts'
 import { isExemptFromProxy, isLoopback, couldEntryMatchHostApi } from '../../../cluster/topology/no-proxy.ts'
 import {
   type EnvVariable,
@@ -20,6 +16,7 @@ import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { Edit, Release } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { isNameUnknown } from '../../engine/fix-safety.ts'
+import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd, to the API of the host cluster and to some
 // other destinations must bypass it. This rule checks that the variable NO_PROXY lists them.
