@@ -122,8 +122,9 @@ function describePassedOption(optionKey: OptionKey, options: object): Row | null
   const spellings = formerKey === undefined ? [optionKey] : [formerKey, optionKey]
   for (const spelling of spellings) {
     const value = (options as UntypedObject)[spelling]
-    if (value !== undefined)
+    if (value !== undefined) {
       return { label: toOptionName(optionKey), value: String(value), source: toFlag(spelling) }
+    }
   }
   return null
 }

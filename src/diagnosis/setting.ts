@@ -61,7 +61,7 @@ const maxExaminedMentions = 100
 /** No setting is nested deeper. */
 const maxSettingDepth = 15
 
-/** Finds the setting that a message names. One that Helm's schema check reports comes first. */
+/** Finds the setting that a message names. A setting that Helm's schema check reports is preferred. */
 export function findSettingInMessage(text: string, findSettingVersions: SettingVersionsLookup): Path | null {
   return (
     findAdditionalProperty(text) ??
@@ -103,7 +103,7 @@ function findMentionedPath(text: string, findSettingVersions: SettingVersionsLoo
 
 /**
  * Finds the path in the values for Go's `unknown field "KEY"`, which names only the key. It prefers a path
- * that no chart version has, else the only one with that key.
+ * that no chart version has. Otherwise it returns a path only if the key occurs just once in the values.
  */
 export function findPathOfUnknownField(
   message: string,
@@ -121,7 +121,8 @@ export function findPathOfUnknownField(
 export function findCurrentPathsOfKey(key: string, settingTree: KnownSettingsTree): readonly Path[] {
   const paths: Path[] = []
   for (const [segment, child] of settingTree.children) {
-    const isInNewestChart = child.data?.last === null
+    const lifetime = child.data
+    const isInNewestChart = lifetime?.last === null
     if (segment === key && isInNewestChart) paths.push([segment])
     for (const pathInChild of findCurrentPathsOfKey(key, child)) paths.push([segment, ...pathInChild])
   }
@@ -134,14 +135,16 @@ export function buildSettingAtFault(
   values: JsonObject | null,
   findSettingVersions: SettingVersionsLookup,
 ): SettingAtFault {
+  const key = path.at(-1) ?? ''
+  const value = values ? getAtPath(values, path) : undefined
   return {
     path,
-    value: formatValue(path.at(-1) ?? '', values ? getAtPath(values, path) : undefined),
+    value: formatMaskedScalar(key, value),
     versions: describeVersionsWithSetting(path, findSettingVersions),
   }
 }
 
-function formatValue(key: string, value: Json | undefined): string | null {
+function formatMaskedScalar(key: string, value: Json | undefined): string | null {
   if (value === undefined || typeof value === 'object') return null
   return doesNameSuggestSecret(key) ? secretMask : maskSecrets(String(value))
 }

@@ -20,6 +20,9 @@ export interface WorkerEnvironment {
   readonly fetch: (request: Request | string, options?: RequestInit) => Promise<Response>
 }
 
+/** The relative URL of the page itself. */
+const pageUrl = './'
+
 /** Returns the common prefix of this site's cache names. Caches are shared by all sites on the same host. */
 const getCachePrefix = ({ scope }: WorkerEnvironment): string => `vcluster-wizard:${scope}:`
 
@@ -28,7 +31,7 @@ const getCacheName = (environment: WorkerEnvironment): string =>
   getCachePrefix(environment) + environment.precache.version
 
 /** Checks whether the file name contains a content hash, so that any cached copy is valid. */
-const isImmutable = (relativeUrl: string): boolean => relativeUrl.startsWith('assets/')
+const isContentHashedUrl = (relativeUrl: string): boolean => relativeUrl.startsWith('assets/')
 
 /** Returns the URL of a request relative to the scope, or null if it is outside. */
 function toRelativeUrl(scope: string, url: string): string | null {
@@ -36,7 +39,7 @@ function toRelativeUrl(scope: string, url: string): string | null {
   const urlWithoutQuery = origin + pathname
   if (!urlWithoutQuery.startsWith(scope)) return null
   const relativeUrl = urlWithoutQuery.slice(scope.length)
-  return relativeUrl === '' || relativeUrl === 'index.html' ? './' : relativeUrl
+  return relativeUrl === '' || relativeUrl === 'index.html' ? pageUrl : relativeUrl
 }
 
 async function findCachedResponse(
@@ -45,7 +48,7 @@ async function findCachedResponse(
 ): Promise<Response | undefined> {
   const url = new URL(relativeUrl, environment.scope).href
   // A page must not be combined with parts of another build. Files with a content hash are safe.
-  const cacheFilter = isImmutable(relativeUrl) ? {} : { cacheName: getCacheName(environment) }
+  const cacheFilter = isContentHashedUrl(relativeUrl) ? {} : { cacheName: getCacheName(environment) }
   return environment.caches.match(url, { ...cacheFilter, ignoreVary: true })
 }
 
@@ -58,7 +61,7 @@ async function fetchOrFallBack(environment: WorkerEnvironment, request: Request)
     // Offline, every navigation is redirected to the page's own URL, because the page loads its parts
     // relative to that. Other requests fail.
     const canOpenCachedPage =
-      request.mode === 'navigate' && (await findCachedResponse(environment, './')) !== undefined
+      request.mode === 'navigate' && (await findCachedResponse(environment, pageUrl)) !== undefined
     return canOpenCachedPage ? Response.redirect(environment.scope) : createOfflineResponse()
   }
 }
@@ -91,7 +94,9 @@ export function respondFromCache(environment: WorkerEnvironment, request: Reques
   if (relativeUrl === teamRulesUrl) return fetchTeamRules(environment, request)
   const { firstScreenFiles, otherFiles } = environment.precache
   const isPrecached =
-    isImmutable(relativeUrl) || firstScreenFiles.includes(relativeUrl) || otherFiles.includes(relativeUrl)
+    isContentHashedUrl(relativeUrl) ||
+    firstScreenFiles.includes(relativeUrl) ||
+    otherFiles.includes(relativeUrl)
   if (!isPrecached) return request.mode === 'navigate' ? fetchOrFallBack(environment, request) : null
   return findCachedResponse(environment, relativeUrl).then(
     (response) => response ?? fetchOrFallBack(environment, request),
@@ -125,7 +130,7 @@ async function cacheFile(
   relativeUrl: string,
 ): Promise<boolean> {
   const url = new URL(relativeUrl, environment.scope).href
-  const hasContentHash = isImmutable(relativeUrl)
+  const hasContentHash = isContentHashedUrl(relativeUrl)
   try {
     const cachedCopy = hasContentHash ? await environment.caches.match(url, { ignoreVary: true }) : undefined
     const response =
@@ -186,8 +191,8 @@ export async function fillCache(
 // the fields must not change.
 
 /**
- * `fill` is the index from which the worker caches the next files; it replies on the enclosed port.
- * `take-over` activates a waiting worker.
+ * `{ fill: 20 }` asks the worker to cache the next files of its list, starting at index 20; it replies on the
+ * port that comes with the message. `take-over` activates a waiting worker.
  */
 export type ServiceWorkerMessage = { readonly fill: number } | 'take-over'
 

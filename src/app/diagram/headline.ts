@@ -43,8 +43,8 @@ export function isUnableToRun(readiness: Readiness): boolean {
 }
 
 /**
- * Chooses the headline while no failure is simulated. Both arguments have a tone and a title that can serve
- * as one.
+ * Chooses the headline while no failure is simulated. The headline is the tone and title of one of the two
+ * arguments.
  * @param readiness sums up the checks of the values, such as `2 errors`
  * @param worstCase says which failures the pods survive in their worst placement
  */
@@ -69,8 +69,9 @@ export function describeNodeFailure(installation: InstallationModel, failure: Fa
   const isDataLost = api.state === 'lost'
   const isDnsDown = dns.state === 'down'
 
-  if (isDataLost)
+  if (isDataLost) {
     return { tone: 'error', title: headlines.dataLost(failedNames), detail: messages.podsDeleted() }
+  }
   if (api.state === 'down') {
     const reason = explainWhyApiIsDown(installation, failure)
     const detail = isDnsDown ? `${reason} ${messages.dnsDownToo()}` : reason
@@ -90,8 +91,9 @@ export function describeNodeFailure(installation: InstallationModel, failure: Fa
 
 function explainWhyApiIsDown(installation: InstallationModel, failure: Failure): string {
   const lostQuorum = findLostQuorum(installation, failure)
-  if (lostQuorum)
+  if (lostQuorum) {
     return messages.noQuorum(lostQuorum.runningMembers, lostQuorum.totalMembers, lostQuorum.neededMembers)
+  }
   const apiEffect = describeFailureEffects(installation, failure).find((effect) => effect.subject === 'api')
   return `${apiEffect?.text}.`
 }

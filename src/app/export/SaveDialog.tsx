@@ -39,10 +39,12 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
   const readiness = useReadiness()
   const errorConsequence = describeErrorConsequence(readiness, generatedFiles.request.config)
   const invalidInputs = useReportedInvalidInputs()
+  // This state is never set again, so it keeps the value from the moment at which the dialog opened.
   const [hadInvalidInputs] = useState(invalidInputs.length > 0)
   const wereInputsCorrected = hadInvalidInputs && invalidInputs.length === 0
   const saveButtonRef = useRef<HTMLButtonElement>(null)
-  // The button that corrected the last input had the focus, and is now gone.
+  // The button that corrected the last input had the focus and is now gone, so the save button takes the
+  // focus.
   useEffect(() => {
     if (wereInputsCorrected) saveButtonRef.current?.focus()
   }, [wereInputsCorrected])
@@ -92,8 +94,8 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
 
 /** Says what the errors in the values mean for the user. Returns null if there are none. */
 function describeErrorConsequence(readiness: Readiness, config: Config): string | null {
-  if (readiness.state === 'refused') return messages.helmWillReject()
-  if (readiness.state !== 'broken') return null
+  const hasRuleError = readiness.state === 'broken'
+  if (!hasRuleError) return null
   const runningRelease = config.cluster.previous
   return runningRelease ? messages.followStepsFirst() : messages.wouldNotWork()
 }
@@ -119,14 +121,10 @@ export function SecretHandlingOptions({
   generatedFiles,
   isBrief = false,
 }: SecretHandlingOptionsProps): React.JSX.Element | null {
-  const {
-    foundSecrets,
-    offeredSecretHandlings: offeredHandlings,
-    secretHandling: selectedHandling,
-  } = generatedFiles
+  const { foundSecrets, offeredSecretHandlings, secretHandling: selectedHandling } = generatedFiles
   const radioGroupId = useId()
   const config = useWizard((state) => state.config)
-  const hasSecrets = offeredHandlings.length > 0
+  const hasSecrets = offeredSecretHandlings.length > 0
   if (!hasSecrets) {
     // Values that the user marked as "not a secret" are still listed.
     const valuesMarkedHarmless = foundSecrets.redactedConfig.notSecret
@@ -138,7 +136,7 @@ export function SecretHandlingOptions({
       <SecretLocations {...foundSecrets} />
       <SecretReferenceOffer />
       <div className={isBrief ? styles['row'] : undefined}>
-        {offeredHandlings.map((handling) => {
+        {offeredSecretHandlings.map((handling) => {
           const inputId = `${radioGroupId}-${handling}`
           const descriptionId = `${inputId}-about`
           return (
@@ -189,7 +187,7 @@ function SecretLocations({
 }: FoundSecrets): React.JSX.Element {
   const unlistedCount = secretValues.length - maxListedItems
   const valuesMarkedHarmless = redactedConfig.notSecret ?? []
-  const harmlessValues = valuesMarkedHarmless.filter(
+  const markedValuesNotListedAsSecret = valuesMarkedHarmless.filter(
     ({ path }) => !secretValues.some((secret) => isSameJson(secret.path, path)),
   )
   return (
@@ -200,7 +198,7 @@ function SecretLocations({
         </li>
       ))}
       {unlistedCount > 0 && <li>{messages.andMore(unlistedCount)}</li>}
-      {harmlessValues.map(({ path }) => (
+      {markedValuesNotListedAsSecret.map(({ path }) => (
         <li key={formatPath(path)}>
           <code>{formatPath(path)}</code> <SecretMarkToggles path={path} />
         </li>

@@ -88,14 +88,14 @@ export function createEditorMessageHandler(
  * loaded.
  */
 export async function loadEditorData(catalog: Catalog, userLanguageId: LanguageId): Promise<EditorChartData> {
-  // Lifetimes say in which chart versions each setting exists. Loading the locale only activates the
+  // A lifetime says in which chart versions a setting exists. Loading the language only activates the
   // translations, so it has no result.
-  const [lifetimes, knownSettingsTree] = await Promise.all([
+  const [findLifetime, knownSettings] = await Promise.all([
     loadLifetimeLookup(),
     loadKnownSettingsTree(),
     loadLanguageInWorker(userLanguageId),
   ])
-  return { catalog, findLifetime: lifetimes, knownSettings: knownSettingsTree, findHelpText }
+  return { catalog, findLifetime, knownSettings, findHelpText }
 }
 
 function computeAnswer(query: EditorQuery, editorData: EditorChartData): EditorAnswer {

@@ -155,7 +155,7 @@ function Toolbar({ runbook }: RunbookProps): React.JSX.Element {
   )
 }
 
-/** It uses buttons, because links would change the URL fragment, which holds the current step. */
+/** The entries are buttons, because links would change the URL fragment, which holds the current step. */
 function TableOfContents({ chapters }: { readonly chapters: readonly RunbookSection[] }): React.JSX.Element {
   return (
     <nav className={styles['contents']} aria-label={t`Chapters`}>

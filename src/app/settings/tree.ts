@@ -10,7 +10,7 @@ import { formatFullPath } from '../../wizard/search/path-text.ts'
 export interface SettingTreeItem {
   /** The path with real keys and indexes, such as `env[0].name`. */
   readonly path: Path
-  /** Its own path has wildcards instead, such as `env[].name`. */
+  /** The path of this node has wildcards instead, such as `env[].name`. */
   readonly schemaNode: TreeNode
   readonly value: Json | undefined
 }
@@ -21,11 +21,11 @@ export interface TreeRow extends SettingTreeItem {
   readonly id: string
   /** The depth of nesting, starting at 1. */
   readonly level: number
-  /** It starts at 1. */
+  /** The first sibling has position 1. */
   readonly positionAmongSiblings: number
-  /** It includes the row itself. */
+  /** The count includes the row itself. */
   readonly siblingCount: number
-  /** It is null for a row without children. */
+  /** Null for a row without children. */
   readonly isExpanded: boolean | null
 }
 
@@ -39,7 +39,7 @@ interface TreeInput {
   readonly isSectionExpanded: (rowId: string, isExpandedByDefault: boolean) => boolean
 }
 
-/** The tree shows only this many entries of a list or map. Its own page shows all of them. */
+/** The tree shows only this many entries of a list or map. The page of that setting shows all entries. */
 const maxShownEntries = 200
 
 export const isWildcardKey = (key: string): boolean => key === '[]' || key === '*'

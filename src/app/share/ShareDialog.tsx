@@ -51,6 +51,7 @@ export default function ShareDialog({ initialCopyResult, onClose }: ShareDialogP
   const dialogRef = useRef<HTMLDialogElement>(null)
   const titleId = useId()
   const descriptionId = useId()
+  // This state is never set again, so it keeps the link from the moment at which the dialog opened.
   const [initialLink] = useState(link)
   const wasOpenedForReview = hasFreeText(initialLink)
   useDismissal(dialogRef, onClose)

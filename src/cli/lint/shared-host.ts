@@ -28,8 +28,8 @@ interface Placement {
   /** This key is equal for virtual clusters that are certainly on one host cluster. */
   readonly certainHostKey: string
   /**
-   * This key is equal for those that probably are, because their manifests are applied by hand from one
-   * folder.
+   * This key is equal for virtual clusters that are probably on one host cluster, because their manifests are
+   * applied by hand from one folder.
    */
   readonly likelyHostKey: string
   /** The line that sets the namespace, or else the name. */
@@ -99,9 +99,9 @@ function isDeclarativeInstaller(tool: string, filePath: string): boolean {
 }
 
 /**
- * A certain key consists of the file in which the installation starts, followed by the host cluster. If that
- * is the release's own file, nothing else in the repository applies it. All such files of a folder then get
- * one key: `apps/shop.yaml` and `apps/blog.yaml` both become the folder with a star.
+ * `certainHostKey` consists of the file in which the installation starts, followed by the host cluster. If
+ * that file is the release's own file, nothing else in the repository applies it. All such files of a folder
+ * then get one key: in the keys of `apps/shop.yaml` and `apps/blog.yaml`, a star replaces the file name.
  */
 function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): string {
   const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
@@ -138,7 +138,8 @@ function toServicePath(key: string): Path {
 }
 
 /**
- * `hostPlacements` are all virtual clusters that are probably on the same host cluster, including this one.
+ * Lists the namespace and node port conflicts of one virtual cluster. `hostPlacements` are all virtual
+ * clusters that are probably on the same host cluster, including this one.
  */
 function listConflicts(
   release: LintedRelease,
@@ -162,9 +163,11 @@ function needsOwnNamespace(release: LintedRelease): boolean {
   const importResult = release.fixInputs?.importResult
   if (!config || !importResult) return false
   // Values in the format before 0.20 are checked with a newer chart than the one that runs.
-  if (importResult.convertedFromDistro !== null) return false
+  const hasLegacyFormat = importResult.convertedFromDistro !== null
+  if (hasLegacyFormat) return false
   const chartMinor = parseMinorNumber(config.chart) ?? 0
-  if (chartMinor !== reuseNamespaceMinor) return chartMinor > reuseNamespaceMinor
+  if (chartMinor < reuseNamespaceMinor) return false
+  if (chartMinor > reuseNamespaceMinor) return true
   return getAtPath(config.overrides, ['experimental', 'reuseNamespace']) !== true
 }
 
@@ -172,20 +175,24 @@ function needsOwnNamespace(release: LintedRelease): boolean {
 function findNamespaceConflict(placement: Placement, hostPlacements: readonly Placement[]): Finding | null {
   const { name, namespace } = placement
   if (namespace === '') return null
-  const rivals = hostPlacements.filter((other) => other.namespace === namespace && other.name !== name)
-  const certainRival = rivals.find((other) => other.certainHostKey === placement.certainHostKey)
-  const rival = certainRival ?? rivals[0]
-  if (!rival) return null
-  const conflict = `${name} and ${rival.name} are both installed in "${namespace}"`
+  const conflictingPlacements = hostPlacements.filter(
+    (other) => other.namespace === namespace && other.name !== name,
+  )
+  const certainConflict = conflictingPlacements.find(
+    (other) => other.certainHostKey === placement.certainHostKey,
+  )
+  const otherPlacement = certainConflict ?? conflictingPlacements[0]
+  if (!otherPlacement) return null
+  const conflictText = `${name} and ${otherPlacement.name} are both installed in "${namespace}"`
   return {
     ...getRuleFields(fileRules.sharedNamespace),
-    severity: certainRival ? 'error' : 'warning',
+    severity: certainConflict ? 'error' : 'warning',
     paths: [],
     configField: 'release.namespace',
     filePosition: placement.filePosition,
-    message: certainRival
-      ? `${conflict}, so the control plane of ${name} exits at startup. Give each its own namespace.`
-      : `${conflict}. If that is on one host cluster, the control plane of ${name} exits at startup: give each its own namespace.`,
+    message: certainConflict
+      ? `${conflictText}, so the control plane of ${name} exits at startup. Give each its own namespace.`
+      : `${conflictText}. If that is on one host cluster, the control plane of ${name} exits at startup: give each its own namespace.`,
   }
 }
 
@@ -195,26 +202,28 @@ function findPortConflict(
   port: number,
   path: Path,
 ): Finding | null {
-  const rivals = hostPlacements.filter(
+  const conflictingPlacements = hostPlacements.filter(
     (other) => other.pathsByNodePort.has(port) && !isSameRelease(other, placement),
   )
-  const certainRival = rivals.find((other) => other.certainHostKey === placement.certainHostKey)
-  const rival = certainRival ?? rivals[0]
-  if (!rival) return null
+  const certainConflict = conflictingPlacements.find(
+    (other) => other.certainHostKey === placement.certainHostKey,
+  )
+  const otherPlacement = certainConflict ?? conflictingPlacements[0]
+  if (!otherPlacement) return null
   const rule = documentedRules.find(({ id }) => id === 'nodeport-collision')
   if (!rule) return null
-  const hasSameName = placement.name === rival.name
-  const labels = [placement, rival].map(({ name, namespace }) =>
+  const hasSameName = placement.name === otherPlacement.name
+  const labels = [placement, otherPlacement].map(({ name, namespace }) =>
     hasSameName ? `${namespace}/${name}` : name,
   )
-  const conflict = `${labels.join(' and ')} both use node port ${port}`
+  const conflictText = `${labels.join(' and ')} both use node port ${port}`
   return {
     ...getRuleFields(rule),
-    severity: certainRival ? 'error' : 'warning',
+    severity: certainConflict ? 'error' : 'warning',
     paths: [path],
-    message: certainRival
-      ? `${conflict}, so Kubernetes will reject the second Service. Give each its own port.`
-      : `${conflict}. If that is on one host cluster, Kubernetes will reject the second Service: give each its own port.`,
+    message: certainConflict
+      ? `${conflictText}, so Kubernetes will reject the second Service. Give each its own port.`
+      : `${conflictText}. If that is on one host cluster, Kubernetes will reject the second Service: give each its own port.`,
   }
 }
 

@@ -7,7 +7,8 @@ import type { PlanChangeOptions } from './options.ts'
 import type { PlanSide } from './sides.ts'
 
 // A values file from the wizard starts with a comment that gives its chart version, release name and
-// namespace. That header comment may be outdated, so this file decides when `plan` believes it.
+// namespace. That header comment may be outdated, so this file decides when `plan` believes it. `plan`
+// compares two sides: the running release and the new one.
 
 /** The chart versions that a plan takes from header comments: the running one and the new one. */
 export type VersionsFromComments = Readonly<{ from?: string; to?: string }>

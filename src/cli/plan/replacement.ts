@@ -111,13 +111,14 @@ function toChangeJson(
   identityChange: IdentityChange,
   consequences: readonly string[],
 ): PlanJson['changes'][number] {
+  // `take-back` is the published name of the group of changes that the user should undo.
   const harmfulChangesGroup = 'take-back'
   const explanations = [formatIdentityChange(identityChange), ...consequences]
   return {
     group: harmfulChangesGroup,
     path: null,
-    before: formatValue(identityChange.before),
-    after: formatValue(identityChange.after),
+    before: formatIdentityValue(identityChange.before),
+    after: formatIdentityValue(identityChange.after),
     says: explanations,
   }
 }
@@ -148,20 +149,26 @@ function joinParagraphs(paragraphs: readonly string[]): string {
 
 function formatMarkdownTable(identityChanges: readonly IdentityChange[]): string {
   const rows = identityChanges.map(({ field, before, after }) =>
-    formatMarkdownTableRow([identityTitles[field](), formatValue(before), formatValue(after)]),
+    formatMarkdownTableRow([
+      identityTitles[field](),
+      formatIdentityValue(before),
+      formatIdentityValue(after),
+    ]),
   )
   return ['| | Current | New |', '|---|---|---|', ...rows].join('\n')
 }
 
 export function formatIdentityChange({ field, before, after }: IdentityChange): string {
-  return `${identityTitles[field]()}: ${formatValue(before)} -> ${formatValue(after)}`
+  return `${identityTitles[field]()}: ${formatIdentityValue(before)} -> ${formatIdentityValue(after)}`
 }
 
 export function adviseKeepingIdentity(changes: readonly IdentityChange[]): string {
-  const oldFields = changes.map(({ field, before }) => `${identityTitles[field]()}: ${formatValue(before)}`)
+  const oldFields = changes.map(
+    ({ field, before }) => `${identityTitles[field]()}: ${formatIdentityValue(before)}`,
+  )
   return `Keep the old identity (${oldFields.join(', ')})`
 }
 
-function formatValue(value: string | null): string {
+function formatIdentityValue(value: string | null): string {
   return value ?? 'not set'
 }

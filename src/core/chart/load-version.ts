@@ -116,7 +116,8 @@ function renderBuiltInChart(catalog: Catalog, templates: ChartTemplates, input: 
   const templatesVersion = input.templatesVersion ?? (isOfSameMinor ? chartVersion : catalog.chartVersion)
   const fullInput = { ...input, chart: templates, chartVersion, templatesVersion }
   if (!input.canSkipConfigYaml) return renderTemplatesCached(fullInput)
-  // A trial is a render with one setting changed, to find out which fields that setting affects.
+  // A caller that can skip the config YAML runs a trial: a render with one setting changed, to find out which
+  // fields that setting affects.
   return renderTemplates({ ...fullInput, chart: createTrialTemplates(templates) })
 }
 
@@ -129,11 +130,11 @@ function* warmUpInSteps(
   prepareValidation(catalog)
   yield
   const renderOneFile = (fileName: string, values: JsonObject): void => {
-    const singleTemplate = {
+    const chartWithOneFile = {
       ...templates,
       templates: { [fileName]: templates.templates[fileName] as Template },
     }
-    renderTemplates({ ...input, values, chart: singleTemplate, chartVersion: catalog.chartVersion })
+    renderTemplates({ ...input, values, chart: chartWithOneFile, chartVersion: catalog.chartVersion })
   }
   // Writing all values as YAML is slow, so the config Secret is warmed up with one section at a time.
   for (const [key, section] of Object.entries(input.values)) {

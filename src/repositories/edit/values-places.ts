@@ -21,7 +21,7 @@ import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 // Finds the places in the user's files from which a virtual cluster takes its values, and those to which new
 // values can be written.
 
-/** A spot in a file that holds Helm values, or could hold them. */
+/** A place in a file that holds Helm values, or could hold them. */
 export interface ValuesPlace {
   readonly file: NamedFile
   /** A YAML document of the file, or the YAML in a literal string (`|`) inside one. */
@@ -46,9 +46,9 @@ const parentOrGitFolderPattern = /(?:^|\/)\.(?:\.|git)\//iu
 const unsafeCharacterPattern = /[\p{Cc}\\]/u
 
 /**
- * Lists the places to which a virtual cluster's values can be written: first those that already have values,
- * then likely ones, such as an empty values file, or next to its version or name. The latter are guesses, so
- * the caller must evaluate the edited files again.
+ * Lists the places to which a virtual cluster's values can be written. Places that already have values come
+ * first. The rest are guesses, such as an empty values file or the block with the cluster's version or name,
+ * so the caller must evaluate the edited files again.
  */
 export const listWritablePlaces = memoizePerObject(
   (cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
@@ -115,8 +115,9 @@ export function isUnsafeFileName(fileName: string): boolean {
 }
 
 /**
- * A wrapper chart, which has vCluster as a dependency, passes on only what is below that dependency's key,
- * and `global`. Without a wrapper chart, every place passes on everything.
+ * Checks whether any setting that is written at the place reaches vCluster. A wrapper chart, which has
+ * vCluster as a dependency, passes on only what is below that dependency's key, and `global`. Without a
+ * wrapper chart, every place passes on everything.
  */
 export function passesAllSettingsToVcluster(
   { wrapperChart }: TracedClusterWithFiles,

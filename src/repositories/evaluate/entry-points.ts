@@ -24,8 +24,8 @@ import {
 } from './traced.ts'
 
 // Finds the places in a repository at which an installation may start. The repository does not say which
-// objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops those that
-// another one installs.
+// objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops each candidate
+// that another candidate installs.
 
 /**
  * Objects that are applied together, by hand or by a program outside of the repository, unless another entry
@@ -71,7 +71,7 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const objects = readRelevantObjects(repository, filePaths)
   const objectsOutsideKustomize = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
   const fluxSources = objects.filter(isFluxSource)
-  const fluxRoots = listSelfApplyingKustomizations(objects, repository)
+  const selfApplyingKustomizations = listSelfApplyingKustomizations(objects, repository)
 
   // Of several objects with the same name, these functions find the one in the nearest folder.
   const findFluxSource = createClosestFolderObjectFinder(fluxSources)
@@ -79,20 +79,23 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
     ...fluxSources,
     ...objectsOutsideKustomize,
   ])
-  const withFinder = (
+  const withOutsideObjectFinder = (
     entryPoints: readonly EntryPoint[],
     findOutsideObject: ClosestFolderObjectFinder,
   ): EntryPoint[] => entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
 
   return [
-    ...fluxRoots.map(createFluxEntryPoint),
-    ...withFinder(
-      listFileEntryPoints(objectsOutsideKustomize, fluxRoots, repository),
+    ...selfApplyingKustomizations.map(createFluxEntryPoint),
+    ...withOutsideObjectFinder(
+      listFileEntryPoints(objectsOutsideKustomize, selfApplyingKustomizations, repository),
       findSourceOrPlainObject,
     ),
-    ...withFinder(listClusterApiEntryPoints(objects), findSourceOrPlainObject),
-    ...withFinder(listKustomizeEntryPoints(includes, fluxRoots, repository), findFluxSource),
-    ...withFinder(listChartEntryPoints(repository), findSourceOrPlainObject),
+    ...withOutsideObjectFinder(listClusterApiEntryPoints(objects), findSourceOrPlainObject),
+    ...withOutsideObjectFinder(
+      listKustomizeEntryPoints(includes, selfApplyingKustomizations, repository),
+      findFluxSource,
+    ),
+    ...withOutsideObjectFinder(listChartEntryPoints(repository), findSourceOrPlainObject),
   ]
 }
 
@@ -125,7 +128,8 @@ function listSelfApplyingKustomizations(
   const appliesOwnFolder = (object: TracedMap): boolean => {
     const folder = findAppliedFolder(object, repository)
     if (folder === null) return false
-    return folder === '' || object.location.file.startsWith(`${folder}/`)
+    const isRepositoryRoot = folder === ''
+    return isRepositoryRoot || object.location.file.startsWith(`${folder}/`)
   }
   const kustomizations = objects.filter(isFluxKustomization).filter(appliesOwnFolder)
   const outermostFirst = kustomizations.toSorted(
@@ -152,13 +156,15 @@ function createFluxEntryPoint(kustomization: TracedMap): EntryPoint {
 /** Lists the files with installers that someone would apply with kubectl. */
 function listFileEntryPoints(
   objects: readonly TracedMap[],
-  fluxRoots: readonly TracedMap[],
+  selfApplyingKustomizations: readonly TracedMap[],
   repository: Repository,
 ): readonly EntryPoint[] {
-  const fluxRootLines = new Set(fluxRoots.map(({ location }) => formatFileLine(location)))
+  const selfApplyingLines = new Set(
+    selfApplyingKustomizations.map(({ location }) => formatFileLine(location)),
+  )
   const installers = objects
     .filter(isInstallerObject)
-    .filter(({ location }) => !fluxRootLines.has(formatFileLine(location)))
+    .filter(({ location }) => !selfApplyingLines.has(formatFileLine(location)))
   return groupInstallerFiles(installers).map((files) => ({
     kind: 'plain-objects',
     sourceIds: files,
@@ -223,13 +229,13 @@ function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
  */
 function listKustomizeEntryPoints(
   includes: KustomizationIncludes,
-  fluxRoots: readonly TracedMap[],
+  selfApplyingKustomizations: readonly TracedMap[],
   repository: Repository,
 ): readonly EntryPoint[] {
-  const fluxRootKeys = new Set(fluxRoots.map(formatFluxRootKey))
-  const buildWithoutFluxRoots = (file: string): readonly TracedMap[] => {
+  const selfApplyingKeys = new Set(selfApplyingKustomizations.map(formatSelfApplyingKey))
+  const buildWithoutSelfApplying = (file: string): readonly TracedMap[] => {
     const objects = buildFolder(repository, getFolderPath(file))
-    return objects.filter((object) => !fluxRootKeys.has(formatFluxRootKey(object)))
+    return objects.filter((object) => !selfApplyingKeys.has(formatSelfApplyingKey(object)))
   }
   const isComponent = (file: string): boolean => {
     const [kustomization] = repository.readDocuments(file)
@@ -237,14 +243,14 @@ function listKustomizeEntryPoints(
   }
   return listRootKustomizationFiles(includes)
     .filter((file) => !isComponent(file))
-    .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutFluxRoots }))
+    .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutSelfApplying }))
 }
 
 /**
  * Identifies a self-applying Flux Kustomization. If an overlay gives it another path, it counts as a
  * different one.
  */
-function formatFluxRootKey(object: TracedMap): string {
+function formatSelfApplyingKey(object: TracedMap): string {
   return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
 }
 

@@ -107,10 +107,9 @@ function getManifestLoopInputs(
   terraform: TerraformIndex,
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
+  const definitions = listTerraformDefinitions(textsByFilePath.get(filePath) ?? '')
   const loopNames: string[] = []
-  for (const { name, value: loopExpression } of listTerraformDefinitions(
-    textsByFilePath.get(filePath) ?? '',
-  )) {
+  for (const { name, value: loopExpression } of definitions) {
     const hasLoop = loopExpression !== null
     if (hasLoop && manifestLoopNamePattern.test(name)) loopNames.push(name)
   }
@@ -125,8 +124,8 @@ function getManifestLoopInputs(
 }
 
 /**
- * Returns the rest of a script if its command has a part that we could not determine, because any line may
- * decide that part.
+ * Returns the script without the install command if that command has a part that we could not determine,
+ * because any line may decide that part. Otherwise the fingerprint is empty.
  */
 function fingerprintScript(
   { parsedInstallation, span }: InstallationInFile,

@@ -80,8 +80,9 @@ export function buildSingleClusterGuide(
     hasSecrets: hasSecretsInMainFiles,
     setUps,
   }
-  if (!installer.valuesSource)
+  if (!installer.valuesSource) {
     return { ...guideWithoutSteps, steps: buildInstallSteps(installer, stepInput, shell) }
+  }
 
   // This installer is a command, which gets the values either directly or from a file.
   const valuesDelivery = chooseValuesDelivery(
@@ -151,7 +152,8 @@ function listFleetFiles(
   output: FleetOutput,
   request: DeliveryRequest,
 ): readonly DownloadFile[] {
-  if (fleet.kind !== 'several') return output.files
+  const isNamedFleet = fleet.kind === 'several'
+  if (!isNamedFleet) return output.files
   return [...output.files, buildFleetReadme(getDownloadFormat(request.installerId).title, output.notes)]
 }
 
@@ -165,10 +167,12 @@ function buildMemberSteps(
   operations: ConfigOperations,
 ): readonly InstallStep[] {
   const { config, catalog, shell } = request
-  // The user may also have typed `each-vcluster` for the name. It is replaced by the made-up name too.
+  // The user may also have typed `each-vcluster` in the values, to stand for the name of each member. That
+  // text is replaced by the made-up name too.
   const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
+  const isNamedFleet = fleet.kind === 'several'
   const mayOverwriteExistingRelease =
-    fleet.kind === 'several' && !findFleetSupport(request.installerId)?.failsIfReleaseExists
+    isNamedFleet && !findFleetSupport(request.installerId)?.failsIfReleaseExists
   const stepInput = {
     ...operations.deriveView(memberConfig),
     config: memberConfig,

@@ -62,34 +62,42 @@ const nonSettingDefaults = {
   onlyInOtherVersions: null,
 }
 
-const buildGuideEntry = (guide: Guide): SearchEntry => ({
-  ...nonSettingDefaults,
-  pathText: guide.id,
-  title: guide.title,
-  help: guide.help,
-  stepTitle: guide.locationTitle,
-  guide,
-})
+/**
+ * Limits the entries for paths that only the user's values have. Further paths can be found in the values
+ * file.
+ */
+const maxUserPathEntries = 500
+
+function buildGuideEntry(guide: Guide): SearchEntry {
+  return {
+    ...nonSettingDefaults,
+    pathText: guide.id,
+    title: guide.title,
+    help: guide.help,
+    stepTitle: guide.locationTitle,
+    guide,
+  }
+}
 
 /**
  * Builds the entries for fields that edit one part of a setting, such as a single flag. A field is left out
  * if the chart lacks its setting, or if a guide has the same title.
  */
-function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
+function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
   const entries: SearchEntry[] = []
-  for (const [anchor, { rowTitle, entry: field }] of lensFieldsByElementId) {
+  for (const [elementId, { rowTitle, entry: field }] of lensFieldsByElementId) {
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
-    // A part of a setting has no path, so the field's ID in the page (its anchor) takes that role.
+    // A part of a setting has no path, so the ID of the field's element in the page takes that role.
     entries.push({
       ...nonSettingDefaults,
-      path: [anchor],
-      editedPath: [anchor],
-      pathText: anchor,
+      path: [elementId],
+      editedPath: [elementId],
+      pathText: elementId,
       title: `${translate(rowTitle)}: ${fieldTitle}`,
       help: translate(field.help),
-      stepTitle: findStepTitle([anchor]),
+      stepTitle: findStepTitle([elementId]),
     })
   }
   return entries
@@ -100,15 +108,18 @@ function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): read
  * field.
  */
 function findStepTitle(path: Path): string | null {
-  const fieldPlace = findFirstFormLocation(path)
-  if (!fieldPlace) return null
+  const fieldLocation = findFirstFormLocation(path)
+  if (!fieldLocation) return null
   // For a mere section, the lookup returns the first field inside it. A made-up child of the path tells the
   // two apart, because only a field at or above the path also edits that child.
   const madeUpChildPath = [...path, '']
-  // The places of synced kinds are built anew on each lookup, so they cannot be compared.
-  const hasField = Boolean(parseSyncedKind(path)) || findFirstFormLocation(madeUpChildPath) === fieldPlace
+  // The locations of synced kinds, such as `sync.toHost.pods`, are built anew on each lookup, so they cannot
+  // be compared by identity.
+  const isSyncedKind = Boolean(parseSyncedKind(path))
+  const hasField = isSyncedKind || findFirstFormLocation(madeUpChildPath) === fieldLocation
   if (!hasField) return null
-  return translate(wizardStepOutlines.find(({ id }) => id === fieldPlace.stepId)?.title ?? '')
+  const step = wizardStepOutlines.find(({ id }) => id === fieldLocation.stepId)
+  return translate(step?.title ?? '')
 }
 
 /** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */
@@ -144,13 +155,12 @@ function* walkTreePaths(node: TreeNode): Generator<Path> {
   }
 }
 
-/** Limits the index; further entries can be found in the values file. */
-const maxUserPathEntries = 500
-
 function* walkValuePaths(value: Json, path: Path): Generator<Path> {
   if (path.length > 0) yield path
-  if (typeof value === 'object' && value !== null)
-    for (const [key, child] of Object.entries(value)) yield* walkValuePaths(child, [...path, key])
+  if (typeof value !== 'object' || value === null) return
+  for (const [key, child] of Object.entries(value)) {
+    yield* walkValuePaths(child, [...path, key])
+  }
 }
 
 /**
@@ -170,16 +180,18 @@ export function buildCatalogSearchEntries(
   const freeFormEntries = [...walkValuePaths(catalog.defaults, [])]
     .filter((path) => !indexedPaths.has(formatFullPath(path)))
     .map((path) => buildSettingEntry(catalog, path))
-  for (const { pathText: text } of freeFormEntries) indexedPaths.add(text)
-  const otherVersionEntries = lifetimes.flatMap(([text, lifetime]) => {
-    const path = indexedPaths.has(text) ? null : parseValuesPath(text)
-    return path ? [buildSettingEntry(catalog, path, lifetime)] : []
-  })
+  for (const { pathText } of freeFormEntries) indexedPaths.add(pathText)
+  const otherVersionEntries: SearchEntry[] = []
+  for (const [pathText, lifetime] of lifetimes) {
+    if (indexedPaths.has(pathText)) continue
+    const path = parseValuesPath(pathText)
+    if (path) otherVersionEntries.push(buildSettingEntry(catalog, path, lifetime))
+  }
   return [
     ...schemaEntries,
     ...freeFormEntries,
     ...otherVersionEntries,
-    ...buildLensFieldEntries(catalog, guides),
+    ...buildPartialSettingEntries(catalog, guides),
     ...guides.map(buildGuideEntry),
   ]
 }
@@ -192,8 +204,8 @@ export function buildUserPathSearchEntries(
 ): readonly SearchEntry[] {
   const entriesByPath = new Map<string, SearchEntry>()
   for (const path of walkValuePaths(values, [])) {
-    const text = formatFullPath(path)
-    if (!indexedEntries.has(text)) entriesByPath.set(text, buildSettingEntry(catalog, path))
+    const pathText = formatFullPath(path)
+    if (!indexedEntries.has(pathText)) entriesByPath.set(pathText, buildSettingEntry(catalog, path))
     if (entriesByPath.size === maxUserPathEntries) break
   }
   return [...entriesByPath.values()]

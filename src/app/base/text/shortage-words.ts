@@ -27,11 +27,13 @@ export function describeWaitingPods(podCount: number): string {
   return podCount === 1 ? t`1 pod waits for a node` : t`${podCount} pods wait for a node`
 }
 
-/** Describes the risk that the user accepts by starting with fewer nodes. "They" are the waiting pods. */
+/**
+ * Describes the risk that the user accepts by starting with fewer nodes. "They" in the texts are the waiting
+ * pods.
+ */
 export function describeShortageRisk(shortage: NodeShortage): string {
   const missingNodeCount = countMissingNodes(shortage)
-  const canApiSurviveNodeFailure = shortage.canApiSurviveNodeFailure
-  if (canApiSurviveNodeFailure) {
+  if (shortage.canApiSurviveNodeFailure) {
     return missingNodeCount === 1
       ? t`They start when one more node joins.`
       : t`They start when ${missingNodeCount} more nodes join.`
@@ -42,7 +44,7 @@ export function describeShortageRisk(shortage: NodeShortage): string {
 }
 
 function countMissingNodes(shortage: NodeShortage): number {
-  // There is no needed number if more nodes alone would not let all pods run.
+  // `neededNodeCount` is null if more nodes alone would not let all pods run.
   if (shortage.neededNodeCount === null) return 0
   return shortage.neededNodeCount - shortage.existingNodeCount
 }

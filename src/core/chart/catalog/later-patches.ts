@@ -1,7 +1,8 @@
 import type { Catalog } from './catalog.ts'
 
 /**
- * The latest patch version of each chart minor version for which our templates come from an earlier patch.
+ * For some minor versions of the chart, our templates come from a patch version that is not the latest. This
+ * table has the latest patch version of each such minor version.
  * Source: a user's notes, which name these charts with their digests.
  * @checked 2026-12-29
  */

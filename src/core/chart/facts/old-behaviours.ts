@@ -1,8 +1,8 @@
 import { type AffectedVersions, defects, isInVersionRange } from './defects.ts'
 
-// Lists what patch versions changed in the chart's templates. Most changes were copied to several minor
-// versions, so each is described once, as the behaviour before it, and the templates ask for it by its ID.
-// Changes that came only with a minor version are in `render/v0.NN.ts`.
+// Lists behaviours of the chart's templates that a patch version ended. Most of these changes were copied to
+// several minor versions, so each old behaviour is described once here, and our templates ask for it by its
+// ID. Changes that came only with a minor version are in `render/v0.NN.ts`.
 
 /**
  * A behaviour lasts from the chart version `since`, or from the start, until `fixedIn`, which lists the first
@@ -18,7 +18,10 @@ const oldBehaviours = {
    */
   'wrong-host-dns-label': { since: '0.22.0', fixedIn: ['0.22.2'] },
   'probes-without-timeout': { fixedIn: ['0.22.5'] },
-  /** The ServiceMonitor reads only the API server, and no label tells the Service from the headless one. */
+  /**
+   * The ServiceMonitor reads only the API server, and no label distinguishes the Service from the headless
+   * one.
+   */
   'basic-service-monitor': { fixedIn: ['0.22.5', '0.23.2'] },
   /**
    * The binding for the platform key expects the service account in the namespace of the Secret with the key.

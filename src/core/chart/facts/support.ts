@@ -88,8 +88,6 @@ export interface VersionAdvice {
   readonly limitedTo: 'new' | 'platform' | null
 }
 
-const isInSupport = ({ state }: SupportStatus): boolean => state === 'supported' || state === 'ending'
-
 /**
  * Recommends the newest supported minor version, preferring those that are not limited to new virtual
  * clusters. If none is supported, it recommends the one that gets fixes for the longest time.
@@ -115,11 +113,15 @@ function findAdviceLimit(minorFacts: ChartMinorFacts, context: SupportContext): 
   return minorFacts.longTerm && context.hasPlatform ? 'platform' : null
 }
 
+function isInSupport({ state }: SupportStatus): boolean {
+  return state === 'supported' || state === 'ending'
+}
+
 function compareBestFirst(a: VersionAdvice, b: VersionAdvice): number {
   if (rankAdvice(a) !== rankAdvice(b)) return rankAdvice(b) - rankAdvice(a)
   if (isInSupport(a.support)) return compareMinors(b.minor, a.minor)
-  // The later end date wins. Dates compare like text; `localeCompare` would load the rules of a language
-  // before the first paint.
+  // The later end date wins. The dates are compared with `<`, because `localeCompare` would load the rules of
+  // a language, which delays the first paint of the page.
   return a.support.until < b.support.until ? 1 : -1
 }
 
@@ -138,8 +140,8 @@ export const isOnlyForNewClusters = (minor: string): boolean =>
  * unknown.
  */
 export function getTestedKubernetesRange(minor: string): readonly [oldest: string, newest: string] | null {
-  const [oldest, newest] =
-    (Object.hasOwn(builtInFactsByMinor, minor) ? builtInFactsByMinor[minor]?.kubernetes : undefined) ?? []
+  const minorFacts = Object.hasOwn(builtInFactsByMinor, minor) ? builtInFactsByMinor[minor] : undefined
+  const [oldest, newest] = minorFacts?.kubernetes ?? []
   return oldest !== undefined && newest !== undefined ? [oldest, newest] : null
 }
 

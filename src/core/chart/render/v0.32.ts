@@ -21,8 +21,8 @@ const whenK8sSchedulerEnabled = whenTruthy('controlPlane.distro.k8s.scheduler.en
 const whenVirtualSchedulerEnabled = whenTruthy('controlPlane.advanced.virtualScheduler.enabled')
 
 /**
- * The switch below `controlPlane.distro.k8s` has no effect with k3s, so both RBAC tables use this condition
- * instead.
+ * The scheduler setting below `controlPlane.distro.k8s` has no effect with k3s, so the RBAC conditions below
+ * also check the distribution.
  */
 const whenK8sSchedulerRuns = whenAll(usesK8sDistro, whenK8sSchedulerEnabled)
 

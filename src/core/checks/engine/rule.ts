@@ -102,7 +102,7 @@ interface VersionRange {
 
 /**
  * A configuration on which a rule is tested. Omitted fields have the defaults of a new configuration. Without
- * `chart`, the example applies to every version in the rule's range.
+ * `chart`, which is a chart version such as `0.24`, the example applies to every version in the rule's range.
  */
 export interface RuleExample {
   readonly overrides?: JsonObject
@@ -245,7 +245,9 @@ export interface RuleInput {
   readonly release: Release
   /** What the user has stated about the host cluster and the purpose of the virtual cluster. */
   readonly cluster: StatedClusterFacts
-  /** Tells whether the release name and the purpose are only assumed, because the user did not state them. */
+  /**
+   * Lists which of the release name and the purpose are only assumed, because the user did not state them.
+   */
   readonly assumedInputs?: readonly ('name' | 'purpose')[]
   /** Standalone or Docker, which have no host cluster. Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
@@ -253,7 +255,7 @@ export interface RuleInput {
   readonly host?: HostFacts
   /** The requirements on the host cluster that the user has confirmed. */
   readonly confirmedRequirementIds?: readonly string[]
-  /** The requirements that the host cluster does not meet, according to `hostFacts`. */
+  /** The requirements that the host cluster does not meet, according to the facts in `host`. */
   readonly unmetHostRequirements?: readonly RequiredHostObject[]
   /** Whether vCluster Platform runs the virtual cluster, which then has a licence. */
   readonly hasVclusterPlatform?: boolean
@@ -277,7 +279,7 @@ export interface RuleInput {
   readonly findObjectsInFolder?: ((kind: string) => readonly JsonObject[]) | undefined
   /** Today as `2026-12-17`. The default is the day on which the support dates were collected. */
   readonly today?: string
-  /** In the web page, the chart version is chosen from a list. */
+  /** Whether the check runs in the web page, where the chart version is chosen from a list. */
   readonly isInWebPage?: boolean
 }
 

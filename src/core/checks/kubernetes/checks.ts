@@ -11,7 +11,7 @@ import type { Reason } from './reasons.ts'
 
 /**
  * The checks that involve several fields, by the name of the Kubernetes type that they check, such as
- * `PodSpec`. The value is declared as `never` so that each check can declare its own type for it.
+ * `PodSpec`. The parameter `value` is declared as `never` so that each check can declare its own type for it.
  */
 export type ChecksByKubernetesType = Readonly<
   Record<string, (value: never, reporter: FaultReporter, context: ValidationContext) => void>

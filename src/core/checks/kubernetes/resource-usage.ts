@@ -84,12 +84,12 @@ function toQuotaUsage(requests: BillionthsByResource, limits: BillionthsByResour
 /** Sums what all replicas of a StatefulSet or Deployment use, including their volume claims. */
 export function sumWorkloadUsage(workload: DecodedManifest, pod: AdmittedPod): BillionthsByResource {
   const { replicas = 1, volumeClaimTemplates = [] } = workload.spec ?? {}
-  const podCount = { pods: countToBillionths(1), 'count/pods': countToBillionths(1) }
+  const podCountUsage = { pods: countToBillionths(1), 'count/pods': countToBillionths(1) }
   const claimUsages = volumeClaimTemplates.map((claim) => ({
     persistentvolumeclaims: countToBillionths(1),
     'requests.storage': claim.spec?.resources?.requests?.['storage'] ?? 0n,
   }))
-  const usagePerReplica = sumResourceUsages([computePodUsage(pod), podCount, ...claimUsages])
+  const usagePerReplica = sumResourceUsages([computePodUsage(pod), podCountUsage, ...claimUsages])
   return Object.fromEntries(
     Object.entries(usagePerReplica).map(([resourceName, amount]) => [
       resourceName,

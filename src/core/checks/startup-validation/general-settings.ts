@@ -52,11 +52,12 @@ export function* checkSettingCombinations({ values, chartMinor }: StartupInput):
 /** Checks syncs that work in one direction only, or only together. */
 export function* checkSyncDirections({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   yield* checkSyncHasOneDirection(values, 'storageClasses')
-  if (chartMinor >= firstMinorCheckingPriorityClasses)
+  if (chartMinor >= firstMinorCheckingPriorityClasses) {
     yield* checkSyncHasOneDirection(values, 'priorityClasses')
-  if (chartMinor >= firstMinorPairingSnapshotSyncs && chartMinor <= lastMinorPairingSnapshotSyncs) {
-    yield* checkSnapshotSyncsArePaired(values)
   }
+  const mustPairSnapshotSyncs =
+    chartMinor >= firstMinorPairingSnapshotSyncs && chartMinor <= lastMinorPairingSnapshotSyncs
+  if (mustPairSnapshotSyncs) yield* checkSnapshotSyncsArePaired(values)
 }
 
 function* checkEnum(
@@ -65,7 +66,8 @@ function* checkEnum(
   allowedValues: readonly string[],
 ): Generator<StartupRejection> {
   const value = readScalarAtDottedPath(values, dottedPath)
-  if (value === '' || allowedValues.includes(value)) return
+  const isUnset = value === ''
+  if (isUnset || allowedValues.includes(value)) return
   yield { path: splitDottedPath(dottedPath), message: notAllowedValueMessage(value, allowedValues) }
 }
 

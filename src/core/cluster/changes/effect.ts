@@ -16,7 +16,7 @@ export interface ChangeEffect {
    * version causes it.
    */
   readonly paths: readonly Path[]
-  /** The section to revert if none of `paths` differs. */
+  /** The section to revert if the change alters none of the settings in `paths`. */
   readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
   readonly affectedComponent?: 'etcd'

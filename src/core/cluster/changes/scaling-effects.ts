@@ -12,7 +12,7 @@ import {
 import { getReleaseStore, isDeployedEtcdDataCopied } from './stores.ts'
 
 // Lists what happens to a running virtual cluster if a change sets another number of control-plane replicas
-// or of deployed etcd members. `from` is the running release, and `to` the new one.
+// or of deployed etcd members.
 
 interface CountChange {
   readonly oldCount: number
@@ -28,14 +28,17 @@ const etcdMemberPaths: readonly Path[] = [
 const firstMinorRejectingSqliteReplicas = 21
 
 /** Lists the effects of scaling the control plane, followed by the effect of scaling deployed etcd. */
-export function listScalingEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldObjects = findReleaseObjects(from)
-  const newObjects = findReleaseObjects(to)
-  const controlPlaneEffects = listControlPlaneScalingEffects(from, to, {
+export function listScalingEffects(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldObjects = findReleaseObjects(runningRelease)
+  const newObjects = findReleaseObjects(newRelease)
+  const controlPlaneEffects = listControlPlaneScalingEffects(runningRelease, newRelease, {
     oldCount: countWorkloadReplicas(oldObjects.controlPlane),
     newCount: countWorkloadReplicas(newObjects.controlPlane),
   })
-  if (!newObjects.etcd || !isDeployedEtcdStillUsed(from, to)) return controlPlaneEffects
+  if (!newObjects.etcd || !isDeployedEtcdStillUsed(runningRelease, newRelease)) return controlPlaneEffects
 
   const etcdEffectId = classifyEtcdScaling({
     oldCount: countWorkloadReplicas(oldObjects.etcd),
@@ -46,16 +49,16 @@ export function listScalingEffects(from: RenderedRelease, to: RenderedRelease): 
 }
 
 function listControlPlaneScalingEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
   { oldCount, newCount }: CountChange,
 ): readonly ChangeEffect[] {
-  const newStore = getReleaseStore(to)
-  const isStoreChanged = getReleaseStore(from) !== newStore
+  const newStore = getReleaseStore(newRelease)
+  const isStoreChanged = getReleaseStore(runningRelease) !== newStore
   // SQLite is a file in one pod. Unless the chart rejects several replicas, each of them gets its own store.
   if (newStore === 'sqlite' && newCount > 1) {
     const paths = isStoreChanged ? [...replicaPaths, storeEnabledPaths[newStore]] : replicaPaths
-    const areReplicasRejected = getChartMinorNumber(to) >= firstMinorRejectingSqliteReplicas
+    const areReplicasRejected = getChartMinorNumber(newRelease) >= firstMinorRejectingSqliteReplicas
     return [createEffect(areReplicasRejected ? 'replicas-refused' : 'stores-split', paths)]
   }
   if (newCount === 0 && oldCount > 0) return [createEffect('paused', replicaPaths)]
@@ -71,9 +74,10 @@ function listControlPlaneScalingEffects(
  * Deployed etcd also keeps running while embedded etcd copies its data, and it does so with the replicas of
  * the new values (chart/templates/etcd-statefulset.yaml).
  */
-function isDeployedEtcdStillUsed(from: RenderedRelease, to: RenderedRelease): boolean {
-  const isStoreKept = getReleaseStore(from) === 'deployed-etcd' && getReleaseStore(to) === 'deployed-etcd'
-  return isStoreKept || isDeployedEtcdDataCopied(from, to)
+function isDeployedEtcdStillUsed(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const isStoreKept =
+    getReleaseStore(runningRelease) === 'deployed-etcd' && getReleaseStore(newRelease) === 'deployed-etcd'
+  return isStoreKept || isDeployedEtcdDataCopied(runningRelease, newRelease)
 }
 
 /**

@@ -8,7 +8,8 @@ import type { Workload } from '../topology/workloads.ts'
 export interface SpreadNeed {
   readonly domain: FailureDomainKind
   /**
-   * With fewer nodes or zones, pods stay Pending if this is true. Otherwise they only run closer together.
+   * If this is true, pods stay Pending with fewer nodes or zones than `count`. Otherwise they only run closer
+   * together.
    */
   readonly isRequired: boolean
   readonly ruleKind: 'anti-affinity' | 'spread'
@@ -42,8 +43,9 @@ function listNeedsOfRule(rule: PlacementRule, replicaCount: number): readonly Sp
   const isAntiAffinity = rule.kind === 'apart'
   if (isAntiAffinity) return [{ domain, isRequired, ruleKind: 'anti-affinity', count: replicaCount }]
 
-  // With this many nodes or zones, none has more than maxSkew pods, which even an empty one allows. For 4
-  // replicas with maxSkew 2, that is 2.
+  // `maxSkew` limits by how many pods the fullest node or zone may exceed the emptiest. With this many nodes
+  // or zones, none has more than `maxSkew` pods, so the limit holds even if another one is empty. For 4
+  // replicas with `maxSkew` 2, the count is 2.
   const sufficientCount = Math.ceil(replicaCount / rule.skew)
   const preference: SpreadNeed = { domain, isRequired: false, ruleKind: 'spread', count: sufficientCount }
   if (!isRequired) return [preference]

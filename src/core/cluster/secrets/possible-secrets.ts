@@ -32,7 +32,10 @@ export interface SplitConfig {
 
 /** Each `filter…` function returns the safe part of its input, and records the rest here. */
 interface FilterState {
-  /** The signatures of the keys and values in the wizard's starting point, which are safe. */
+  /**
+   * The keys and values in the wizard's starting point, which are safe. Each is stored as a signature, which
+   * is its path and value as JSON.
+   */
   readonly wizardSignatures: ReadonlySet<string>
   readonly possibleSecrets: PossibleSecret[]
   readonly omittedSettings: Set<string>
@@ -108,7 +111,7 @@ function filterConfig(config: Config, state: FilterState): Config {
     host: null,
     text: '',
     invalidText: null,
-    mutes: Object.fromEntries(Object.keys(config.mutes).map((rule) => [rule, ''])),
+    mutes: Object.fromEntries(Object.keys(config.mutes).map((ruleId) => [ruleId, ''])),
     confirmedChecks: [],
     aside: [],
     start: emptyStartingPoint,
@@ -121,8 +124,8 @@ function listTextsOutsideValues(config: Config, wizardText: string): readonly Po
     path: ['comments', ...(path ?? [])],
     text,
   }))
-  const acceptanceReasons = Object.entries(config.mutes).map(([rule, text]) => ({
-    path: ['mutes', rule],
+  const acceptanceReasons = Object.entries(config.mutes).map(([ruleId, text]) => ({
+    path: ['mutes', ruleId],
     text,
   }))
   // URLs store the name `unread` in their list of missing parts, so it must not change.
@@ -131,7 +134,7 @@ function listTextsOutsideValues(config: Config, wizardText: string): readonly Po
 }
 
 function filterRunningRelease(runningRelease: RunningReleaseState, state: FilterState): RunningReleaseState {
-  // The user's own file is never put into a link, so it is dropped without being recorded.
+  // The user's own file is never put into a link, so `file` and `label` are dropped without being recorded.
   const { file: _file, label: _label, installer, ...otherFields } = runningRelease
   const path = ['cluster', 'previous']
   // Only the omitted settings of the overrides are reported, so those of the running release are discarded.
@@ -250,8 +253,9 @@ function* listSignatures(value: Json, pathWithoutIndices: Path): Generator<strin
   if (Array.isArray(value)) {
     for (const item of value as JsonArray) yield* listSignatures(item, pathWithoutIndices)
   } else if (isObject(value)) {
-    for (const [key, child] of Object.entries(value))
+    for (const [key, child] of Object.entries(value)) {
       yield* listSignatures(child, [...pathWithoutIndices, key])
+    }
   } else {
     yield toSignature(pathWithoutIndices, value)
   }

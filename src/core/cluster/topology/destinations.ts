@@ -28,8 +28,11 @@ const gkeMetadataServerAddress = '169.254.169.254'
 const eksPodIdentityAgentAddress = '169.254.170.23'
 const identityAgentPort = 80
 
+const httpsPort = 443
+
+/** The API server of the host cluster. No setting names its address, so the host and the path are empty. */
 const hostApiServer: Destination = {
-  ...createNetworkEndpoint('', 443),
+  ...createNetworkEndpoint('', httpsPort),
   kind: 'host-api',
   path: [],
   proxyVariable: 'HTTPS_PROXY',
@@ -57,10 +60,8 @@ export function listRequiredNoProxyEntries(
 ): readonly string[] {
   const generalEntries = listGeneralNoProxyEntries(values)
   const specificEntries: string[] = []
-  for (const destination of listEgressDestinations(values, { release, platform: null })) {
-    if (destination.noProxyEntry !== null && !generalEntries.includes(destination.noProxyEntry)) {
-      specificEntries.push(destination.noProxyEntry)
-    }
+  for (const { noProxyEntry } of listEgressDestinations(values, { release, platform: null })) {
+    if (noProxyEntry !== null && !generalEntries.includes(noProxyEntry)) specificEntries.push(noProxyEntry)
   }
   return [...new Set([...specificEntries, ...generalEntries])]
 }

@@ -23,9 +23,12 @@ const versionKeyPath = [...valuePaths.k8sDistro, 'version']
 const imageTagPath = [...valuePaths.k8sDistro, 'image', 'tag']
 const apiServerTagPath = [...valuePaths.k8sDistro, 'apiServer', 'image', 'tag']
 
+const firstMinorWithImageTag = 25
+const lastMinorIgnoringHostVersion = 20
+
 /** The setting to use in fixes: the image tag since 0.25, `version` before. */
 export const getKubernetesVersionPath = (chartMinor: number): Path =>
-  chartMinor >= 25 ? imageTagPath : versionKeyPath
+  chartMinor >= firstMinorWithImageTag ? imageTagPath : versionKeyPath
 
 const toKubernetesVersion = (tag: string, path: Path): KubernetesVersion => ({
   tag,
@@ -42,15 +45,17 @@ export function resolveTenantKubernetesVersion(
 ): KubernetesVersion {
   const { values, chartMinor, catalog, cluster } = context
   const configuredVersion = read.string(values, versionKeyPath)
-  if (chartMinor >= 25)
-    return configuredVersion === ''
-      ? toKubernetesVersion(read.string(values, imageTagPath), imageTagPath)
-      : toKubernetesVersion(configuredVersion, versionKeyPath)
+  const hasConfiguredVersion = configuredVersion !== ''
+  if (chartMinor >= firstMinorWithImageTag) {
+    if (hasConfiguredVersion) return toKubernetesVersion(configuredVersion, versionKeyPath)
+    return toKubernetesVersion(read.string(values, imageTagPath), imageTagPath)
+  }
   // Before 0.25, a changed tag of the API server wins over `version`. Without either, 0.20 uses its default
   // tag, and later charts follow the host cluster.
-  const tag = read.string(values, apiServerTagPath)
-  if (tag !== getAtPath(catalog.defaults, apiServerTagPath)) return toKubernetesVersion(tag, apiServerTagPath)
-  if (configuredVersion !== '') return toKubernetesVersion(configuredVersion, versionKeyPath)
-  if (chartMinor === 20) return toKubernetesVersion(tag, apiServerTagPath)
+  const apiServerTag = read.string(values, apiServerTagPath)
+  const isTagChanged = apiServerTag !== getAtPath(catalog.defaults, apiServerTagPath)
+  if (isTagChanged) return toKubernetesVersion(apiServerTag, apiServerTagPath)
+  if (hasConfiguredVersion) return toKubernetesVersion(configuredVersion, versionKeyPath)
+  if (chartMinor === lastMinorIgnoringHostVersion) return toKubernetesVersion(apiServerTag, apiServerTagPath)
   return { tag: '', kubeMinor: parseMinorNumber(cluster.kubeVersion), path: versionKeyPath }
 }

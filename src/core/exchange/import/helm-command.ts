@@ -38,6 +38,7 @@ interface HelmOperands {
 const installVerbs = new Set(['install', 'upgrade', 'template'])
 /** Matches a chart with an optional tag, such as `oci://host/vcluster:0.30.1`. */
 const chartAndTagPattern = /^(?<chartName>.*?)(?::v?(?<chartTag>\d[\w.+-]*))?$/s
+/** Matches the tag `:0.30.1` at the end of a chart's name. */
 const trailingTagPattern = /:v?\d[\w.+-]*$/
 /** Matches a `--set` option that only vCluster has, such as `sync.toHost.ingresses.enabled=true`. */
 const vclusterSettingPattern = /^(?:controlPlane|sync\.(?:to|from)Host)\./
@@ -75,10 +76,12 @@ export function parseHelmInstallCommand(options: ParsedCommandOptions): InstallC
 
 function parseInvocation(positionalArguments: readonly string[]): HelmInvocation | null {
   const [firstWord = '', secondWord = ''] = positionalArguments
-  if (installVerbs.has(firstWord))
+  if (installVerbs.has(firstWord)) {
     return { plugin: null, verb: firstWord, operands: positionalArguments.slice(1) }
-  if (installVerbs.has(secondWord))
+  }
+  if (installVerbs.has(secondWord)) {
     return { plugin: firstWord, verb: secondWord, operands: positionalArguments.slice(2) }
+  }
   return null
 }
 
@@ -88,7 +91,7 @@ function hasVclusterOptions(repository: string | null, setOptions: readonly SetO
 }
 
 /**
- * Tells the release from the chart in words such as `team-a loft/vcluster ${FLAGS}`. Returns null if the
+ * Finds the release name and the chart in words such as `team-a loft/vcluster ${FLAGS}`. Returns null if the
  * chart is not vCluster.
  * @param areOptionsForVcluster whether the options show that a chart in a variable is vCluster
  */
@@ -122,9 +125,9 @@ function findNamedChartIndex(words: readonly string[]): number | null {
  */
 function findChartVariableIndex(words: readonly string[], areOptionsForVcluster: boolean): number | null {
   const index = words.length > 1 ? 1 : 0
-  const chart = words[index]
-  if (chart === undefined || !hasExternalPlaceholder(chart)) return null
-  return areOptionsForVcluster || vclusterChartVariablePattern.test(chart) ? index : null
+  const chartWord = words[index]
+  if (chartWord === undefined || !hasExternalPlaceholder(chartWord)) return null
+  return areOptionsForVcluster || vclusterChartVariablePattern.test(chartWord) ? index : null
 }
 
 /** The command that we print can replace only an install or upgrade of the public chart, without a plugin. */

@@ -49,8 +49,9 @@ export function createTerraformScope(
 }
 
 /**
- * A loop over a variable without a default, or with an empty one, would install nothing. So the only
- * `.tfvars` file of the folder is asked instead.
+ * Returns the value of a variable or local before evaluation. A loop over a variable without a default, or
+ * with an empty one, would install nothing, so the value from the only `.tfvars` file of the folder is used
+ * instead.
  */
 function findWrittenValue(
   name: string,

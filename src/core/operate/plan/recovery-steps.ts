@@ -37,11 +37,11 @@ export function buildRecoverySteps(
 
 /** Checks whether a step is only for the case that the change fails. */
 export function isRecoveryStep({ id }: PlanStep): boolean {
-  // Each upgrade can have the last of these steps, with a suffix such as `finish-or-roll-back-0.31`.
+  // Each upgrade can have its own step `finish-or-roll-back`, with a suffix: `finish-or-roll-back-0.31`.
   return id === 'roll-back' || id === 'restore' || id.startsWith('finish-or-roll-back')
 }
 
-/** Returns nothing if a rollback can undo the upgrade. */
+/** Warns that only a backup can undo the upgrade. Returns no blocks if a rollback can undo it. */
 export function buildPointOfNoReturnWarning({
   undoMethod,
   targetVersionLabel,
@@ -100,8 +100,9 @@ function buildRollbackCautions(
 ): readonly RunbookBlock[] {
   const blocks: RunbookBlock[] = []
   const effectsSummary = summariseUndoEffects(upgrades)
-  if (effectsSummary !== '')
+  if (effectsSummary !== '') {
     blocks.push(runbookBlock.warning(t`A rollback is a change as well. ${effectsSummary}`))
+  }
   const changesMinor = upgrades.some(({ from, to }) => from.catalog.minor !== to.catalog.minor)
   const isDowngrade = changesMinor || input.hasLegacyValuesFormat === true
   if (isDowngrade) {
@@ -146,7 +147,9 @@ function buildFileUndoBlocks(
   { undoSentence, reversePatchBlocks }: FileUndoInstructions,
 ): readonly RunbookBlock[] {
   if (reversePatchBlocks) return reversePatchBlocks
-  const hasEditedFiles = input.installer.wrapper !== undefined || input.patchesByUpgradeId !== undefined
+  const hasWrapperChart = input.installer.wrapper !== undefined
+  const hasGitPatches = input.patchesByUpgradeId !== undefined
+  const hasEditedFiles = hasWrapperChart || hasGitPatches
   return hasEditedFiles ? [runbookBlock.text(undoSentence)] : []
 }
 

@@ -16,8 +16,8 @@ interface PlanToDescribe {
 type EffectTest = (...names: readonly EffectId[]) => boolean
 
 /** With each of these effects, the whole control plane is unavailable for a while. */
-const controlPlaneOutages: readonly EffectId[] = [
-  'api-away', // It is unavailable during a restart.
+const controlPlaneOutageEffects: readonly EffectId[] = [
+  'api-away', // The API is unavailable during a restart.
   'api-down', // The new pods do not start.
   'workload-replaced',
   'service-restarts', // The service of Standalone restarts.
@@ -37,7 +37,7 @@ export function describePlanRestarts(plans: readonly PlanToDescribe[]): string {
   const restartsMachinesInTurn = hasEffect('services-restart')
   if (restartsMachinesInTurn) return t`The machines restart one at a time.`
 
-  const hasControlPlaneOutage = hasEffect(...controlPlaneOutages) || plans.some(stopsControlPlane)
+  const hasControlPlaneOutage = hasEffect(...controlPlaneOutageEffects) || plans.some(stopsControlPlane)
   const restartsControlPlane = hasControlPlaneOutage || hasEffect('rolling', 'rollout-stuck')
   const whatRestarts = describeWhatRestarts(hasEffect, { restartsControlPlane })
   if (whatRestarts === null) return t`Nothing restarts.`

@@ -180,8 +180,8 @@ export function buildUntestedUpgradeWarning({
 }
 
 function buildMachineFailuresSection(machines: MachinePlan): RunbookSection {
-  const rows = listMachineFailures(machines).map(({ title, failedMachineNames: failedMachines }) => {
-    const effects = listMachineFailureEffects(machines, failedMachines)
+  const rows = listMachineFailures(machines).map(({ title, failedMachineNames }) => {
+    const effects = listMachineFailureEffects(machines, failedMachineNames)
     return [title, ...effects.map(({ text }) => text)]
   })
   return {

@@ -27,9 +27,10 @@ const finalBreaksPattern = new RegExp(`(?<firstBreak>${normalizedBreak})${normal
 /** Matches `---` or `...` at the start of a line. */
 const documentMarkerPattern = new RegExp(String.raw`(?:^|${breakCharacter})(?:---|\.\.\.)(?:\s|$)`)
 const leadingBlankLinesPattern = /^(?:[ \t]*\r?\n)+/
-/** The lookbehind keeps the search linear here, too. */
+/** Matches whitespace at the end of a text. The lookbehind keeps the search linear. */
 const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
 
+/** How each line break is written in a double-quoted YAML string. */
 const escapesByBreak = new Map([
   ['\n', '\\n'],
   ['\u2028', '\\L'],
@@ -43,7 +44,7 @@ export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.t
  */
 export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(allUnicodeBreaksPattern, '\n')
 
-/** The first line with text keeps its indentation. */
+/** Removes blank lines at the start. The first line with text keeps its indentation. */
 export const trimLeadingBlankLines = (text: string): string => text.replace(leadingBlankLinesPattern, '')
 
 /**
@@ -92,6 +93,7 @@ function correctScalar(event: ScalarEvent, originalText: string): string | null 
   return quotedContent
 }
 
+/** Escapes a text for use between double quotes. It does not add the quotes. */
 function escapeForQuotes(text: string): string {
   return JSON.stringify(text).slice(1, -1)
 }
@@ -100,9 +102,9 @@ function escapeForQuotes(text: string): string {
 function readUnescapedScalar(rawValue: string, event: ScalarEvent): string {
   if (event.style === SCALAR_STYLE.LITERAL_BLOCK) return readBlockLines(rawValue, event)
   if (event.style === SCALAR_STYLE.FOLDED_BLOCK) {
-    return readBlockLines(rawValue, event).replace(foldableBreaksPattern, foldRun)
+    return readBlockLines(rawValue, event).replace(foldableBreaksPattern, foldBreakRun)
   }
-  const foldedValue = rawValue.replace(breakRunPattern, foldRun)
+  const foldedValue = rawValue.replace(breakRunPattern, foldBreakRun)
   return event.style === SCALAR_STYLE.SINGLE_QUOTED ? foldedValue.replaceAll("''", "'") : foldedValue
 }
 
@@ -138,11 +140,13 @@ export function foldQuotedLines(content: string): string | null {
     const [run] = match
     const line = content.slice(lineStart, match.index)
     const startsWithSpace = /^[ \t]/.test(run)
-    if (!startsWithSpace && endsInUnescapedBackslash(line)) {
+    const isBreakEscaped = !startsWithSpace && endsInUnescapedBackslash(line)
+    if (isBreakEscaped) {
+      const lineWithoutBackslash = line.slice(0, -1)
       const laterBreaks = listBreaks(run).slice(1)
-      foldedContent += line.slice(0, -1) + escapeBreaks(laterBreaks.join(''))
+      foldedContent += lineWithoutBackslash + escapeBreaks(laterBreaks.join(''))
     } else {
-      foldedContent += line + escapeBreaks(foldRun(run))
+      foldedContent += line + escapeBreaks(foldBreakRun(run))
     }
     lineStart = match.index + run.length
   }
@@ -163,7 +167,7 @@ function escapeBreaks(text: string): string {
  * Folds a run of line breaks: one newline becomes a space, and three become two. The first break only stays
  * if it is U+2028 or U+2029.
  */
-function foldRun(run: string): string {
+function foldBreakRun(run: string): string {
   const lineBreaks = listBreaks(run)
   const keptBreaks = lineBreaks[0] === '\n' ? lineBreaks.slice(1) : lineBreaks
   return keptBreaks.length === 0 ? ' ' : keptBreaks.join('')

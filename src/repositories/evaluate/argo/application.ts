@@ -56,7 +56,7 @@ interface ChartOrigin {
 
 type SourceType = 'helm' | 'kustomize' | 'directory' | 'plugin'
 
-/** Evaluating a source counts as much work as this many objects. */
+/** For the work budget, evaluating one source costs as much as this many objects. */
 const workPerSource = 10
 
 /** With this scheme, idpBuilder serves a folder next to the file as a repository. */
@@ -76,10 +76,10 @@ export function evaluateApplication(
 ): InstalledContent {
   const sources = listApplicationSources(application)
   context.repository.chargeWorkBudget(workPerSource * sources.length)
-  const sourceByRef = indexSourcesByRef(sources)
+  const sourcesByRef = indexSourcesByRef(sources)
   const contents = sources.map((source) => {
     const content = tryEvaluating(reportProblem, () =>
-      evaluateSource({ ...context, application, source, sourceByRef }),
+      evaluateSource({ ...context, application, source, sourceByRef: sourcesByRef }),
     )
     return content ?? nothingInstalled
   })
@@ -99,12 +99,12 @@ export function listApplicationSources(application: TracedMap): readonly TracedM
 }
 
 function indexSourcesByRef(sources: readonly TracedMap[]): ReadonlyMap<string, TracedMap> {
-  const sourceByRef = new Map<string, TracedMap>()
+  const sourcesByRef = new Map<string, TracedMap>()
   for (const source of sources) {
     const ref = getTracedString(source, ['ref'])
-    if (ref) sourceByRef.set(ref.value, source)
+    if (ref) sourcesByRef.set(ref.value, source)
   }
-  return sourceByRef
+  return sourcesByRef
 }
 
 function evaluateSource(context: SourceContext): InstalledContent {
@@ -225,9 +225,8 @@ function createCluster(context: SourceContext, origin: ChartOrigin): TracedClust
   const chartSource = toChartSource(context, origin)
   const mergedValues = mergeArgoHelmValues(chartSource, repository)
   const { name, namespace } = readArgoReleaseName(chartSource.fieldReaders)
-  const destinations = ['server', 'name'].map(
-    (key) => getTracedString(application, ['spec', 'destination', key])?.value,
-  )
+  const destinationServer = getTracedString(application, ['spec', 'destination', 'server'])?.value
+  const destinationName = getTracedString(application, ['spec', 'destination', 'name'])?.value
   return {
     tool: 'argo-cd',
     name: name ?? { kind: 'scalar', value: '', location: application.location },
@@ -239,17 +238,17 @@ function createCluster(context: SourceContext, origin: ChartOrigin): TracedClust
       name: getStringOrEmpty(application, metadataNamePath),
       namespace: getTracedString(application, metadataNamespacePath)?.value ?? 'argocd',
     },
-    hostCluster: destinations.find(Boolean),
+    hostCluster: destinationServer || destinationName || undefined,
   }
 }
 
 function toChartSource(
-  { application, source, sourceByRef }: SourceContext,
+  { application, source, sourceByRef: sourcesByRef }: SourceContext,
   { folder }: Pick<ChartOrigin, 'folder'>,
 ): ArgoChartSource {
-  const fields = {
+  const fieldReaders = {
     application: createTracedFieldReader(application),
     source: createTracedFieldReader(source),
   }
-  return { source, folder, sourcesByRef: sourceByRef, fieldReaders: fields }
+  return { source, folder, sourcesByRef, fieldReaders }
 }

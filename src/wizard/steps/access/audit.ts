@@ -57,15 +57,16 @@ const apiServerStdoutPath = '-'
 
 /** This log path is the container's own stdout, which vCluster leaves alone. */
 const containerStdoutPath = '/proc/1/fd/1'
+/** A limit for `--audit-log-maxsize` that is so large that the log is never rotated. */
 const unreachableSizeMegabytes = '1000000000'
 
-/** The policy alone: its annotation, and the flag, volume and mount of its file. */
+/** The values that make up the policy: its annotation, and the flag, volume and mount of its file. */
 const policyValues: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
   ownsItemByListPath: buildMountedFileItemMatchers(policyFile),
 }
 
-/** The policy, and all other `--audit-*` flags. */
+/** The values of the policy, and all other `--audit-*` flags. */
 const allAuditValues: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
   ownsItemByListPath: buildMountedFileItemMatchers(policyFile, { flagPrefix: '--audit-' }),
@@ -123,8 +124,8 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
 }
 
 /**
- * Chooses the container's stdout only if the container runs as root. Whether other users may open it depends
- * on the container runtime, and the API server does not start if it cannot.
+ * Chooses the container's stdout only if the container runs as root on a host cluster. Whether other users
+ * may open it depends on the container runtime, and the API server does not start if it cannot.
  */
 function chooseLogPath({ config, view }: FormState): string {
   const userId = getDottedValue(
@@ -169,7 +170,7 @@ function updateLogPath(oldState: FormState, newState: FormState): JsonObject {
 /**
  * Says where the audit events are and what they lack. Returns null while the audit log is off.
  *
- * The gaps come from vCluster's proxy. It authenticates each request, and passes it on as itself,
+ * The missing events are due to vCluster's proxy. It authenticates each request, and passes it on as itself,
  * impersonating the user. It sends exec, attach, logs and port-forward to the host cluster instead. Source:
  * loft-sh/vcluster pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
  */

@@ -35,7 +35,8 @@ import { describeBackupJob } from './describe-backup-job.ts'
 
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const backupJobManifest: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isBackupJobItem } }
+/** Tells which part of the values belongs to this question: the backup job among the host manifests. */
+const backupJobOwnedValues: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isBackupJobItem } }
 
 /** A field for one setting in the manifest of the backup job. */
 interface JobField extends Omit<FieldEntry, 'path' | 'lens'> {
@@ -63,7 +64,7 @@ const storageQuestion: QuestionEntry = {
   ],
   read: ({ view }) => readBackupJobSettings(view.effectiveValues)?.storage ?? 'off',
   applyAnswer: (state, answer) => {
-    const valuesWithoutJob = withoutOwnedValues(state.config.overrides, backupJobManifest)
+    const valuesWithoutJob = withoutOwnedValues(state.config.overrides, backupJobOwnedValues)
     if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(state, valuesWithoutJob)
     const newManifest = buildJobForStorage(state.config, answer)
     return diffOverridesToEdits(state, withManifests(valuesWithoutJob, manifestsPath, newManifest))
@@ -164,7 +165,7 @@ export const etcdBackupRows: readonly FormRow[] = [
 
 export const etcdBackupsSetUp: SetUp = {
   question: storageQuestion,
-  ...backupJobManifest,
+  ...backupJobOwnedValues,
   precondition: hasEtcdPods,
   adaptToPlatform: (values, _, newPlatform) => adaptJobToPlatform(values, newPlatform),
   mergeManifestChange: carryOverScheduleAndKeepCount,

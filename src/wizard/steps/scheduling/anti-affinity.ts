@@ -54,6 +54,7 @@ const listKeyByStrength = {
   [spreadPreferred]: affinityListKeys.preferred,
 } as const
 
+/** The highest weight that Kubernetes allows for a preferred term. */
 const maxWeight = 100
 
 /**
@@ -102,9 +103,10 @@ export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: str
 }
 
 /**
- * Any affinity for etcd replaces the chart's preferred anti-affinity, so this spells that term out in an
- * affinity that has no anti-affinity. Next to a required term, it is redundant and is removed. Returns
- * undefined if the chart default is enough.
+ * Returns an affinity for etcd that still keeps its pods apart. Any affinity replaces the chart's preferred
+ * anti-affinity, so the chart's term is added to an affinity that has no anti-affinity. If the affinity has
+ * the wizard's required term, the chart's term is redundant and is removed. Returns undefined if the chart
+ * default is enough.
  */
 export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
   const chartAffinity = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
@@ -185,8 +187,8 @@ function findWizardTerm(affinity: Json | undefined, appLabel: string): TermPosit
 }
 
 function isWizardTerm(term: Json | undefined, appLabel: string): boolean {
-  if (!hasExactlyKeys(term, ['labelSelector', 'topologyKey']) || term['topologyKey'] !== nodeTopologyKey)
-    return false
+  if (!hasExactlyKeys(term, ['labelSelector', 'topologyKey'])) return false
+  if (term['topologyKey'] !== nodeTopologyKey) return false
   const { labelSelector } = term
   return (
     hasExactlyKeys(labelSelector, ['matchLabels']) &&

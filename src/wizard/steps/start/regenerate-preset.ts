@@ -31,10 +31,10 @@ import {
   generateStartingPointFile,
 } from './write.ts'
 
-// A preset, which users know as a starting point, is a ready-made configuration such as "Highly available".
-// The file that it generated is stored in `config.start.text`, so the user's edits are the difference between
-// that file and `config.overrides`. This file finds those edits, and keeps them when the preset is generated
-// again.
+// Generates a starting point again when its inputs change, and keeps the user's edits. A starting point,
+// called a preset in this file, is a ready-made configuration such as "Highly available". Its generated file
+// is stored in `config.start.text`, so the user's edits are the difference between that file and
+// `config.overrides`.
 
 const bytesPerGi = 2 ** 30
 
@@ -120,13 +120,16 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
  * Returns the text of the user's values file after the preset has changed. An unedited file is replaced. In
  * an edited file, only the generated first lines and the TODO comments change.
  */
-export function updateGeneratedComments({ text, start, invalidText }: Config, newPresetText: string): string {
+export function updateGeneratedComments(config: Config, newPresetText: string): string {
+  const { text, start, invalidText } = config
   // While the editor holds invalid YAML, `text` is the last valid version. It must not change, because the
   // user's changes are found by comparing with it once the YAML is valid again.
-  if (invalidText !== null) return text
+  const hasInvalidYaml = invalidText !== null
+  if (hasInvalidYaml) return text
   const header = readFileHeader(text)
   const body = removeFileHeader(text)
-  const newBody = body === start.text ? newPresetText : replacePresetComments(body, start.text, newPresetText)
+  const isUnedited = body === start.text
+  const newBody = isUnedited ? newPresetText : replacePresetComments(body, start.text, newPresetText)
   return header ? setFileHeader(newBody, header) : newBody
 }
 

@@ -31,9 +31,9 @@ import { whenInValuesFile } from '../../form/switch.ts'
 
 /** Gives all fields the same condition for being shown. The fields must have no condition of their own. */
 const showOnlyWhen = (
-  when: ConfigCondition,
+  isShown: ConfigCondition,
   ...fields: readonly Omit<FieldEntry, 'when'>[]
-): readonly FieldEntry[] => fields.map((field) => ({ ...field, when }))
+): readonly FieldEntry[] => fields.map((field) => ({ ...field, when: isShown }))
 
 const deployPath = 'experimental.deploy.vcluster'
 const manifestPaths = [
@@ -92,13 +92,14 @@ const startupInstallSection: FormRow = {
   },
 }
 
+/** Defines the two switches for the stores of External Secrets, whose keys differ between chart versions. */
 const defineSecretStoreFields = (
-  when: ConfigCondition,
+  isShown: ConfigCondition,
   tenantStoresKey: string,
   hostStoresKey: string,
 ): readonly FieldEntry[] =>
   showOnlyWhen(
-    allOf(externalSecretsSwitch.isActive, when),
+    allOf(externalSecretsSwitch.isActive, isShown),
     {
       path: `integrations.externalSecrets.sync.${tenantStoresKey}.enabled`,
       title: 'Tenant SecretStores',

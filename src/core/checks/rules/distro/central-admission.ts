@@ -57,8 +57,8 @@ function checkConfigurations(values: JsonObject, listPath: Path): readonly RawFi
 function describeClientConfigFault(clientConfig: Json): string | null {
   const service = getAtPath(clientConfig, ['service'])
   const url = getAtPath(clientConfig, ['url'])
-  const bundle = read.string(clientConfig, ['caBundle'])
-  if (bundle !== '' && !base64Pattern.test(bundle)) return t`its CA bundle is not base64`
+  const caBundle = read.string(clientConfig, ['caBundle'])
+  if (caBundle !== '' && !base64Pattern.test(caBundle)) return t`its CA bundle is not base64`
   const hasService = isObject(service)
   const hasUrl = url !== undefined && url !== null
   if (!hasService && !hasUrl) return t`it has neither a service nor a URL`

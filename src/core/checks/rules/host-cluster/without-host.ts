@@ -28,7 +28,7 @@ const endpointPattern = /^\[?(?<hostname>[^/\s]+?)\]?:\d+$/
 /** Matches `api` in `api.example.com`. */
 const firstLabelPattern = /^[^.]+/
 
-const standaloneManual = 'loft-sh/vcluster-docs deploy/control-plane/binary'
+const standaloneManualSource = 'loft-sh/vcluster-docs deploy/control-plane/binary'
 const dockerDriverSource = 'loft-sh/vcluster pkg/cli/create_docker.go@v0.37.0-rc.1'
 
 const deployedEtcdStore = { etcd: { deploy: { enabled: true } } }
@@ -50,7 +50,7 @@ const installationRules: readonly Rule[] = [
     hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'This file is for Standalone',
     why: 'Standalone runs as a service on Linux machines, and needs no host cluster. Helm and the tools that use it cannot install it.',
-    docs: [`${standaloneManual}/basics.mdx`],
+    docs: [`${standaloneManualSource}/basics.mdx`],
     check(context) {
       // vCluster Platform can manage Standalone machines, so the advice does not apply there.
       if (!isFileForStandalone(context) || context.hasVclusterPlatform === true) return []
@@ -133,7 +133,7 @@ const storeRule: Rule = {
   why: 'Without a host cluster, etcd cannot run in its own pods. SQLite works on one control-plane machine, and embedded etcd on several.',
   docs: [
     'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store',
-    `${standaloneManual}/high-availability.mdx`,
+    `${standaloneManualSource}/high-availability.mdx`,
   ],
   check(context) {
     const { deploymentMode, topology } = context
@@ -167,7 +167,10 @@ const endpointRule: Rule = {
   versions: { from: '0.26' },
   title: 'The endpoint is not in extraSANs',
   why: 'The control plane adds the host of its endpoint to the certificate of its proxy. The manual also lists it in extraSANs.',
-  docs: [`${standaloneManual}/high-availability.mdx`, 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'],
+  docs: [
+    `${standaloneManualSource}/high-availability.mdx`,
+    'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1',
+  ],
   check({ deploymentMode, values }) {
     if (deploymentMode !== 'standalone') return []
     const hostname = endpointPattern.exec(read.string(values, endpointPath))?.groups?.['hostname']

@@ -67,8 +67,8 @@ function countOverheadObjects(context: RuleContext): ReadonlyMap<string, number>
   }
   for (const object of listObjectsRenderedWithoutPlaceholders(context)) {
     const kind = read.string(object, ['kind'])
-    if (kindsCreatedBeforeQuota.includes(kind) || !isInReleaseNamespace(object, context.release.namespace))
-      continue
+    if (kindsCreatedBeforeQuota.includes(kind)) continue
+    if (!isInReleaseNamespace(object, context.release.namespace)) continue
     add(toResourceName(object), 1)
     if (kind === 'StatefulSet') add('controllerrevisions.apps', 1)
     if (kind === 'Deployment') add('replicasets.apps', 1)
@@ -129,7 +129,8 @@ function countRuntimeSecrets(context: RuleContext): number {
   const certificateSecrets = hasCertificateSecret(context) ? 1 : 0
   // An installer that only renders the chart, such as Argo CD, creates no Secret for the Helm release.
   const installerId = cluster.previous?.installer?.tool ?? cluster.tool
-  const helmReleaseSecrets = installerId && installerTraitsById[installerId].onlyRenders ? 0 : 1
+  const isOnlyRendered = installerId && installerTraitsById[installerId].onlyRenders
+  const helmReleaseSecrets = isOnlyRendered ? 0 : 1
   return adminKubeconfigs + certificateSecrets + countExportedKubeconfigs(context) + helmReleaseSecrets
 }
 

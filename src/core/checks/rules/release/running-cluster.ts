@@ -41,7 +41,7 @@ const effectRules: readonly EffectRule[] = [
     isSkippedIfStoreUnknown: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
-    // The running store decides whether the number of replicas is valid, and not the new one.
+    // The running store, and not the new one, decides whether the number of replicas is valid.
     hidesAllFindingsOf: ['ha-sqlite-replicas'],
     title: 'The store of a running cluster cannot be changed',
     why: 'Virtual clusters installed before 0.33 reject another store and exit. Later ones start empty, which deletes all workloads.',

@@ -174,9 +174,9 @@ export const etcdAffinityRules: readonly Rule[] = [
 ]
 
 /**
- * Chooses the `title` field for a finding about pods that may share a node, although the workload has
- * anti-affinity or spread constraints for nodes. Without those, the result is `{}`, and the default title
- * stays.
+ * Returns the fields to spread into a finding about pods that may share a node. If the workload has
+ * anti-affinity or spread constraints for nodes, that is a `title` that says why they are not enough.
+ * Otherwise it is `{}`, so the title of the rule stays.
  */
 export function chooseSharedNodeTitleField(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
   const perNodePlacements = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'node')

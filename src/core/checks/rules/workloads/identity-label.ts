@@ -20,7 +20,8 @@ export const identityLabelRule: Rule = {
   check(context) {
     const { values, cluster } = context
     if (cluster.platform !== 'aks' || !mayUseCloudIdentity(values)) return []
-    // The renaming is done by the translator for a single namespace, which this mode does not use.
+    // Only the translator for a single namespace renames labels, and the multi-namespace mode does not use
+    // it.
     const isMultiNamespace = read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))
     if (isMultiNamespace) return []
     const syncLabels = read.list(values, syncLabelsPath)

@@ -113,11 +113,11 @@ function checkIgnoredSettings({ values, overrides }: RuleContext): readonly RawF
     (path) => getAtPath(overrides, path) !== undefined,
   )
   if (configuredPaths.length === 0) return []
-  const names = configuredPaths.map((path) => path.join('.')).join(', ')
+  const formattedPaths = configuredPaths.map((path) => path.join('.')).join(', ')
   const message =
     configuredPaths.length === 1
-      ? t`With private nodes, ${names} has no effect.`
-      : t`With private nodes, ${names} have no effect.`
+      ? t`With private nodes, ${formattedPaths} has no effect.`
+      : t`With private nodes, ${formattedPaths} have no effect.`
   return [{ paths: configuredPaths, message }]
 }
 
@@ -147,7 +147,7 @@ function getEndpointSeverity({ values }: RuleContext): Severity {
 function checkEndpoint({ values }: RuleContext): readonly RawFinding[] {
   const endpoint = read.string(values, endpointPath)
   if (endpoint === '') return []
-  if (!hasPrivateNodes(values))
+  if (!hasPrivateNodes(values)) {
     return [
       {
         paths: [endpointPath, privateNodesEnabledPath],
@@ -155,6 +155,7 @@ function checkEndpoint({ values }: RuleContext): readonly RawFinding[] {
         fix: fix.safe(t`Remove the endpoint`, editValue.unset(endpointPath)),
       },
     ]
+  }
   if (usableEndpointPattern.test(endpoint)) return []
   return [{ paths: [endpointPath], message: t`"${endpoint}" is not of the form host:port.` }]
 }

@@ -19,8 +19,8 @@ import { incompleteBackupMessage, requireNonEmptyBackup } from './procedure.ts'
 
 interface ExpectedContent {
   /**
-   * The snapshot should list the keys below `vcluster/mappings/`, in which vCluster's syncer records the
-   * objects that it has synced.
+   * Whether the snapshot should contain the keys below `vcluster/mappings/`, in which vCluster's syncer
+   * records the objects that it has synced.
    */
   readonly expectsSyncerMappings: boolean
 }

@@ -20,9 +20,10 @@ import {
 import { createGoStringList, toStringList } from './strings.ts'
 
 // The list functions of Helm's templates, which come from the Go library sprig. None changes its argument.
-// Some return `nilList`, an empty list that is null in JSON, where sprig returns Go's nil slice.
+// Some return `nilList`, an empty list that is null in JSON, where sprig returns Go's nil slice. Each
+// definition starts with the Go types of the function's parameters.
 
-/** sprig offers these a second time, under names such as `mustAppend`. */
+/** sprig offers these functions a second time, under names such as `mustAppend`. */
 const namesWithMustAlias = [
   'append',
   'push',
@@ -123,8 +124,9 @@ function sliceList(list: readonly GoValue[], bounds: readonly GoValue[]): GoValu
 function splitIntoChunks(list: readonly GoValue[], chunkSize: number): GoValue {
   if (chunkSize <= 0) throw createGoError('chunk size must be positive')
   const chunks: GoValue[] = []
-  for (let start = 0; start < list.length; start += chunkSize)
+  for (let start = 0; start < list.length; start += chunkSize) {
     chunks.push(list.slice(start, start + chunkSize))
+  }
   return chunks
 }
 

@@ -6,7 +6,7 @@ import { createGoStringList } from './strings.ts'
 // The functions of Helm's templates for regular expressions, which come from the Go library sprig. Some
 // return `nilList`, an empty list that is null in JSON, where Go returns a nil slice.
 
-/** sprig offers these a second time, under names such as `mustRegexMatch`. */
+/** sprig offers these functions a second time, under names such as `mustRegexMatch`. */
 const namesWithMustAlias = [
   'regexMatch',
   'regexFind',
