@@ -49,7 +49,7 @@ export async function openLink(fragment: string): Promise<void> {
     notify({ tone: 'error', text: link.message })
     return
   }
-  const { senderNote = '', missingContent: omittedValues } = link
+  const { senderNote: senderMessage = '', missingContent: omittedValues } = link
   const configWithStartingPoint = withDetectedPreset(link.config)
   const linkConfig = omittedValues
     ? recordOmittedContent(configWithStartingPoint, omittedValues)
@@ -64,7 +64,7 @@ export async function openLink(fragment: string): Promise<void> {
     fragment,
     config,
     userDraftOfSameRelease: draftOfSameRelease,
-    senderMessage: senderNote,
+    senderMessage,
     notice,
     isIncomplete: omittedValues !== undefined,
   })
@@ -72,7 +72,7 @@ export async function openLink(fragment: string): Promise<void> {
     undoStack: userConfig ? [...undoStack, userConfig] : undoStack,
     redoStack: [],
   })
-  showLinkedView(fragment, link.place, senderNote)
+  showLinkedView(fragment, link.place, senderMessage)
 }
 
 /** Removes the fragment from the URL, which leads to the first step. */
@@ -126,20 +126,20 @@ function findConfigOfSameRelease(linkConfig: Config, userConfig: Config | null):
 }
 
 /**
- * Opens the view and the output tab that the link names. After a reload, those that the user last had open
- * win.
+ * Opens the view and the output tab that the link names. After a reload, it opens the view and tab that the
+ * user last had open instead.
  */
-function showLinkedView(fragment: string, destination: LinkDestination, senderNote: string): void {
+function showLinkedView(fragment: string, destination: LinkDestination, senderMessage: string): void {
   const route = readOwnHistoryEntry() ?? {
-    view: chooseFirstView(destination, senderNote),
+    view: chooseFirstView(destination, senderMessage),
     tab: destination.tab ?? 'values',
   }
   openOutputTab(route.tab)
   replaceUrlFragment(fragment, route)
 }
 
-function chooseFirstView(destination: LinkDestination, senderNote: string): string {
+function chooseFirstView(destination: LinkDestination, senderMessage: string): string {
   // The sender's message is in the summary, and is to be read first.
-  if (senderNote !== '') return linkSummaryView
+  if (senderMessage !== '') return linkSummaryView
   return resolveLinkView(destination) ?? linkSummaryView
 }

@@ -7,6 +7,9 @@ import { UsageError } from './usage-error.ts'
 // Selects and runs the command that the first argument names. It also handles `--help`, `--version` and usage
 // errors.
 
+const successExitCode = 0
+const usageErrorExitCode = 2
+
 const help = `Renders and checks the Helm values of vCluster, without Helm and without a cluster.
 
 Usage: vcluster-wizard COMMAND [options]
@@ -25,12 +28,12 @@ vCluster's documentation calls a virtual cluster "tenant cluster", and a host cl
 /** Runs a command line, without the program name, and returns the exit code. */
 export async function run(argv: readonly string[], terminalIo: Io): Promise<ExitCode> {
   const io: Io = { ...terminalIo, err: (text) => terminalIo.err(toLogSafeText(text)) }
-  const [name, ...args] = argv
-  if (name === undefined) return printUsageError(io, 'no command given')
-  if (name === '-h' || name === '--help' || name === 'help') return print(io, help)
-  if (name === '-V' || name === '--version') return print(io, `${version}\n`)
-  const listedCommand = commands.find((candidate) => candidate.name === name)
-  if (!listedCommand) return printUsageError(io, `unknown command "${name}"`)
+  const [commandName, ...args] = argv
+  if (commandName === undefined) return printUsageError(io, 'no command given')
+  if (commandName === '-h' || commandName === '--help' || commandName === 'help') return print(io, help)
+  if (commandName === '-V' || commandName === '--version') return print(io, `${version}\n`)
+  const listedCommand = commands.find((candidate) => candidate.name === commandName)
+  if (!listedCommand) return printUsageError(io, `unknown command "${commandName}"`)
 
   const command = await listedCommand.load()
   if (args.includes('-h') || args.includes('--help')) return print(io, command.help)
@@ -39,7 +42,7 @@ export async function run(argv: readonly string[], terminalIo: Io): Promise<Exit
     return await command.run(args, commandIo)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    return printUsageError(commandIo, error.message, name)
+    return printUsageError(commandIo, error.message, commandName)
   }
 }
 
@@ -51,11 +54,11 @@ async function addSecretRedaction(io: Io, args: readonly string[]): Promise<Io> 
 
 async function print(io: Io, text: string): Promise<ExitCode> {
   await io.out(text)
-  return 0
+  return successExitCode
 }
 
 function printUsageError(io: Io, message: string, commandName?: string): ExitCode {
   const program = commandName === undefined ? 'vcluster-wizard' : `vcluster-wizard ${commandName}`
   io.err(`${program}: ${message}\nTry: ${program} --help\n`)
-  return 2
+  return usageErrorExitCode
 }

@@ -51,12 +51,12 @@ export interface DeriveOptions extends RuleEnvironment {
   readonly setUps?: readonly InstallContributions[] | undefined
 }
 
-interface LastResult {
+interface PreviousDerivation {
   readonly config: Config
   readonly view: DerivedView
 }
 
-type RulesInput = ReturnType<typeof buildRuleInput>
+type BuiltRuleInput = ReturnType<typeof buildRuleInput>
 
 /** If one of these fields changes, everything has to be derived again. */
 const fieldsAffectingResults = [
@@ -69,7 +69,7 @@ const fieldsAffectingResults = [
   'confirmedChecks',
 ] as const
 
-/** This many rules take about as long as one template. */
+/** Each step of `warmUpDerive` runs this many rules, which takes about as long as rendering one template. */
 const rulesPerWarmUpStep = 3
 
 /**
@@ -99,13 +99,16 @@ export function derive(
   const nodeShortage = hasHostCluster ? findNodeShortage(config, { manifests, effectiveValues }) : null
   const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
   const renderFailure = ruleInput.renderedChart?.rejection
+  const { activeFindings } = findingGroups
+  // A user who has accepted that the host cluster has too few nodes is not warned about it again.
+  const shownFindings = nodeShortage?.isAccepted
+    ? activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
+    : activeFindings
   return {
     effectiveValues,
     minimalOverrides,
     valuesYaml,
-    findings: nodeShortage?.isAccepted
-      ? findingGroups.activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
-      : findingGroups.activeFindings,
+    findings: shownFindings,
     mutedFindings: findingGroups.mutedFindings,
     acceptedFindings: teamVerdict?.accepted ?? [],
     manifests,
@@ -127,7 +130,7 @@ export function derive(
 function groupFindings(
   findings: readonly Finding[],
   config: Config,
-  { cluster }: RulesInput,
+  { cluster }: BuiltRuleInput,
   environment: RuleEnvironment,
 ) {
   const reportedFindings = environment.isInWebPage ? mergeWarningsByCause(findings) : findings
@@ -154,7 +157,7 @@ function groupFindings(
 function checkHostCluster(
   config: Config,
   renderedConfig: RenderedConfig,
-  { cluster, renderObjectsForOverrides = () => [] }: RulesInput,
+  { cluster, renderObjectsForOverrides = () => [] }: BuiltRuleInput,
   setUps: DeriveOptions['setUps'],
 ): DerivedView['hostCheckResults'] {
   const { catalog, minimalOverrides, effectiveValues } = renderedConfig
@@ -188,7 +191,7 @@ export function deriveManifests(config: Config, loadedChart: LoadedChart): Deriv
  * comment, or text that cannot be parsed for the moment), only the values file is computed again.
  */
 export function deriveIncrementally(
-  last: LastResult | null,
+  last: PreviousDerivation | null,
   config: Config,
   loadedChart: LoadedChart,
   options: DeriveOptions = {},
@@ -204,9 +207,10 @@ export function deriveIncrementally(
   return { ...last.view, valuesYaml }
 }
 
-function needsFullDerive(last: LastResult, config: Config, options: DeriveOptions): boolean {
+function needsFullDerive(last: PreviousDerivation, config: Config, options: DeriveOptions): boolean {
   if (fieldsAffectingResults.some((field) => last.config[field] !== config[field])) return true
   if (last.config.text === config.text) return false
+  // Only the text has changed. Under a team's policy, a comment in the text can accept a finding.
   const canCommentsAcceptFindings = options.team !== undefined
   if (canCommentsAcceptFindings) return true
   // A shared link can omit values, and comments mark their places. As long as values are omitted, the effect
@@ -220,13 +224,13 @@ function needsFullDerive(last: LastResult, config: Config, options: DeriveOption
  * the last result.
  */
 export function deriveWithLastFindings(
-  lastResult: DerivedView,
+  lastView: DerivedView,
   config: Config,
   loadedChart: LoadedChart,
 ): DerivedView {
   const { catalog, minimalOverrides, effectiveValues } = mergeConfigValues(config, loadedChart)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
-  return { ...lastResult, minimalOverrides, effectiveValues, valuesYaml }
+  return { ...lastView, minimalOverrides, effectiveValues, valuesYaml }
 }
 
 /**

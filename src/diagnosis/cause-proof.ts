@@ -25,13 +25,16 @@ export interface AllowedRepairSteps {
 }
 
 /** Checks whether the affected cluster is certain, and the pasted text or the values prove the cause. */
-export function isCauseProven(investigation: CauseInvestigation, names: PlaceholderValues): boolean {
+export function isCauseProven(
+  investigation: CauseInvestigation,
+  placeholderValues: PlaceholderValues,
+): boolean {
   const { cause, diagnosedCluster, problemDetails } = investigation
   if (!isClusterCertain(diagnosedCluster)) return false
   if (!canShowRootCause(problemDetails.problem.symptom)) return false
   // Most causes need no proof besides the error message.
   if (cause.patternRequiredForChanges === undefined) return true
-  const proofPattern = fillPlaceholdersInPattern(cause.patternRequiredForChanges, names)
+  const proofPattern = fillPlaceholdersInPattern(cause.patternRequiredForChanges, placeholderValues)
   return proofPattern.test(problemDetails.nearbyText) || isProvenByValues(investigation)
 }
 

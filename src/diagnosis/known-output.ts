@@ -49,17 +49,17 @@ const sufficientKindCount = 2
  * Checks whether the pasted text has the output of a command: below that command or one that shows more, or
  * recognisable by its shape.
  */
-export function containsCommandOutput(commandText: string, evidence: ParsedOutput): boolean {
+export function containsCommandOutput(commandText: string, pastedOutput: ParsedOutput): boolean {
   const suggested = parseSuggestedCommand(commandText.replaceAll(lineContinuationPattern, ' '))
   if (!suggested) return false
-  const pastedCommands = new Set(evidence.sections.map((section) => section.command))
+  const pastedCommands = new Set(pastedOutput.sections.map((section) => section.command))
   for (const pasted of pastedCommands) {
     if (pasted && coversCommand(pasted, suggested)) return true
   }
   const commandToRecognise = unwrapInnerCommand(suggested)
   return (
-    isObjectReportedMissing(commandToRecognise, evidence) ||
-    hasOutputWithoutCommand(commandToRecognise, evidence)
+    isObjectReportedMissing(commandToRecognise, pastedOutput) ||
+    hasOutputWithoutCommand(commandToRecognise, pastedOutput)
   )
 }
 
@@ -109,7 +109,10 @@ function hasSameArguments(pasted: PastedCommand, suggested: PastedCommand): bool
 function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean {
   const pastedName = pasted.namedObject.name
   const suggestedName = suggested.namedObject.name
-  if (pastedName !== undefined) return pastedName === suggestedName || suggestedName === unknownNameWords.pod
+  if (pastedName !== undefined) {
+    const isAnyPodEnough = suggestedName === unknownNameWords.pod
+    return pastedName === suggestedName || isAnyPodEnough
+  }
   const pastedLabels = readOption(pasted, selectorOptionPattern)?.split(',') ?? []
   const suggestedLabels = readOption(suggested, selectorOptionPattern)?.split(',')
   if (suggestedLabels) return pastedLabels.every((label) => isImpliedByLabels(label, suggestedLabels))
@@ -122,6 +125,7 @@ function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean
 function isImpliedByLabels(pastedLabel: string, suggestedLabels: readonly string[]): boolean {
   // Without a value, this label selects the objects of every release.
   if (pastedLabel === 'release') return true
+  // If we do not know the name of the virtual cluster, the suggested label has a placeholder as its value.
   const labelWithUnknownValue = pastedLabel.replace(labelValuePattern, `=${unknownNameWords.name}`)
   return suggestedLabels.includes(pastedLabel) || suggestedLabels.includes(labelWithUnknownValue)
 }
@@ -171,15 +175,15 @@ function isObjectReportedMissing(suggested: PastedCommand, { allLines }: ParsedO
 }
 
 /** Checks whether output that was pasted without its command looks like that of the suggested command. */
-function hasOutputWithoutCommand(suggested: PastedCommand, evidence: ParsedOutput): boolean {
+function hasOutputWithoutCommand(suggested: PastedCommand, pastedOutput: ParsedOutput): boolean {
   if (suggested.tool === 'helm') {
     const headingPattern = tableHeadingPatternsByHelmVerb.get(suggested.verb)
-    return headingPattern !== undefined && hasHeadingWithoutCommand(headingPattern, evidence)
+    return headingPattern !== undefined && hasHeadingWithoutCommand(headingPattern, pastedOutput)
   }
   if (!isKubectlObjectRead(suggested) || suggested.verb === 'logs') return false
   const suggestedKinds = listKinds(suggested)
-  if (suggestedKinds[0] === 'event') return hasHeadingWithoutCommand(eventTableHeadingPattern, evidence)
-  const pastedKinds = findKindsWithoutCommand(suggested, evidence)
+  if (suggestedKinds[0] === 'event') return hasHeadingWithoutCommand(eventTableHeadingPattern, pastedOutput)
+  const pastedKinds = findKindsWithoutCommand(suggested, pastedOutput)
   const sharedKinds = suggestedKinds.filter((kind) => pastedKinds.has(kind))
   return sharedKinds.length >= Math.min(suggestedKinds.length, sufficientKindCount)
 }
@@ -191,8 +195,8 @@ function hasHeadingWithoutCommand(headingPattern: RegExp, { allLines, findSectio
 }
 
 /**
- * Returns the kinds of the objects that were pasted without a command, and with all that the suggested
- * command would show.
+ * Returns the kinds of the objects that were pasted without a command, in output that has as much detail as
+ * the suggested command would show.
  */
 function findKindsWithoutCommand(
   suggested: PastedCommand,

@@ -37,8 +37,8 @@ export interface LineRequest {
   /** The lines up to this one are scrolled into view too, as far as they fit. */
   readonly lastLine?: number
   /**
-   * If set, only scrolls the line to the top, or to the middle if it is out of view. If unset, also selects
-   * it and focuses the editor.
+   * If this is set, the editor only scrolls: `top` puts the line at the top, and `middle` centres it if it is
+   * out of view. If it is unset, the editor also selects the line and takes the focus.
    */
   readonly scrollOnlyAlignment?: 'top' | 'middle'
 }
@@ -107,7 +107,7 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
 /** Creates the editor in `container`, keeps its text up to date, and reports what the user does in it. */
 function useMonacoEditor(props: CodePaneProps) {
   const container = useRef<HTMLDivElement>(null)
-  /** Set while the page updates the editor, so that its own edits are not reported as user input. */
+  /** True while the page updates the editor, so that its own edits are not reported as user input. */
   const isUpdating = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
   const canWrite = props.editCallbacks !== undefined
@@ -176,16 +176,17 @@ function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
 }
 
-function showText(editor: Editor, text: string, foldedBlocks: RegExp | undefined): void {
+function showText(editor: Editor, text: string, autoFoldPattern: RegExp | undefined): void {
   const model = editor.getModel()
   const currentText = model?.getValue() ?? text
   if (!model || currentText === text) return
-  const folds = carryOverFolds(currentText, text, readFolds(editor), foldedBlocks)
+  const folds = carryOverFolds(currentText, text, readFolds(editor), autoFoldPattern)
   updateModelText(model, text)
   const currentFolds = readFolds(editor)
   const isUnchanged = ({ firstLine, lastLine }: FoldRange, index: number): boolean =>
     firstLine === currentFolds[index]?.firstLine && lastLine === currentFolds[index].lastLine
-  if (folds.length !== currentFolds.length || !folds.every(isUnchanged)) setFolds(editor, folds)
+  const areFoldsUnchanged = folds.length === currentFolds.length && folds.every(isUnchanged)
+  if (!areFoldsUnchanged) setFolds(editor, folds)
 }
 
 function showSyntax(editor: Editor | null, syntax: string): void {
@@ -197,11 +198,11 @@ function showSyntax(editor: Editor | null, syntax: string): void {
 function unfoldLine(editor: Editor, line: number, autoFoldPattern?: RegExp): void {
   const folds = readFolds(editor)
   if (!folds.some((fold) => isFoldHidingLine(fold, line))) return
-  const keptLines = new Set(
+  const autoFoldFirstLines = new Set(
     findAutoFoldRanges(editor.getValue(), autoFoldPattern).map((block) => block.firstLine),
   )
   const remainingFolds = folds.filter(
-    (fold) => !isFoldHidingLine(fold, line) || keptLines.has(fold.firstLine),
+    (fold) => !isFoldHidingLine(fold, line) || autoFoldFirstLines.has(fold.firstLine),
   )
   if (remainingFolds.length < folds.length) setFolds(editor, remainingFolds)
 }
@@ -211,10 +212,11 @@ function scrollToLines(editor: Editor, line: number, lastLine: number): void {
   const { Immediate } = monaco.editor.ScrollType
   const lineHeightPx = editor.getOption(monaco.editor.EditorOption.lineHeight)
   const folds = readFolds(editor)
-  const findTop = (number: number): number => editor.getTopForLineNumber(findVisibleLine(folds, number))
+  const findTopPx = (lineNumber: number): number =>
+    editor.getTopForLineNumber(findVisibleLine(folds, lineNumber))
   const marginPx = 2 * lineHeightPx
-  const top = findTop(line) - marginPx
-  const bottom = findTop(lastLine) + marginPx
+  const top = findTopPx(line) - marginPx
+  const bottom = findTopPx(lastLine) + marginPx
   const viewTop = editor.getScrollTop()
   const viewHeight = editor.getLayoutInfo().height
   const isOutOfView = top < viewTop || bottom > viewTop + viewHeight
@@ -257,7 +259,7 @@ function scrollLineToTop(editor: Editor, line: number): void {
   editor.setScrollTop(top, monaco.editor.ScrollType.Immediate)
 }
 
-/** Underlines errors and warnings. */
+/** Underlines errors and warnings. Monaco replaces only the earlier markers that have the same `owner`. */
 function showMarkers(editor: Editor | null, owner: string, markers: readonly EditorMarker[]): void {
   const model = editor?.getModel()
   const visibleMarkers = markers.filter(({ severity }) => severity !== 'info')
@@ -305,10 +307,16 @@ function markLines(
  */
 function showLineNumbers(
   editor: Editor | null,
-  numbers: CodePaneProps['lineNumbers'],
+  lineNumbers: CodePaneProps['lineNumbers'],
 ): (() => void) | undefined {
-  if (!numbers) return undefined
-  editor?.updateOptions({ lineNumbers: (line) => String(numbers[line - 1] ?? ''), lineNumbersMinChars: 5 })
-  const placeholderLines = numbers.flatMap((number, index) => (number === null ? [index + 1] : []))
+  if (!lineNumbers) return undefined
+  editor?.updateOptions({
+    lineNumbers: (line) => String(lineNumbers[line - 1] ?? ''),
+    lineNumbersMinChars: 5,
+  })
+  const placeholderLines: number[] = []
+  for (const [index, lineNumber] of lineNumbers.entries()) {
+    if (lineNumber === null) placeholderLines.push(index + 1)
+  }
   return markLines(editor, omittedLinesStyle, placeholderLines)
 }

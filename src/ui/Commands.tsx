@@ -13,20 +13,31 @@ export interface CommandBlockProps {
   readonly note?: string | undefined
 }
 
-/** Command options. Splitting a text by this pattern yields them at odd indices. */
-const flagPattern = /(?<=\s)(--?[a-z][\w-]*)/
+/** Matches an option such as `-n` or `--dry-run`. The group keeps the options in the result of `split`. */
+const optionPattern = /(?<=\s)(?<option>--?[a-z][\w-]*)/
 
-/** Prevents line breaks after the hyphens of an option, which would make it look like a different one. */
-const renderTextOrFlag = (part: string, index: number): React.ReactNode =>
-  index % 2 === 0 ? (
-    part
-  ) : (
+/**
+ * Shows commands so that no line breaks after the hyphens of an option, which would make it look like
+ * another.
+ */
+function renderCode(text: string): React.JSX.Element {
+  return <pre>{text.split(optionPattern).map(renderTextOrOption)}</pre>
+}
+
+/**
+ * In a text that was split by `optionPattern`, plain text and options alternate, starting with plain text.
+ */
+function renderTextOrOption(part: string, index: number): React.ReactNode {
+  const isPlainText = index % 2 === 0
+  if (isPlainText) return part
+  return (
     // Parts have no other identity than their position.
     // oxlint-disable-next-line react/no-array-index-key
     <span key={index} className={styles['flag']}>
       {part}
     </span>
   )
+}
 
 /**
  * Returns the first line of a command, which is enough to identify it, without a backslash that continues it.
@@ -36,12 +47,9 @@ function getFirstLine(text: string): string {
   return line.replace(/ \\$/, '')
 }
 
-const renderCode = (text: string): React.JSX.Element => (
-  <pre>{text.split(flagPattern).map(renderTextOrFlag)}</pre>
-)
-
-const renderExpectedOutput = (expectedOutput: string | undefined): React.ReactNode =>
-  expectedOutput && <p className={styles['note']}>{expectedOutput}</p>
+function renderExpectedOutput(expectedOutput: string | undefined): React.ReactNode {
+  return expectedOutput && <p className={styles['note']}>{expectedOutput}</p>
+}
 
 /** Commands with a copy button and the expected output. */
 export const CommandBlock = ({ text, note }: CommandBlockProps): React.JSX.Element => (
@@ -58,7 +66,7 @@ export const CommandBlock = ({ text, note }: CommandBlockProps): React.JSX.Eleme
 interface FoldedScriptProps extends CommandBlockProps {
   /** Says what the script does. */
   readonly title: string
-  /** These stay visible while the script is folded. */
+  /** The commands of the script that change something. They stay visible while the script is folded. */
   readonly mutatingCommands: readonly string[]
 }
 
@@ -91,7 +99,7 @@ const FoldedScript = ({ title, text, mutatingCommands, note }: FoldedScriptProps
 /** One step of a procedure. */
 export interface CommandStep {
   readonly title: string
-  /** At the end of the title line. */
+  /** Extra content that is shown at the end of the title line. */
   readonly aside?: React.ReactNode
   /**
    * Explanations and commands in order. Each command has its own copy button, because the next one may have
@@ -105,9 +113,10 @@ interface StepTable {
   readonly rows: readonly (readonly string[])[]
 }
 
+/** A paragraph of text, a warning, commands, a folded script or a table. */
 type StepPart = string | { readonly warning: string } | CommandBlockProps | FoldedScriptProps | StepTable
 
-function TableView({ head, rows }: StepTable): React.JSX.Element {
+function StepTableView({ head, rows }: StepTable): React.JSX.Element {
   return (
     <table className={styles['table']}>
       <thead>
@@ -135,14 +144,16 @@ function TableView({ head, rows }: StepTable): React.JSX.Element {
 /** The same command can occur in several branches of a step, so the position is the key. */
 function renderStepPart(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
-  if ('rows' in part) return <TableView key={index} {...part} />
+  if ('rows' in part) return <StepTableView key={index} {...part} />
   if ('mutatingCommands' in part) return <FoldedScript key={index} {...part} />
-  if (!('warning' in part)) return <CommandBlock key={index} {...part} />
-  return (
-    <p key={index} className={styles['warning']}>
-      {part.warning}
-    </p>
-  )
+  if ('warning' in part) {
+    return (
+      <p key={index} className={styles['warning']}>
+        {part.warning}
+      </p>
+    )
+  }
+  return <CommandBlock key={index} {...part} />
 }
 
 /** A numbered procedure with commands to copy. */

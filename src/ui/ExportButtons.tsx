@@ -25,9 +25,9 @@ interface CopyButtonProps {
 /** Provides a callback that runs after a button below it has copied or saved a text. */
 export const OnExportContext = createContext((): void => {})
 
-type Outcome = 'idle' | 'copied' | 'failed'
+type CopyOutcome = 'idle' | 'copied' | 'failed'
 
-const confirmationMs = 2500
+const outcomeDisplayMs = 2500
 
 /**
  * Returns a function that waits for all loads and then returns the latest props. It rejects if the button is
@@ -51,12 +51,12 @@ function useLoadedProps<Props>(props: Props): () => Promise<Props> {
 /** Copies a text and confirms it for a moment. */
 export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   const { getText, contentName, variant, size = 'small', label = copyButtonLabels.idle(), disabled } = props
-  const [outcome, setOutcome] = useState<Outcome>('idle')
+  const [outcome, setOutcome] = useState<CopyOutcome>('idle')
   const waitForProps = useLoadedProps(props)
   const onExport = use(OnExportContext)
   useEffect(() => {
     if (outcome === 'idle') return undefined
-    const timer = setTimeout(() => setOutcome('idle'), confirmationMs)
+    const timer = setTimeout(() => setOutcome('idle'), outcomeDisplayMs)
     return () => clearTimeout(timer)
   }, [outcome])
   const copy = (event: React.MouseEvent): void => {
@@ -113,13 +113,13 @@ interface DownloadButtonProps extends Omit<ButtonProps, 'onClick'> {
 
 /** Saves a text as a file without a server. */
 export function DownloadButton({ fileName, getText, ...rest }: DownloadButtonProps): React.JSX.Element {
-  const waitForProps = useLoadedProps({ fileName, text: getText })
+  const waitForProps = useLoadedProps({ fileName, getText })
   const onExport = use(OnExportContext)
   const save = async (): Promise<void> => {
     // The page reports a failed load itself.
     const loadedProps = await waitForProps().catch(() => null)
     if (!loadedProps) return
-    downloadFile(loadedProps.fileName, loadedProps.text())
+    downloadFile(loadedProps.fileName, loadedProps.getText())
     onExport()
   }
   return <Button icon="download" {...rest} onClick={() => void save()} />

@@ -70,7 +70,7 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
   saveAfterEdits(saveDraftIfChanged, signal)
   const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
     saveDraftIfChanged()
-    recordDraftAddress(urlFragment, saving.savedConfig)
+    recordDraftUrlFragment(urlFragment, saving.savedConfig)
   })
   signal.addEventListener('abort', unsubscribe)
 }
@@ -101,26 +101,29 @@ function saveDraftIfChanged(): void {
   const saving = activeSaving
   if (!saving) return
   const { config } = getWizardState()
-  // This is remembered, because the config stops being recognised as a link while the next link is opening.
+  // Remember the config of an unedited link, because `findUneditedLink` stops recognising it while the next
+  // link is opening.
   if (findUneditedLink(config)) saving.uneditedLinkConfig = config
   const hasUnsavedWork = config !== saving.savedConfig && config !== saving.uneditedLinkConfig
   if (saving.signal.aborted || !saving.writeDraft || !hasUnsavedWork) return
 
-  // A reload prefers the state of the tab, so that must never be older than the draft.
+  // After a reload, the page prefers the saved state of the tab to the draft, so that state must never be
+  // older.
   trySaveTabState()
   const result = saving.writeDraft(draftId, config)
+  const isNewResult = result !== saving.lastResult
   if (result === 'saved') saving.savedConfig = config
-  else if (result !== saving.lastResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
+  else if (isNewResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
   saving.lastResult = result
 }
 
 /**
  * Stores the URL fragment that describes the draft, so that another tab that opens this URL finds the draft.
  */
-function recordDraftAddress(urlFragment: string, savedConfig: Config | null): void {
+function recordDraftUrlFragment(urlFragment: string, savedConfig: Config | null): void {
   const { config } = getWizardState()
-  const isAddressOfDraft = isLinkFragment(urlFragment) && savedConfig === config && !findUneditedLink(config)
-  if (!isAddressOfDraft) return
+  const isFragmentOfDraft = isLinkFragment(urlFragment) && savedConfig === config && !findUneditedLink(config)
+  if (!isFragmentOfDraft) return
   const doesDraftExist = readLocalStorage(buildDraftStorageKey(draftId)) !== null
   if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(draftId), urlFragment)
 }

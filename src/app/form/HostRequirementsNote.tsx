@@ -83,8 +83,8 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
 
 /**
  * Returns a text that changes when the sentences must be computed again, or null while they cannot be
- * computed. It includes the boolean settings, because one of them may need the same permissions as another,
- * which then no longer adds them.
+ * computed. The text includes all boolean settings, because a setting no longer adds a permission once
+ * another enabled setting needs it too.
  */
 function buildCacheKey({ config, view, areRulesLoaded }: WizardState): string | null {
   // A chart package (.tgz) renders in a worker, and answers with earlier manifests until it is done.

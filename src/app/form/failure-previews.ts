@@ -17,7 +17,7 @@ import { createDeepEqualSelector, deriveConfigView, type WizardState } from '../
 
 export interface FailureAnswerPreview {
   readonly answer: (typeof toleratedFailuresAnswers)[number]
-  /** The pods of the control plane, of etcd and of CoreDNS. */
+  /** The numbers of pods of the control plane, of etcd and of CoreDNS, in this order. */
   readonly podCountsPerComponent: readonly number[]
   /**
    * True if that many nodes could not safely fail, because the answer would restore earlier settings such as
@@ -29,8 +29,8 @@ export interface FailureAnswerPreview {
 }
 
 /**
- * Each preview applies an answer to the whole config, and typing in a field seldom changes the result. So the
- * previews are kept across states.
+ * The last previews. Building a preview is slow, because it applies an answer to the whole config, and typing
+ * in a field seldom changes the result. So the previews are reused until their key changes.
  */
 let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
 

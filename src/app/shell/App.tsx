@@ -51,7 +51,7 @@ import { useGlobalShortcuts } from './use-global-shortcuts.ts'
 
 const stepIds = wizardStepOutlines.map((step) => step.id)
 
-/** All other views belong to Configure. */
+/** The task of each view. A view that is not listed belongs to Configure. */
 const taskByViewId: Readonly<Record<string, Task>> = {
   open: 'open',
   clusters: 'open',
@@ -135,7 +135,7 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
   useGlobalShortcuts()
   const isOutputRequested = viewId === 'output'
   const isOutputMaximised = outputLayout.mode === 'maximised' && viewId !== 'what-if'
-  // A narrow screen shows only the output if that is requested, and a wide one if it is maximised.
+  // The output hides the form on a narrow screen if it is requested, and on a wide screen if it is maximised.
   const canOutputHideForm = isOutputRequested || isOutputMaximised
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: canOutputHideForm })
   const isOnlyOutputVisible = isNarrowScreen ? isOutputRequested : isOutputMaximised

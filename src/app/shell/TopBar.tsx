@@ -92,8 +92,9 @@ function ConfigureActions(): React.JSX.Element {
 }
 
 /**
- * Copies a link to the configuration, and opens the Share dialog. Safari allows copying only during the
- * click, so the clipboard gets a promise of the link. If that is rejected, the clipboard stays as it is.
+ * Copies a link to the configuration, and opens the Share dialog. The link is not ready yet, but Safari
+ * allows copying only during the click, so the clipboard gets a promise of the link. If the promise is
+ * rejected, the clipboard stays as it is.
  */
 function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
   // In WebKit, the code editor would react to the click and cancel our write to the clipboard.
@@ -107,6 +108,7 @@ function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
     () => false,
   )
   const openShareDialog = (): void => openDialog({ name: 'share', isCopied: isCopiedPromise })
+  // The dialog opens even if a load has failed.
   pendingLoads.then(openShareDialog, openShareDialog)
 }
 
@@ -116,7 +118,7 @@ function MoreMenu(props: TopBarProps): React.JSX.Element {
     const phoneGroups = isNarrowScreen() ? listPhoneMenuGroups(props) : []
     const groups = [
       ...phoneGroups,
-      listWorkItems(),
+      listConfigurationItems(),
       listThemeItems(currentTheme),
       listLanguageItems(),
       listHelpItems(),
@@ -147,7 +149,7 @@ function listPhoneMenuGroups({ currentTask, lastStepId }: TopBarProps): readonly
   return [taskItems, historyItems]
 }
 
-function listWorkItems(): MenuGroup {
+function listConfigurationItems(): MenuGroup {
   return [
     { title: moreMessages.startOver(), icon: 'restart', onSelect: startOverAtFirstStep },
     { title: moreMessages.teamRules(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },

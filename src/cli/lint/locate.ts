@@ -14,7 +14,10 @@ import { stripLineAndColumnPrefix } from '../describe-rejection.ts'
 
 export interface LocatedFinding {
   readonly finding: Finding
-  /** The start of the file if the finding is about a default, the release or the host cluster. */
+  /**
+   * Where the finding is in `file`. This is the start of the file if the finding is about a default, the
+   * release or the host cluster.
+   */
   readonly span: TextSpan
   readonly file: string
   /** The virtual clusters that have this finding, if the file alone does not identify them. */
@@ -62,9 +65,11 @@ function findSpan({ filePosition, paths }: Finding, locateValue: ValueLocator): 
   for (const path of paths) {
     const location = locateValue(path)
     if (!location) continue
-    // The locator falls back to the nearest parent, and `depth` says how many keys of the path it found.
+    // The locator falls back to the nearest parent, and `foundKeyCount` says how many keys of the path it
+    // found.
     const { foundKeyCount, file, ...span } = location
-    if (foundKeyCount === path.length) return { span, file }
+    const isExactMatch = foundKeyCount === path.length
+    if (isExactMatch) return { span, file }
     parentLocation ??= location
   }
   if (!parentLocation) return { span: toPointSpan(1, 1) }

@@ -61,7 +61,8 @@ ${sources}${examplesText}`
  */
 function isMeantAsRuleId(text: string): boolean {
   if (text === '' || hyphenatedWordPattern.test(text)) return true
-  return !spaceOrDotPattern.test(text) && findSimilarName(text, ruleIds) !== null
+  const isSinglePlainWord = !spaceOrDotPattern.test(text)
+  return isSinglePlainWord && findSimilarName(text, ruleIds) !== null
 }
 
 /** Returns the end of the error message: the closest rule ID, or some that contain the text, or nothing. */
@@ -70,8 +71,8 @@ function formatSuggestionSuffix(unknownId: string): string {
   if (closestId !== null) return `; did you mean "${closestId}"?`
   if (unknownId === '') return ''
   const query = unknownId.toLowerCase()
-  const matchesAtStart = ruleIds.filter((ruleId) => ruleId.startsWith(query))
-  const matchesAfterStart = ruleIds.filter((ruleId) => ruleId.lastIndexOf(query) > 0)
-  const similarIds = [...matchesAtStart, ...matchesAfterStart].slice(0, maxSuggestions)
+  const idsStartingWithQuery = ruleIds.filter((ruleId) => ruleId.startsWith(query))
+  const idsWithQueryInside = ruleIds.filter((ruleId) => ruleId.lastIndexOf(query) > 0)
+  const similarIds = [...idsStartingWithQuery, ...idsWithQueryInside].slice(0, maxSuggestions)
   return similarIds.length > 0 ? `; similar: ${similarIds.join(', ')}` : ''
 }

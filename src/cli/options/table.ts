@@ -2,6 +2,7 @@
 
 interface CommonFields {
   readonly help: string
+  /** The letter of the short form, such as `f` for `-f`. */
   readonly short?: string
   /** For the help: what applies without the option, if that is not a fixed value. */
   readonly defaultDescription?: string
@@ -18,7 +19,7 @@ interface FlagOption extends CommonFields {
 interface ValueOption extends CommonFields {
   /** `list`: a string that may be repeated. `count`: a whole number. */
   readonly type: 'string' | 'list' | 'count'
-  /** Its name in the help: `FILE`. */
+  /** The name of the option's value in the help, such as `FILE`. */
   readonly argument: string
   readonly default?: string
 }

@@ -33,18 +33,22 @@ export async function readChartFolderOrArchive(
   return statSync(chartPath).isDirectory() ? readFilesRecursively(chartPath) : readFileSync(chartPath)
 }
 
+/**
+ * Adds the files below a subfolder to `files` and returns that list. Their names are relative to the chart's
+ * folder.
+ */
 function readFilesRecursively(
-  folder: string,
+  chartFolder: string,
   subfolder = '',
   files: ChartPackageFile[] = [],
 ): ChartPackageFile[] {
-  for (const entry of readdirSync(join(folder, subfolder))) {
-    const name = subfolder ? `${subfolder}/${entry}` : entry
-    const filePath = join(folder, name)
-    if (statSync(filePath).isDirectory()) readFilesRecursively(folder, name, files)
-    else files.push({ name, data: readFileSync(filePath) })
+  for (const entryName of readdirSync(join(chartFolder, subfolder))) {
+    const relativePath = subfolder ? `${subfolder}/${entryName}` : entryName
+    const filePath = join(chartFolder, relativePath)
+    if (statSync(filePath).isDirectory()) readFilesRecursively(chartFolder, relativePath, files)
+    else files.push({ name: relativePath, data: readFileSync(filePath) })
     if (files.length > maxFiles)
-      throw new Error(`${folder} contains more than ${maxFiles} files, so it is not a chart`)
+      throw new Error(`${chartFolder} contains more than ${maxFiles} files, so it is not a chart`)
   }
   return files
 }

@@ -1,12 +1,17 @@
 // Small helpers for file paths, lines and sorted lists.
 
 /** Returns the last part of a path, with `/` or `\` between its parts. */
-export const getBaseName = (filePath: string): string =>
-  filePath.slice(Math.max(filePath.lastIndexOf('/'), filePath.lastIndexOf('\\')) + 1)
+export function getBaseName(filePath: string): string {
+  const lastSeparatorIndex = Math.max(filePath.lastIndexOf('/'), filePath.lastIndexOf('\\'))
+  return filePath.slice(lastSeparatorIndex + 1)
+}
 
 /** Returns the folder of a path, without a slash at its end. The result is empty if there is none. */
-export const getFolderPath = (filePath: string): string =>
-  filePath.slice(0, Math.max(0, filePath.length - getBaseName(filePath).length - 1))
+export function getFolderPath(filePath: string): string {
+  const baseNameStart = filePath.length - getBaseName(filePath).length
+  const hasFolder = baseNameStart > 0
+  return hasFolder ? filePath.slice(0, baseNameStart - 1) : ''
+}
 
 /** Counts the white space at the start of a line. For a blank line, that is its whole length. */
 export const measureIndent = (line: string): number => line.length - line.trimStart().length
@@ -23,7 +28,7 @@ export function countLeadingMatches<Item>(
   let low = 0
   let high = sortedItems.length
   while (low < high) {
-    const middle = (low + high) >> 1
+    const middle = Math.floor((low + high) / 2)
     if (isMatch(sortedItems[middle] as Item)) {
       low = middle + 1
     } else {

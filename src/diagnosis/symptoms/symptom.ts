@@ -69,8 +69,8 @@ export interface Symptom {
   /** Other programs write the same message, so it counts only if some line of the text matches this. */
   readonly requiredContextPattern?: RegExp
   /**
-   * Earlier lines of the same output that match this are no failure, because this symptom shows that the
-   * program went on after them.
+   * This symptom shows that the program went on, so earlier lines of the same output that match this pattern
+   * are no failure.
    */
   readonly harmlessEarlierLinePattern?: RegExp
   readonly onlyInDeploymentMode?: DeploymentMode
@@ -100,9 +100,9 @@ export type SettingCondition =
 export interface Cause {
   readonly title: string
   /**
-   * The cause applies only to objects with these roles, or with an unknown one. The default is every role but
-   * `other`. For an unknown role, a cause with only `other` ranks high if the message occurs in any cluster
-   * and nothing points to vCluster, and otherwise low.
+   * The cause applies only to objects with one of these roles, or with an unknown role. The default is every
+   * role but `other`. A cause with only `other` is special for an object of unknown role: it ranks high if
+   * any cluster can write the message and nothing points to vCluster, and low otherwise.
    */
   readonly appliesToRoles?: readonly VclusterRole[]
   /**

@@ -31,6 +31,7 @@ const introducingStepId = 'check'
 export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep[] {
   if (clusters.length === 1) return clusters[0]?.steps ?? []
   const scope = { hasOneKubeContext: mayShareKubeContext(clusters), clusterCount: clusters.length }
+  // Shared scripts need a variable for the name of the Application or HelmRelease unless they can derive it.
   const needsAppVariable = !canDeriveAppNames(clusters)
   const steps = mergeOrderedLists(clusters.map((cluster) => cluster.steps))
 

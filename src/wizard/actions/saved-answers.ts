@@ -4,6 +4,7 @@ import { applyPatch, isSameJson, type JsonObject, type SavedAnswer, type Config 
 // restore if the user switches back. The wizard reads and writes that list (`config.aside`) only through this
 // module. The newest entry comes first, and the entries of one question are adjacent.
 
+/** In the stored form of an answer, the field `choice` has the ID of the question. */
 const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string | undefined): boolean =>
   savedAnswer.choice === questionId
 
@@ -38,7 +39,8 @@ export function listNewerSavedAnswers(
   for (const savedAnswer of savedAnswers) {
     if (belongsToQuestion(savedAnswer, questionId)) return newerAnswers
     const lastListedQuestionId = newerAnswers.at(-1)?.choice
-    if (!belongsToQuestion(savedAnswer, lastListedQuestionId)) newerAnswers.push(savedAnswer)
+    const isNewestOfItsQuestion = !belongsToQuestion(savedAnswer, lastListedQuestionId)
+    if (isNewestOfItsQuestion) newerAnswers.push(savedAnswer)
   }
   // The given question has never been changed.
   return []

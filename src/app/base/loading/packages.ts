@@ -85,7 +85,7 @@ async function loadSiteChart(packageId: string): Promise<LoadedChart | null> {
   const source = await downloadSitePackage(packageId)
   if (!source) return null
   const openedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
-  // The worker marks every package as supplied by the user, which this one is not.
+  // The worker marks every package as supplied by the user, with `userChart`. A package of the site is not.
   const { userChart: _, ...catalog } = openedChart.catalog
   if (getPackageId(catalog) !== packageId) return null
   openedChartsById.set(packageId, { ...openedChart, catalog })

@@ -38,15 +38,13 @@ export const useLastFocusedField = create<LastFocusedField>()(() => noField)
 /** Records the field that has got the focus. Pass null to forget it when the step changes. */
 export function setLastFocusedField(
   path: Path | null,
-  anchor: string | null = path?.join('.') ?? null,
+  rowAnchor: string | null = path?.join('.') ?? null,
 ): void {
   const lastField = useLastFocusedField.getState()
   // A row may offer several options, each with its own path, so the anchor alone is not enough.
-  const isSameField = lastField.rowAnchor === anchor && lastField.path?.join('.') === path?.join('.')
+  const isSameField = lastField.rowAnchor === rowAnchor && lastField.path?.join('.') === path?.join('.')
   if (isSameField) return
-  useLastFocusedField.setState(
-    path ? { path, podComponent: findComponent(path), rowAnchor: anchor } : noField,
-  )
+  useLastFocusedField.setState(path ? { path, podComponent: findComponent(path), rowAnchor } : noField)
 }
 
 function findComponent(path: Path): PodComponent | null {

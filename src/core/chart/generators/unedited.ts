@@ -51,13 +51,14 @@ const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingNa
  * a comment counts as an edit, because it may contain a secret or get lost.
  */
 export function isUneditedManifest(manifest: string): boolean {
-  // Parsed manifests are cached themselves, so the same text gives the same object, which can serve as a key.
+  // The result is cached by object, not by text. `readEmbeddedManifest` caches too, so the same text gives
+  // the same object.
   const cacheKey = readEmbeddedManifest(manifest)
   return isUneditedCached(cacheKey, manifest)
 }
 
 const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string): boolean => {
-  if (isBackupJob(manifest)) return isUneditedJob(undoAutomaticChanges(manifest))
+  if (isBackupJob(manifest)) return isUneditedBackupJob(undoAutomaticChanges(manifest))
   if (isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest))
     return isUneditedMonitoringManifest(manifest)
   const budgetManifests = disruptionBudgetComponents.map(buildDisruptionBudgetManifest)
@@ -83,13 +84,13 @@ function undoAutomaticChanges(manifest: string): string {
   return adaptBackupScratchSpace(withoutEtcdAffinity, 'other')
 }
 
-function isUneditedJob(manifest: string): boolean {
+function isUneditedBackupJob(manifest: string): boolean {
   const job = readBackupJob(manifest)
   const areSettingsValid = backupSettingNames.every((name) => backupSettingPatterns[name].test(job[name]))
   if (!areSettingsValid) return false
   if (isBackupJobWithTrialRestore(manifest)) {
     return matchesEarlierHash(manifest, {
-      applySettings: applyJobSettings,
+      applySettings: applyBackupJobSettings,
       userSettings: job,
       defaultSettings: defaultBackupJob,
     })
@@ -129,11 +130,12 @@ function matchesEarlierHash<Settings>(
   const defaultManifest = applySettings(manifest, defaultSettings)
   const hash = sha256(defaultManifest).slice(0, hashDigitCount)
   if (!earlierManifestHashes.has(hash)) return false
-  // If the user's settings restore the manifest, the reset has removed nothing else.
+  // The reset might have overwritten an edit as well. It has not if the user's settings restore the manifest
+  // exactly.
   return applySettings(defaultManifest, userSettings) === manifest
 }
 
-function applyJobSettings(manifest: string, job: BackupJob): string {
+function applyBackupJobSettings(manifest: string, job: BackupJob): string {
   let updatedManifest = adaptBackupUser(manifest, { isOpenShift: job.isOpenShift })
   for (const name of backupSettingNames) {
     updatedManifest = setBackupSetting(updatedManifest, name, job[name])

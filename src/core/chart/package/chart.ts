@@ -31,7 +31,7 @@ export interface ParsedChart {
   /** What templates see as `.Chart`. */
   readonly chartObject: JsonObject
   readonly values: JsonObject
-  /** Null if there is none. */
+  /** The content of values.schema.json; null if there is none. */
   readonly schema: JsonObject | null
   readonly templates: readonly { readonly name: string; readonly text: string }[]
   /** What templates see as `.Files`. */
@@ -46,7 +46,7 @@ const maxChartDepth = 10
 
 const reservedFileNames = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
 
-const textFieldNames = [
+const chartYamlTextFields = [
   'name',
   'home',
   'version',
@@ -189,7 +189,9 @@ function parseDependency(entry: JsonObject): ChartDependency {
 function buildChartObject(chartYaml: JsonObject): JsonObject {
   const annotations = Object.entries(asMap(chartYaml['annotations']))
   return {
-    ...Object.fromEntries(textFieldNames.map((key) => [toGoFieldName(key), scalarToString(chartYaml[key])])),
+    ...Object.fromEntries(
+      chartYamlTextFields.map((key) => [toGoFieldName(key), scalarToString(chartYaml[key])]),
+    ),
     APIVersion: scalarToString(chartYaml['apiVersion']) || 'v1',
     Deprecated: chartYaml['deprecated'] === true,
     Annotations: Object.fromEntries(annotations.map(([key, value]) => [key, scalarToString(value)])),

@@ -48,7 +48,7 @@ export const metadataChecksByType: ChecksByKubernetesType = {
   },
 }
 
-/** Validates the metadata at the top of a manifest, as far as the table above does not cover it. */
+/** Validates the metadata at the top of a manifest, as far as `metadataChecksByType` does not cover it. */
 export function validateTopLevelMetadata(
   metadata: DecodedMetadata,
   kind: string,
@@ -56,8 +56,8 @@ export function validateTopLevelMetadata(
   context: ValidationContext,
 ): void {
   const { name, generateName, namespace } = metadata
-  const checkKindName = chooseNameCheck(kind)
-  const checkName = (text: string): Reason => checkKindName(text, context)
+  const checkNameOfKind = chooseNameCheck(kind)
+  const checkName = (text: string): Reason => checkNameOfKind(text, context)
   // The API server accepts a LimitRange without a name.
   const needsName = !generateName && kind !== 'LimitRange'
   if (name) {

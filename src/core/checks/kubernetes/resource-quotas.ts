@@ -100,10 +100,9 @@ function checkScope(
     const resourceList = forbiddenResources.slice(0, maxResourcesInMessage).join(', ')
     return t`a quota with the scope ${scopeName} cannot limit ${resourceList}`
   }
-  if (!scopesWithValues.includes(scopeName) && operator !== 'Exists') {
-    return explainOnlyAllowedWith('operator: Exists')
-  }
-  const isInOrNotIn = operator.endsWith('In')
+  const allowsOnlyExists = !scopesWithValues.includes(scopeName)
+  if (allowsOnlyExists && operator !== 'Exists') return explainOnlyAllowedWith('operator: Exists')
+  const needsValues = operator.endsWith('In') // The operators In and NotIn.
   const hasValues = values.length > 0
-  return isInOrNotIn === hasValues ? '' : t`only In and NotIn need values`
+  return needsValues === hasValues ? '' : t`only In and NotIn need values`
 }

@@ -73,7 +73,10 @@ function selectsNamespace(selector: string, namespace: string): boolean {
   return namespace.startsWith(prefix)
 }
 
-/** Like the other `describeInvalid…` functions, this returns null if all is valid. */
+/**
+ * Returns why a mapping is invalid, or null if it is valid. The two functions below do the same for its
+ * parts.
+ */
 function describeInvalidMapping(
   virtualSelector: string,
   hostSelector: string,

@@ -4,8 +4,7 @@ import type { JsonObject } from '../../text/json.ts'
 import type { InstallerId } from '../../tool-names.ts'
 
 // The types of `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities, accepted
-// findings and defaults.
-// The field names are the keys in that file.
+// findings and defaults. The field names are the keys in that file.
 
 type JsonSchema = JsonObject | boolean
 
@@ -24,8 +23,8 @@ export interface TeamRule {
   /** The schema for each rendered object. */
   readonly objects?: JsonSchema
   /**
-   * A path in the values. A schema for the values applies to this setting only; the findings of a schema for
-   * objects are shown at it.
+   * A path in the values. The schema `values` applies to this setting only. For the schema `objects`, this is
+   * the setting at which the findings are shown.
    */
   readonly setting?: string
   /** Limits the schema for objects to one kind, such as `Service`. */
@@ -42,7 +41,7 @@ interface TeamAcceptance {
   /** Limits the acceptance to findings at or below this setting. */
   readonly path?: string
   readonly reason: string
-  /** The last day: `2027-03-31`. */
+  /** The last day on which the findings are accepted, such as `2027-03-31`. */
   readonly until?: string
 }
 
@@ -73,6 +72,7 @@ export interface TeamConfig {
   /** The URL of the team's own documentation. */
   readonly docs?: string
   readonly cluster?: TeamCluster
+  /** Replaces the severities of rules, by rule ID. */
   readonly severities?: Readonly<Record<string, Severity | 'ignore'>>
   readonly accept?: readonly TeamAcceptance[]
   /** The rules whose findings nobody may accept. */
@@ -81,7 +81,7 @@ export interface TeamConfig {
   readonly lint?: { readonly failOn?: Severity | 'never' }
   readonly plan?: { readonly chart?: string }
   readonly whatif?: {
-    /** The number of other nodes, whose taints keep the control plane off them. */
+    /** The number of further nodes, whose taints keep the control plane off them. */
     readonly tainted?: number
   }
   readonly startingPoints?: readonly TeamStartingPoint[]

@@ -40,7 +40,7 @@ export function findNodeShortage(config: ShortageConfig, renderedChart: Rendered
 
   // The list `installation.nodes` may omit empty nodes.
   const existingNodeCount = installation.totalNodeCount
-  // The only cure that is tried is one node for each replica, which is what anti-affinity needs.
+  // Only one larger size is simulated: one node for each replica, which is what anti-affinity needs.
   const maxReplicaCount = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
   const doMoreNodesHelp =
     maxReplicaCount > existingNodeCount && canAllPodsRun(maxReplicaCount, config, renderedChart)

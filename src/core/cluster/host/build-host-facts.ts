@@ -86,6 +86,7 @@ function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
     zone: zone === '0' ? null : zone,
     ready,
     schedulable: !isCordoned(node),
+    // This means the control plane of a virtual cluster, and the next field that of the host cluster.
     runsControlPlane: judgeWhetherNodeTakesPods(node),
     isControlPlane: isHostControlPlaneNode(node),
     taints: node.taints ?? null,

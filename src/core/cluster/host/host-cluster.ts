@@ -8,6 +8,8 @@ export function listUsableHostNodes({ nodes }: HostFacts): readonly HostNode[] |
   if (!nodes) return null
   const hasWorkerNodes = nodes.some(({ isControlPlane }) => !isControlPlane)
   return nodes.filter((node) => {
+    // The stored field says whether the node can run the control plane of a virtual cluster, like any
+    // ordinary pod.
     const takesOrdinaryPods = node.runsControlPlane
     const areTaintsUnknown = takesOrdinaryPods === null
     if (!areTaintsUnknown) return takesOrdinaryPods
@@ -80,6 +82,7 @@ function countZones(nodes: readonly HostNode[], { platform }: HostFacts): number
  * Mode do.
  */
 export function hasAutomaticNodeProvisioning(facts: HostFacts | null | undefined): boolean {
+  // The names of Autopilot nodes start with `gk3-`, and Auto Mode has a storage driver of its own.
   const isGkeAutopilot = facts?.nodes?.some(({ name }) => name.startsWith('gk3-')) === true
   const isEksAutoMode = facts?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true
   return isGkeAutopilot || isEksAutoMode

@@ -75,25 +75,27 @@ function findRestrictedContextFaults(
   doesPlatformFillFields: boolean,
 ): readonly string[] {
   const podContext = read.object(pod, ['securityContext'])
-  const contexts = containers.map((container) => read.object(container, ['securityContext']))
-  const readWithPodFallback = (key: string) => contexts.map((context) => context[key] ?? podContext[key])
+  const containerContexts = containers.map((container) => read.object(container, ['securityContext']))
+  const readWithPodFallback = (key: string) =>
+    containerContexts.map((context) => context[key] ?? podContext[key])
   const isFilledByPlatform = (value: unknown): boolean => value === undefined && doesPlatformFillFields
   const areAllAccepted = (fieldValues: readonly unknown[], isAllowed: (value: unknown) => boolean): boolean =>
     fieldValues.every((value) => isFilledByPlatform(value) || isAllowed(value))
 
   // Each list has one item for each container, which is undefined if the container lacks the field.
-  const escalationSwitches = contexts.map((context) => context['allowPrivilegeEscalation'])
+  const nonRootSwitches = readWithPodFallback('runAsNonRoot')
+  const escalationSwitches = containerContexts.map((context) => context['allowPrivilegeEscalation'])
   const seccompTypes = readWithPodFallback('seccompProfile').map(
     (profile) => profile && read.string(profile, ['type']),
   )
-  const droppedCapabilities = contexts.map(
+  const droppedCapabilities = containerContexts.map(
     (context) => context['capabilities'] && read.list(context, ['capabilities', 'drop']),
   )
 
   const faults: string[] = []
-  if (readWithPodFallback('runAsUser').includes(0)) faults.push('runAsUser: 0')
-  if (!areAllAccepted(readWithPodFallback('runAsNonRoot'), (value) => value === true))
-    faults.push('runAsNonRoot')
+  const runsAsRoot = readWithPodFallback('runAsUser').includes(0)
+  if (runsAsRoot) faults.push('runAsUser: 0')
+  if (!areAllAccepted(nonRootSwitches, (value) => value === true)) faults.push('runAsNonRoot')
   if (!areAllAccepted(escalationSwitches, (value) => value === false)) faults.push('allowPrivilegeEscalation')
   if (!areAllAccepted(seccompTypes, (type) => type === 'RuntimeDefault' || type === 'Localhost'))
     faults.push('seccompProfile')

@@ -30,6 +30,7 @@ interface MarkedLine {
   readonly content: OffsetRange
 }
 
+/** Searches the diffs and quotes without their marks, and the text around them as it is. */
 export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
   const spanLists: (readonly SecretSpan[])[] = []
   let unsearchedStart = 0
@@ -38,13 +39,15 @@ export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
     const blockStart = match.index
     const textBefore = text.slice(Math.max(0, blockStart - maxHeaderLength), blockStart)
     const isDiff = addedLinePattern.test(block) || diffHeaderPattern.test(textBefore)
-    if (!isDiff && !block.startsWith('>')) continue
+    const isQuote = block.startsWith('>')
+    if (!isDiff && !isQuote) continue
     const lines = splitMarkedLines(block, blockStart)
     spanLists.push(isDiff ? searchBothDiffSides(text, lines) : searchLines(text, lines))
 
     // A block that nothing introduces as a diff may be plain YAML, so it is searched again with the
     // surrounding text.
-    if (!diffIntroductionPattern.test(textBefore)) continue
+    const isIntroducedAsDiff = diffIntroductionPattern.test(textBefore)
+    if (!isIntroducedAsDiff) continue
     spanLists.push(searchRange(text, { start: unsearchedStart, end: blockStart }))
     unsearchedStart = blockStart + block.length
   }

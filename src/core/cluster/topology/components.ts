@@ -99,22 +99,25 @@ function buildDataClaimTemplate(statefulSetValues: JsonObject): JsonObject {
   }
 }
 
-/** The volumes of etcd, or else those of the control plane. */
+/** The volumes that have the data of a virtual cluster: those of etcd, or else those of the control plane. */
 export interface DataVolumes {
   readonly location: DataLocation
   readonly count: number
-  /** Empty unless each pod claims a volume. An empty class is the host's default. */
+  /** The size is empty unless each pod claims a volume. */
   readonly size: string
+  /**
+   * The class is empty if no volume is claimed for each pod, or if the host cluster's default class applies.
+   */
   readonly storageClass: string
 }
 
 export function getDataVolumeFacts({ controlPlane, etcd }: ClusterComponents): DataVolumes {
   const workload = etcd ?? controlPlane
   const location = findDataLocation(workload)
+  const hasClaimPerPod = location.kind === 'claims'
   const claim = workload.claimTemplates.find(
     (template) =>
-      location.kind === 'claims' &&
-      read.scalarAsString(template, ['metadata', 'name']) === location.templateName,
+      hasClaimPerPod && read.scalarAsString(template, ['metadata', 'name']) === location.templateName,
   )
   return {
     location,

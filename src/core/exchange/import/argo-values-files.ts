@@ -21,13 +21,15 @@ interface MergedValuesFiles {
 const maxValuesFiles = 20
 
 /**
- * Matches `$values/a.yaml`, which refers to another source. `$ARGOCD_APP_NAME/a.yaml` has a build variable
- * instead.
+ * Matches `$values/a.yaml`, which refers to a file of another source. It does not match
+ * `$ARGOCD_APP_NAME/a.yaml`, which starts with a build variable.
  */
 const otherSourceFilePattern = /^\$(?!ARGOCD_)[\w-]+\/(?<filePath>.+)$/
 
 /**
- * `sourcePath` is where the source is in its Application. `allObjects` has all imported objects and files.
+ * Merges the values files of one source of an Application, in the order in which they are listed.
+ * @param sourcePath where the source is in its Application
+ * @param allObjects all imported objects and files
  */
 export function mergeArgoValuesFiles(
   argoSource: ArgoSource,

@@ -38,16 +38,16 @@ export function chooseRelease(
 
   const bestReleases = ratings.filter(({ rating }) => rating === bestRating).map(({ release }) => release)
   const releasesByLabel = labelDistinctReleases(bestReleases)
-  const selectedRelease =
-    findSoleRelease([...releasesByLabel.values()]) ?? findRequestedRelease(releasesByLabel, options.release)
-  return selectedRelease
-    ? splitChartArchiveName(selectedRelease)
-    : createSeveralReleasesFailure(releasesByLabel)
+  const soleRelease = findSoleRelease([...releasesByLabel.values()])
+  const selectedRelease = soleRelease ?? findRequestedRelease(releasesByLabel, options.release)
+  if (!selectedRelease) return createSeveralReleasesFailure(releasesByLabel)
+  // The chart may be named by its archive, whose file name contains both the chart's name and its version.
+  return splitChartArchiveName(selectedRelease)
 }
 
 function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree): number {
   const { chart, kind } = release
-  // The readers of these two kinds only return releases of vCluster.
+  // A release from vCluster's config Secret or from an install command is only ever read if it is vCluster.
   if (kind === 'config-secret' || kind === 'command') return certainty.certain
   if (chart.name !== null && isVclusterChart(chart.name)) return certainty.certain
   return isLikelyVcluster(release, knownSettings) ? certainty.likely : certainty.none

@@ -16,7 +16,10 @@ export type { InlineFileContent } from './echoed-files.ts'
 
 /** What the opening line of an inline file tells about the file. */
 interface FileOpening {
-  /** The text that may name the file: the command of a here-document, or the text around a code fence. */
+  /**
+   * The text that may contain the file's name: the command of a here-document, or the text around a code
+   * fence.
+   */
   readonly introduction: string
   readonly contentStartIndex: number
   readonly isCodeBlock: boolean
@@ -151,7 +154,7 @@ function parseHereDocumentOpening(
   const line = lines[index] ?? ''
   const isComment = line.trimStart().startsWith('#') && !rootPromptPattern.test(line)
   if (isComment) return null
-  const syntax = parseShellSyntax(line) ?? parsePowerShellSyntax(line)
+  const syntax = parseShellHereDocumentSyntax(line) ?? parseHereStringSyntax(line)
   if (!syntax) return null
   // A backslash continues the command on the next line. The content begins after the whole command.
   let lastCommandIndex = index
@@ -162,7 +165,7 @@ function parseHereDocumentOpening(
   return { ...syntax, introduction, contentStartIndex, isCodeBlock: false, findVariable }
 }
 
-function parseShellSyntax(openingLine: string): HereDocumentSyntax | null {
+function parseShellHereDocumentSyntax(openingLine: string): HereDocumentSyntax | null {
   const { quote, delimiter } = hereDocumentPattern.exec(openingLine)?.groups ?? {}
   if (delimiter === undefined) return null
   return {
@@ -171,7 +174,7 @@ function parseShellSyntax(openingLine: string): HereDocumentSyntax | null {
   }
 }
 
-function parsePowerShellSyntax(openingLine: string): HereDocumentSyntax | null {
+function parseHereStringSyntax(openingLine: string): HereDocumentSyntax | null {
   const quote = hereStringPattern.exec(openingLine)?.groups?.['quote']
   if (quote === undefined) return null
   return {
@@ -182,6 +185,7 @@ function parsePowerShellSyntax(openingLine: string): HereDocumentSyntax | null {
 
 function parseCodeBlockOpening(lines: readonly string[], index: number): CodeBlockOpening | null {
   const line = lines[index] ?? ''
+  // There is a test for the closing line only if this line opens a code block.
   const isClosingLine = createClosingFenceTest(line)
   const isOpeningFence = isClosingLine !== null
   if (!isOpeningFence) return null

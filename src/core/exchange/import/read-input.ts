@@ -56,7 +56,7 @@ function applyFileHeader(
 
   const namedRelease = { ...importedRelease, release: { name, namespace } }
   if (requestedMinor !== undefined) return namedRelease
-  // This call fills in `versionSource` if it keeps the version.
+  // `versionSource` is empty only for now: the call fills it in if it keeps the version.
   return keepHeaderVersionUnlessOutdated({
     ...namedRelease,
     exactChartVersion: version,

@@ -37,11 +37,17 @@ export function buildPauseAndResumeSteps(
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const needsPause = hasIrreversibleUpgrade || (controlsSyncs(controls) && steps.some(hasManualChange))
+  const needsPause = hasIrreversibleUpgrade || (isAboutSyncs(controls) && steps.some(hasManualChange))
   if (!needsPause) return null
-  if (!hasNoAutomation(input)) {
-    return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
-  }
+  if (isKnownToBeManual(input)) return buildVerifyOnlySteps(controls, installer)
+  return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
+}
+
+/** Builds a step that only verifies that the automation is off; null if the installer has no such check. */
+function buildVerifyOnlySteps(
+  controls: AutomationControls,
+  installer: ReturnType<typeof getInstallerForCommands>,
+): PauseAndResumeSteps | null {
   if (!controls.buildVerifyOffStep) return null
   const blocks = convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
   return {
@@ -54,7 +60,7 @@ export function buildPauseAndResumeSteps(
  * Checks whether the automation consists of syncs, as with Argo CD. For the other installers, it consists of
  * rollbacks.
  */
-function controlsSyncs(controls: AutomationControls | undefined): boolean {
+function isAboutSyncs(controls: AutomationControls | undefined): boolean {
   return controls?.turningOffPausesInstaller === true
 }
 
@@ -64,21 +70,21 @@ function hasManualChange({ blocks }: PlanStep): boolean {
 }
 
 /** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-function hasNoAutomation({ hasInstallerFile, installer }: PlanInput): boolean {
+function isKnownToBeManual({ hasInstallerFile, installer }: PlanInput): boolean {
   return hasInstallerFile === true && !installer.isAutomatic
 }
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
   const blocks: RunbookBlock[] = []
-  const canBeSkipped = !input.hasInstallerFile && !controlsSyncs(controls)
+  const canBeSkipped = !input.hasInstallerFile && !isAboutSyncs(controls)
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
   blocks.push(...convertToolStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
-  const title = controlsSyncs(controls) ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`
+  const title = isAboutSyncs(controls) ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`
   return { id: 'automation-off', title, blocks }
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const title = controlsSyncs(controls)
+  const title = isAboutSyncs(controls)
     ? t`Turn on automatic syncs again`
     : t`Turn on automatic rollbacks again`
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
@@ -136,8 +142,8 @@ export function keepArgoCdPaused<Step extends PlanStep>(
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  if (!controlsSyncs(controls) || !pauseAndResume) return null
-  if (hasNoAutomation(input) && controls?.buildVerifyOffStep) {
+  if (!isAboutSyncs(controls) || !pauseAndResume) return null
+  if (isKnownToBeManual(input) && controls?.buildVerifyOffStep) {
     return convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
   const text = t`The applied file may have turned automatic syncs on. Pause again:`

@@ -52,8 +52,8 @@ const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
 ])
 
 /**
- * The new files must be ready before any of these steps. After the manual ones, something is stopped or
- * missing until the main step.
+ * The new files must be ready before any of these steps. All but the main step, `upgrade`, leave something
+ * stopped or missing until the main step has run.
  */
 const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
   'move-data-first',
@@ -63,7 +63,7 @@ const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
   'upgrade',
 ])
 
-const mainStepName = 'upgrade'
+const mainStepId = 'upgrade'
 
 /** Returns the main step of an upgrade with the steps around it, in order. */
 export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
@@ -81,7 +81,7 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
   const buildCommands: UpgradeCommandBuilder = (variables) =>
     buildHostlessApplyBlocks(input, change, { ...files, ...variables })
   const mainStep = {
-    id: mainStepName,
+    id: mainStepId,
     title: t`Apply the new values`,
     blocks: buildCommands({}),
     buildCommands,
@@ -92,35 +92,35 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const contextWithoutPause = buildUpgradeContext(input, upgrade)
   if (!contextWithoutPause) return []
-  const orderedStepNames = listStepNamesInOrder(upgrade)
-  const firstManualChange = orderedStepNames.find((name) => stepsThatDepartFromGit.has(name))
-  const firstStepWithNewFiles = orderedStepNames.find((name) => stepsThatNeedNewFiles.has(name))
-  const pauseSteps = firstManualChange ? buildGitOpsPauseSteps(contextWithoutPause) : []
+  const orderedStepIds = listStepIdsInOrder(upgrade)
+  const firstStepDepartingFromGit = orderedStepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
+  const firstStepWithNewFiles = orderedStepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
+  const pauseSteps = firstStepDepartingFromGit ? buildGitOpsPauseSteps(contextWithoutPause) : []
   const context = { ...contextWithoutPause, isInstallerPaused: pauseSteps.length > 0 }
 
   const steps: ChangeStep[] = []
-  for (const name of orderedStepNames) {
+  for (const stepId of orderedStepIds) {
     const introduction: RunbookBlock[] = []
-    if (name === firstManualChange) {
+    if (stepId === firstStepDepartingFromGit) {
       steps.push(...pauseSteps)
       introduction.push(...buildRestartHint(upgrade))
     }
-    if (name === firstStepWithNewFiles) {
+    if (stepId === firstStepWithNewFiles) {
       steps.push(...buildPatchStepsWithWarning(input, upgrade))
-      if (name !== mainStepName) introduction.push(...buildPrepareFilesWarning(input))
+      if (stepId !== mainStepId) introduction.push(...buildPrepareFilesWarning(input))
     }
-    const step = buildNamedStep(input, name, context)
+    const step = buildStepById(input, stepId, context)
     if (step) steps.push({ ...step, blocks: [...introduction, ...step.blocks] })
   }
   return steps
 }
 
-function listStepNamesInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
-  const requiredStepNames = listRequiredStepNames(upgrade)
-  // The step for a maintenance window is left out, because the plan has one for all upgrades.
-  return remedyStepIds.filter(
-    (name) => name === mainStepName || (requiredStepNames.has(name) && name !== 'choose-the-time'),
-  )
+function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
+  const requiredStepIds = listRequiredStepNames(upgrade)
+  // The step `choose-the-time` is left out, because the plan has one maintenance window for all upgrades.
+  const isRequired = (stepId: RemedyStepId): boolean =>
+    requiredStepIds.has(stepId) && stepId !== 'choose-the-time'
+  return remedyStepIds.filter((stepId) => stepId === mainStepId || isRequired(stepId))
 }
 
 /** Collects what the writers of the steps must know; null if the control plane does not run in pods. */
@@ -147,20 +147,25 @@ function buildUpgradeContext(
   }
 }
 
-/** The file with the secret values belongs only to the user's file with the new values. */
+/**
+ * Lists the file with the secret values, but only for the upgrade that applies the user's own file with the
+ * new values.
+ */
 function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): readonly string[] {
   if (files?.secretValuesFile === undefined || upgrade.file !== files.newStateFile) return []
   return [files.secretValuesFile]
 }
 
 /** Returns null for a step that another part of the plan writes, such as a backup. */
-function buildNamedStep(input: PlanInput, name: RemedyStepId, context: UpgradeContext): ChangeStep | null {
-  const writer = effectStepWriters[name]
+function buildStepById(input: PlanInput, stepId: RemedyStepId, context: UpgradeContext): ChangeStep | null {
+  const writer = effectStepWriters[stepId]
   if (!writer) return null
-  if (name !== mainStepName) return { id: name, title: writer.title(context), blocks: writer.blocks(context) }
+  if (stepId !== mainStepId)
+    return { id: stepId, title: writer.title(context), blocks: writer.blocks(context) }
   const buildCommands: UpgradeCommandBuilder = (variables) => writer.blocks({ ...context, ...variables })
-  const title = input.patchesByUpgradeId ? t`Apply the change` : writer.title(context)
-  return { id: name, title, blocks: buildCommands({}), buildCommands }
+  const isAppliedByGitPatch = input.patchesByUpgradeId !== undefined
+  const title = isAppliedByGitPatch ? t`Apply the change` : writer.title(context)
+  return { id: stepId, title, blocks: buildCommands({}), buildCommands }
 }
 
 /** Returns nothing if the installer needs no pause, or is paused already. */

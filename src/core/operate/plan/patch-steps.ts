@@ -21,6 +21,7 @@ import type { FilePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
   const [firstPatch] = listPatches(input)
+  // A patch without a name has no file: it is a change that the user makes by hand.
   if (!firstPatch?.name) return []
   const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
   return [
@@ -89,7 +90,8 @@ function listPatches({ patchesByUpgradeId }: PlanInput): readonly FilePatch[] {
 }
 
 function getEditFilesTitle({ name: patchFileName, files }: FilePatch): string {
-  if (patchFileName === null) return t`Change your files`
+  const isManualChange = patchFileName === null
+  if (isManualChange) return t`Change your files`
   return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
 }
 
@@ -99,7 +101,8 @@ function buildApplyPatchBlocks(
   { targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
   const { name: patchFileName, files, warning } = patch
-  if (patchFileName === null) return runbookBlock.list(patch.instructions)
+  const isManualChange = patchFileName === null
+  if (isManualChange) return runbookBlock.list(patch.instructions)
   const warningBlocks = warning === undefined ? [] : [runbookBlock.warning(warning)]
   const changesOnlyValues = targetVersionLabel === ''
   const commitMessage = changesOnlyValues
@@ -117,8 +120,9 @@ function buildApplyPatchBlocks(
 }
 
 /**
- * A single patch is named in the command. Of several, the user puts one into the shell variable PATCH; they
- * are listed with the last one first.
+ * Builds the commands that reverse a patch, and the sentence before them. A single patch is named in the
+ * command. If there are several, the sentence lists them, the last one first, and the user puts one into the
+ * shell variable PATCH.
  */
 function buildReverseCommands(
   patchFileNames: readonly string[],

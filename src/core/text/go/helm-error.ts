@@ -18,9 +18,9 @@ export class HelmError extends Error {
   /** The path of the value that caused the error, if it is known. */
   readonly valuesPath: readonly string[] | undefined
 
-  constructor(kind: HelmErrorKind, message: string, path?: readonly string[]) {
+  constructor(kind: HelmErrorKind, message: string, valuesPath?: readonly string[]) {
     super(message)
     this.kind = kind
-    this.valuesPath = path
+    this.valuesPath = valuesPath
   }
 }

@@ -90,11 +90,13 @@ function findLongestCommonSubsequence(oldList: JsonArray, newList: JsonArray): r
       pairs.push({ oldIndex, newIndex })
       oldIndex++
       newIndex++
-    } else if (getCommonLength(oldIndex + 1, newIndex) >= getCommonLength(oldIndex, newIndex + 1)) {
-      oldIndex++
-    } else {
-      newIndex++
+      continue
     }
+    // Skip the item without which the longer common subsequence remains.
+    const lengthWithoutOldItem = getCommonLength(oldIndex + 1, newIndex)
+    const lengthWithoutNewItem = getCommonLength(oldIndex, newIndex + 1)
+    if (lengthWithoutOldItem >= lengthWithoutNewItem) oldIndex++
+    else newIndex++
   }
   return pairs
 }

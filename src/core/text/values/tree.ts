@@ -11,9 +11,15 @@ import {
 
 // Reads, changes and compares JSON trees by path. The trees that are passed in are never mutated.
 
+/** Matches a list index without leading zeros, such as `0` or `12`. */
+const listIndexPattern = /^(?:0|[1-9]\d{0,8})$/
+const digitsPattern = /^\d+$/
+/** Matches a key that a formatted path can show without quotes, such as `toHost`. */
+const plainKeyPattern = /^[\w-]+$/
+
 /** Returns the list index in a path segment, or null if it is not one. */
 function parseListIndex(segment: string): number | null {
-  return /^(?:0|[1-9]\d{0,8})$/.test(segment) ? Number(segment) : null
+  return listIndexPattern.test(segment) ? Number(segment) : null
 }
 
 /** Returns the child of a map or list at a path segment, or undefined if there is none. */
@@ -52,8 +58,9 @@ export function formatPath(path: Path): string {
   let text = ''
   for (const segment of path) {
     const key = segment.length > maxKeyLength ? `${segment.slice(0, maxKeyLength)}…` : segment
-    if (/^\d+$/.test(key) && text) text += `[${key}]`
-    else if (/^[\w-]+$/.test(key)) text += text ? `.${key}` : key
+    const isFirstKey = text === ''
+    if (!isFirstKey && digitsPattern.test(key)) text += `[${key}]`
+    else if (plainKeyPattern.test(key)) text += isFirstKey ? key : `.${key}`
     else text += `[${JSON.stringify(key)}]`
   }
   return text
@@ -79,23 +86,28 @@ export const doPathsOverlap = (a: Path, b: Path): boolean => isPathPrefix(a, b) 
  * end of a list appends. The empty path replaces the whole tree, if the value is a map.
  */
 export function setAtPath(values: JsonObject, path: Path, value: Json): JsonObject {
-  const changed = replaceAtDepth(values, path, 0, value)
-  return isObject(changed) ? changed : values
+  const changedValues = replaceAtDepth(values, path, 0, value)
+  return isObject(changedValues) ? changedValues : values
 }
 
+/**
+ * Returns the node with the value set at the path. `depth` is the number of segments that lead to this node.
+ */
 function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value: Json): Json {
   const segment = path[depth]
-  if (segment === undefined) return node !== undefined && isSameJson(node, value) ? node : value
-  const before = getChild(node, segment)
-  const after = replaceAtDepth(before, path, depth + 1, value)
-  if (before === after && node !== undefined) return node
+  const isEndOfPath = segment === undefined
+  // An equal value keeps its identity, so that callers can see that nothing has changed.
+  if (isEndOfPath) return node !== undefined && isSameJson(node, value) ? node : value
+  const oldChild = getChild(node, segment)
+  const newChild = replaceAtDepth(oldChild, path, depth + 1, value)
+  if (oldChild === newChild && node !== undefined) return node
   const index = parseListIndex(segment)
   if (Array.isArray(node) && index !== null) {
     const list = node as JsonArray
-    return index < list.length ? list.with(index, after) : [...list, after]
+    return index < list.length ? list.with(index, newChild) : [...list, newChild]
   }
   const map = isObject(node) ? { ...node } : {}
-  setOwnProperty(map, segment, after)
+  setOwnProperty(map, segment, newChild)
   return map
 }
 
@@ -104,29 +116,31 @@ function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value
  * the nearest list or the root. Returns the same object if there is nothing at the path.
  */
 export function unsetAtPath(values: JsonObject, path: Path): JsonObject {
-  const changed = removeAtDepth(values, path, 0)
-  if (changed === undefined) return {}
-  return isObject(changed) ? changed : values
+  const changedValues = removeAtDepth(values, path, 0)
+  if (changedValues === undefined) return {}
+  return isObject(changedValues) ? changedValues : values
 }
 
 /** Returns the node without the value at the path, or undefined if nothing is left. */
 function removeAtDepth(node: Json, path: Path, depth: number): Json | undefined {
   const segment = path[depth]
-  if (segment === undefined) return undefined
-  const before = getChild(node, segment)
-  if (before === undefined) return node
-  const after = removeAtDepth(before, path, depth + 1)
-  if (after === before) return node
+  const isEndOfPath = segment === undefined
+  if (isEndOfPath) return undefined
+  const oldChild = getChild(node, segment)
+  if (oldChild === undefined) return node
+  const newChild = removeAtDepth(oldChild, path, depth + 1)
+  if (newChild === oldChild) return node
   if (!isObject(node)) {
+    // The node has a child but is no map, so it is a list.
     const index = parseListIndex(segment) ?? 0
     const list = node as JsonArray
     const isItemItselfRemoved = depth === path.length - 1
     // An item that only lost its last key stays as an empty map, so that the other items keep their index.
-    return isItemItselfRemoved ? list.toSpliced(index, 1) : list.with(index, after ?? {})
+    return isItemItselfRemoved ? list.toSpliced(index, 1) : list.with(index, newChild ?? {})
   }
   const map = { ...node }
-  if (after === undefined) delete map[segment]
-  else setOwnProperty(map, segment, after)
+  if (newChild === undefined) delete map[segment]
+  else setOwnProperty(map, segment, newChild)
   return Object.keys(map).length === 0 ? undefined : map
 }
 
@@ -138,11 +152,11 @@ const maxCachedPaths = 5000
  * Splits a dotted path such as `controlPlane.statefulSet`, whose keys must not contain dots. The result is
  * cached, because rules do this a thousand times for each keystroke.
  */
-export function splitDottedPath(dotted: string): Path {
-  const cached = pathCache.get(dotted)
-  if (cached) return cached
-  const path = dotted.split('.')
-  if (pathCache.size < maxCachedPaths) pathCache.set(dotted, path)
+export function splitDottedPath(dottedPath: string): Path {
+  const cachedPath = pathCache.get(dottedPath)
+  if (cachedPath) return cachedPath
+  const path = dottedPath.split('.')
+  if (pathCache.size < maxCachedPaths) pathCache.set(dottedPath, path)
   return path
 }
 

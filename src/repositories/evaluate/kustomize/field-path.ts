@@ -110,7 +110,8 @@ function writeAtPath(
 
   const childKeys = listSelectedChildKeys(node, segment)
   if (childKeys.length === 0) {
-    if (node && segment === '*') return node
+    const isWildcardOnEmptyNode = node !== undefined && segment === '*'
+    if (isWildcardOnEmptyNode) return node
     return appendMatchingItem(node, segment, remainingSegments, request)
   }
   if (!childKeys.every((childKey) => canWriteChild(node, childKey, request)))

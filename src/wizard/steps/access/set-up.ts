@@ -179,6 +179,7 @@ export function parseGateway(text: string): Parsed<string> {
 }
 
 function splitGatewayText(gatewayText: string): GatewayReference {
+  // The text is `namespace/name` or only `name`.
   const parts = gatewayText.split('/')
   return { name: parts.at(-1) ?? '', namespace: parts.at(-2) }
 }

@@ -30,6 +30,8 @@ interface SecretMount {
   readonly mountPath: string
 }
 
+const dnsReplicaCount = 2
+
 /** The value of the label `app` on the pods of the control plane. */
 const controlPlaneAppLabel = 'vcluster'
 
@@ -56,7 +58,7 @@ export const privateNodesLayer: PresetValuesLayer = {
         resources: { requests: { cpu: '1', memory: '2Gi' }, limits: { cpu: '4', memory: '8Gi' } },
         scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
       },
-      coredns: buildDnsReplicas(2, presetInput),
+      coredns: buildDnsReplicas(dnsReplicaCount, presetInput),
       ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
     networking: { serviceCIDR: '10.96.0.0/12' },
@@ -96,7 +98,7 @@ export const buildThreeReplicaValues = (
       resources: buildProductionResources(presetInput.chartMinor),
       scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
     },
-    coredns: buildDnsReplicas(2, presetInput),
+    coredns: buildDnsReplicas(dnsReplicaCount, presetInput),
     ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
   },
   ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),

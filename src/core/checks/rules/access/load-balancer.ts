@@ -206,17 +206,20 @@ function avoidsNodePortProbesOnAks(values: JsonObject): boolean {
 }
 
 /**
- * If the quota for node ports would reject the Service, the fix also raises it by the ports of the Service,
- * so that the old quota remains for other Services.
+ * Builds the fix that lets Kubernetes allocate node ports again. If the quota for node ports would reject the
+ * Service, the fix also raises the quota by the Service's number of ports, so that the old quota remains for
+ * other Services.
  */
 function buildAllocateNodePortsFix(context: RuleContext): Fix {
-  const neededPorts = listFixedNodePortsOrZero(context.values).length
-  const allowedPorts = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
+  const neededPortCount = listFixedNodePortsOrZero(context.values).length
+  const allowedPortCount = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
   const isQuotaTooSmall =
     isPolicyRendered(context, policyEnabledPaths.resourceQuota) &&
-    allowedPorts !== null &&
-    allowedPorts < neededPorts
-  const quotaEdits = isQuotaTooSmall ? [editValue.set(nodePortQuotaPath, allowedPorts + neededPorts)] : []
+    allowedPortCount !== null &&
+    allowedPortCount < neededPortCount
+  const quotaEdits = isQuotaTooSmall
+    ? [editValue.set(nodePortQuotaPath, allowedPortCount + neededPortCount)]
+    : []
   return fix.toConfirm(t`Allocate node ports`, editValue.unset(allocateNodePortsPath), ...quotaEdits)
 }
 

@@ -162,7 +162,7 @@ function reportBlockedConnection(
   // Charts before 0.25 have no setting for egress rules.
   if (egressRulesPath === null) return { paths: [featurePath], message }
   const paths = [egressRulesPath, featurePath]
-  // There is no fix for the namespace of the release, because it would also open the control plane and its
+  // The namespace of the release gets no fix, because it would also open the control plane and its backing
   // store.
   if (namespace === context.release.namespace) return { paths, message }
   const allowEdit = editList.append(context, egressRulesPath, { to: [buildNamespacePeer(namespace)] })

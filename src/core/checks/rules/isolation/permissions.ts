@@ -200,7 +200,7 @@ function checkKubeconfigSecretAccess(context: RuleContext): readonly RawFinding[
     const namespace = read.string(values, path)
     return namespace !== '' && namespace !== release.namespace
   })
-  // Only a render shows the permissions.
+  // Only the rendered objects show the permissions, so the rule is skipped if the chart cannot be rendered.
   if (otherNamespacePaths.length === 0 || !context.renderObjectsForOverrides) return []
 
   const grants = renderRbacGrants(context, context.overrides)

@@ -20,6 +20,7 @@ import { toShortText } from '../../engine/wording.ts'
 
 /** One entry of `experimental.deploy.vcluster.helm`. */
 interface InitChart {
+  /** Whether the entry is a YAML map, as it should be. */
   readonly isMap: boolean
   readonly name: string
   readonly repo: string
@@ -96,7 +97,7 @@ const chartCannotInstallRule: Rule = {
 const repoRepeatsNameRule: Rule = {
   id: 'chart-repo-repeats-name',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  severity: rateRepeatedNames,
+  severity: getRepeatedNameSeverity,
   title: 'The repository URL includes the chart name',
   why: 'For oci://, the control plane appends the name to the repository. If the chart is not there, neither it nor any later chart is installed.',
   docs: [helmSource],
@@ -183,13 +184,14 @@ function findChartsWithNameInRepo({ values }: RuleContext): readonly InitChart[]
 }
 
 /**
- * The name may be repeated on purpose if it is the whole path, as in `oci://public.ecr.aws/karpenter`: that
- * part is often an organization with a chart of its own name.
+ * Returns `info` if the name may be repeated on purpose. That is so if it is the whole path of each
+ * repository, as in `oci://public.ecr.aws/karpenter`, which is often an organization with a chart of its own
+ * name.
  */
-function rateRepeatedNames(context: RuleContext): 'warning' | 'info' {
+function getRepeatedNameSeverity(context: RuleContext): 'warning' | 'info' {
   const hasLongerPath = findChartsWithNameInRepo(context).some(({ repo }) => {
-    const [, ...pathParts] = repo.slice('oci://'.length).split('/')
-    return pathParts.length > 1
+    const [, ...partsAfterHost] = repo.slice('oci://'.length).split('/')
+    return partsAfterHost.length > 1
   })
   return hasLongerPath ? 'warning' : 'info'
 }
@@ -237,12 +239,13 @@ function findClassCreatorPath(
 }
 
 function createsIngressClass({ name, parseValuesText }: InitChart): boolean {
-  const switchKey = ingressClassSwitchByChart.get(name)
-  if (switchKey === undefined) return false
+  const switchDottedPath = ingressClassSwitchByChart.get(name)
+  if (switchDottedPath === undefined) return false
   const chartValues = parseValuesText().value
   if (chartValues === undefined) return false
-  const switchValue = read.switchAsString(chartValues, splitDottedPath(switchKey))
-  return switchValue === '' || switchValue === 'true'
+  const switchValue = read.switchAsString(chartValues, splitDottedPath(switchDottedPath))
+  const isSwitchUnset = switchValue === ''
+  return isSwitchUnset || switchValue === 'true'
 }
 
 function listInitCharts(values: JsonObject): readonly InitChart[] {

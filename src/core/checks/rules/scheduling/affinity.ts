@@ -130,6 +130,7 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
   if (isCountUnknown && hasAutomaticNodeProvisioning(context.host)) return []
   // If no node fits at all, another rule reports that.
   if (nodeCount === 0) return []
+  // Every host cluster has at least one node.
   const certainNodeCount = isCountUnknown ? 1 : nodeCount
   if (workload.replicas <= certainNodeCount) return []
 
@@ -141,9 +142,9 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
 
   // A merely preferred term causes another warning, so that fix is the last choice.
   const makePreferredFix = buildMakePreferredFix(context, term)
-  const strictFix = buildStrictFix(context, term, nodeCount)
-  if (!strictFix) return [{ ...finding, fix: makePreferredFix }]
-  return [{ ...finding, fix: strictFix, alternatives: [makePreferredFix] }]
+  const guaranteedSpreadFix = buildGuaranteedSpreadFix(context, term, nodeCount)
+  if (!guaranteedSpreadFix) return [{ ...finding, fix: makePreferredFix }]
+  return [{ ...finding, fix: guaranteedSpreadFix, alternatives: [makePreferredFix] }]
 }
 
 function describeNodeShortage(
@@ -167,8 +168,13 @@ function describeNodeShortage(
  * Builds a fix for too few nodes that still guarantees a spread: it replaces the term with an even spread, or
  * raises the number of nodes that the user has stated. Returns null if neither applies.
  */
-function buildStrictFix(context: RuleContext, term: AffinityTerm, fittingNodeCount: number): Fix | null {
-  // The general fix for keeping pods apart is based on the stated number of nodes.
+function buildGuaranteedSpreadFix(
+  context: RuleContext,
+  term: AffinityTerm,
+  fittingNodeCount: number,
+): Fix | null {
+  // `buildKeepApartFix` relies on the number of nodes that the user has stated, so all of those nodes must
+  // fit.
   const statedNodeCount = context.cluster.nodes
   if (fittingNodeCount !== statedNodeCount) return null
   const { title, patch } = buildKeepApartFix(context, term.workload)

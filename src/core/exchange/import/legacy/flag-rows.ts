@@ -25,7 +25,7 @@ export interface FlagRow {
   /** The distributions to which the row applies; all if it is missing. */
   readonly distros?: readonly string[]
   readonly kind?: FlagKind
-  /** The keys that the replacing setting has had, newest first. The first that the new chart has is used. */
+  /** The paths that the replacing setting has had, newest first. The first that the new chart has is used. */
   readonly to?: readonly string[]
   /** Further settings that get the same value. */
   readonly alsoSets?: readonly string[]
@@ -44,7 +44,7 @@ const podSyncPath = 'sync.toHost.pods'
 const highAvailabilityPath = 'controlPlane.statefulSet.highAvailability'
 const workloadAccountPath = 'controlPlane.advanced.workloadServiceAccount'
 const metricsServerPath = 'integrations.metricsServer'
-const virtualSchedulerKey = 'controlPlane.advanced.virtualScheduler.enabled'
+const virtualSchedulerPath = 'controlPlane.advanced.virtualScheduler.enabled'
 
 const flagsSetByChart = [
   'integrated-coredns',
@@ -100,9 +100,9 @@ export const flagRows: readonly FlagRow[] = [
     flag: 'enable-scheduler',
     distros: ['k8s'],
     kind: 'boolean',
-    to: ['controlPlane.distro.k8s.scheduler.enabled', virtualSchedulerKey],
+    to: ['controlPlane.distro.k8s.scheduler.enabled', virtualSchedulerPath],
   },
-  { flag: 'enable-scheduler', distros: ['k3s', 'k0s'], kind: 'boolean', to: [virtualSchedulerKey] },
+  { flag: 'enable-scheduler', distros: ['k3s', 'k0s'], kind: 'boolean', to: [virtualSchedulerPath] },
   { flag: 'fake-kubelet-ips', kind: 'boolean', to: [`${proxyKubeletsPath}.byIP`] },
   {
     flag: 'disable-fake-kubelets',

@@ -43,8 +43,8 @@ export const kubeconfigTemplates = {
 }
 
 /**
- * Returns the step that lets Argo CD or Flux deploy into a new virtual cluster. The credentials are piped,
- * and never written to a file.
+ * Returns the step that lets Argo CD or Flux deploy into a new virtual cluster, or nothing for an upgrade or
+ * an installer without such a step. The credentials are piped, and never written to a file.
  */
 export function buildGitOpsRegistrationSteps(
   writeRegistration: ClusterRegistrationWriter | undefined,
@@ -56,11 +56,8 @@ export function buildGitOpsRegistrationSteps(
 ): readonly InstallStep[] {
   const { name, namespace, isUpgrade } = config.release
   if (isUpgrade || !writeRegistration) return []
-  const {
-    title,
-    note,
-    secret: secretFields,
-  } = writeRegistration(buildClusterAccess(name, namespace, effectiveValues))
+  const clusterAccess = buildClusterAccess(name, namespace, effectiveValues)
+  const { title, note, secret: secretFields } = writeRegistration(clusterAccess)
   const secretTemplate = `\napiVersion: v1\nkind: Secret${secretFields}`
   // The indentation sets the template off from the lines of the printed command.
   const indentedTemplate = secretTemplate.replaceAll('\n', '\n    ')

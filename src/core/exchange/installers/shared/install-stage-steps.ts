@@ -33,15 +33,17 @@ const commandEndPattern = /(?<! \\)\n/
  */
 export function buildCommitAndStageSteps(
   format: DownloadFormat,
-  request: FilesToInstall,
+  filesToInstall: FilesToInstall,
   stages: readonly InstallStage[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const stageSteps = buildStageSteps(format, request, stages, shell)
-  if (!format.commitEffect || request.hasSecrets) return stageSteps
-  const commitStep = buildCommitStep(request, shell)
+  const stageSteps = buildStageSteps(format, filesToInstall, stages, shell)
+  const canCommitFiles = format.commitEffect !== null && !filesToInstall.hasSecrets
+  if (!canCommitFiles) return stageSteps
+  const commitStep = buildCommitStep(filesToInstall, shell)
+  const hasJoinStage = stageSteps.length > 1
   // If the commit came first, the installer would start all etcd members together.
-  if (canInstallFromGit(format) && stageSteps.length > 1) return [...stageSteps, commitStep]
+  if (canInstallFromGit(format) && hasJoinStage) return [...stageSteps, commitStep]
   const isCommitEnough = format.commitEffect === 'installs'
   return isCommitEnough ? [commitStep] : [commitStep, ...stageSteps]
 }
@@ -52,17 +54,17 @@ export function canInstallFromGit({ commitEffect }: DownloadFormat): boolean {
 
 function buildStageSteps(
   format: DownloadFormat,
-  request: FilesToInstall,
+  filesToInstall: FilesToInstall,
   stages: readonly InstallStage[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const { delivery, files } = request
+  const { delivery, files } = filesToInstall
   const [firstStage, joinStage] = stages
   const readsFiles = delivery ? delivery.reasonForFile !== null : files.length > 0
   const steps: InstallStep[] = []
   if (firstStage) {
     const script = buildScriptWithValues(firstStage.commands, delivery?.stdinText ?? '', shell)
-    const note = findReplacementNote(format, request, stages) ?? firstStage.note
+    const note = findReplacementNote(format, filesToInstall, stages) ?? firstStage.note
     steps.push({ id: 'install', title: t`Install`, script, note, result: '', readsFiles })
   }
   if (joinStage) {
@@ -79,39 +81,42 @@ function buildStageSteps(
   return steps
 }
 
-/** Returns the text that replaces the note of the first stage, or null if the stage keeps its own note. */
+/**
+ * Returns the text that replaces the note of the first stage. An empty text removes the note, and null means
+ * that the stage keeps its own note.
+ */
 function findReplacementNote(
   format: DownloadFormat,
-  request: FilesToInstall,
+  filesToInstall: FilesToInstall,
   stages: readonly InstallStage[],
 ): string | null {
   // The note of a single stage is about the pods, which the next step shows anyway.
-  const shouldOmitNote = request.delivery !== undefined && stages.length === 1
+  const shouldOmitNote = filesToInstall.delivery !== undefined && stages.length === 1
   if (shouldOmitNote) return ''
-  const canCommitLeakSecrets = format.commitEffect !== null && request.hasSecrets
+  const canCommitLeakSecrets = format.commitEffect !== null && filesToInstall.hasSecrets
   if (canCommitLeakSecrets)
     return t`The values contain a password. Encrypt the file that has it before you commit it.`
   return null
 }
 
-/** Passes the values to the first command on its standard input, unless `pastedValues` is empty. */
-function buildScriptWithValues(commands: string, pastedValues: string, shell: Shell): Script {
-  if (pastedValues === '') return buildShellScript(commands, shell)
+/** Passes the values in `stdinText` to the first command on its standard input, unless the text is empty. */
+function buildScriptWithValues(commands: string, stdinText: string, shell: Shell): Script {
+  if (stdinText === '') return buildShellScript(commands, shell)
   const [firstCommand = '', ...laterCommands] = commands.split(commandEndPattern)
   return buildScriptWithInput(
-    { readingCommand: firstCommand, input: pastedValues, laterCommands: laterCommands.join('\n') },
+    { readingCommand: firstCommand, input: stdinText, laterCommands: laterCommands.join('\n') },
     shell,
   )
 }
 
 /** Returns the step that saves the files in the user's repository. */
-function buildCommitStep(request: FilesToInstall, shell: Shell): InstallStep {
-  const publicFiles = request.files.filter((name) => !isInSecretsFolder(name))
+function buildCommitStep(filesToInstall: FilesToInstall, shell: Shell): InstallStep {
+  const publicFiles = filesToInstall.files.filter((name) => !isInSecretsFolder(name))
   const title =
     publicFiles.length === 1
       ? t`Save the file in your repository, and commit it`
       : t`Save the files in your repository, and commit them`
-  const messageOptions = listCommitMessageParagraphs(request).map(
+  const messageOptions = listCommitMessageParagraphs(filesToInstall).map(
     (paragraph) => ['--message', paragraph] as const,
   )
   const commands = [

@@ -23,7 +23,10 @@ export function findOfflineChartRepositoryUrl({ overrides }: Pick<Config, 'overr
   return `oci://${registryWithoutFinalSlash}/charts`
 }
 
-/** Returns the chart with the URL of the user's registry. The URL is null for the public repository. */
+/**
+ * Returns the chart with the URL of the user's registry in its field `folder`. The URL is null for the public
+ * repository.
+ */
 export function toChartWithRepositoryUrl(
   config: Pick<Config, 'overrides'>,
   chartOrVersion: ChartVersionOrDetails,

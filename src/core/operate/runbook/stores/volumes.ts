@@ -37,7 +37,7 @@ import {
 // The runbook's commands to back up and restore with VolumeSnapshots. They are for a backing store on volume
 // claims that `vcluster snapshot` cannot save. Source: Kubernetes documentation, "Volume Snapshots".
 
-const apiGroup = 'snapshot.storage.k8s.io'
+const snapshotApiGroup = 'snapshot.storage.k8s.io'
 
 /** The scripts loop over the claims, with the name of the current one in `$claim`. */
 const claimVariable = wordWithShellVariables('$claim')
@@ -64,7 +64,7 @@ function buildBackupBlocks(
   const claimNames = listStoreClaims(context)
   if (claimNames.length === 0) return []
   const { controlPlane } = context
-  const snapshotSupportCheck = kubectl(context, 'get', `volumesnapshots.${apiGroup}`)
+  const snapshotSupportCheck = kubectl(context, 'get', `volumesnapshots.${snapshotApiGroup}`)
   const restartOnExitTrap = buildExitTrap(
     buildScaleWorkloadCommand(context, controlPlane, controlPlane.replicas),
   )
@@ -182,7 +182,7 @@ function buildWaitForSnapshotCommand(context: RunbookContext, snapshotName: stri
  */
 function buildVolumeSnapshotJson(): ShellWord {
   const volumeSnapshot = {
-    apiVersion: `${apiGroup}/v1`,
+    apiVersion: `${snapshotApiGroup}/v1`,
     kind: 'VolumeSnapshot',
     metadata: { name: jsonVariableSlot },
     spec: { source: { persistentVolumeClaimName: jsonVariableSlot } },
@@ -204,7 +204,7 @@ function buildRestoredClaimJson({ controlPlane }: RunbookContext, templateName: 
     metadata: { name: jsonVariableSlot, labels: controlPlane.matchLabels },
     spec: {
       ...read.object(claimTemplate ?? {}, ['spec']),
-      dataSource: { apiGroup, kind: 'VolumeSnapshot', name: jsonVariableSlot },
+      dataSource: { apiGroup: snapshotApiGroup, kind: 'VolumeSnapshot', name: jsonVariableSlot },
     },
   }
   return toJsonWordWithVariables(restoredClaim, claimVariable, wordWithShellVariables(snapshotToRestoreName))
