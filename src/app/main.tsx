@@ -33,12 +33,12 @@ function startPage(): void {
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
-  const checksStarted = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
+  const checksStartedPromise = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
   void waitForFormChunks().then(LazyStepPage.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void waitForFormChunks().then(enableOffline)
 
   // The fonts come last, or they would compete with the rules for bandwidth and CPU.
-  void checksStarted.then(switchToWebFonts)
+  void checksStartedPromise.then(switchToWebFonts)
 }
 
 /** Loads the language and the session, then hydrates or renders the page. */
@@ -82,14 +82,14 @@ async function renderApp(root: HTMLElement): Promise<void> {
  * missing for a moment. This occupies the main thread, so the form is shown first.
  */
 async function loadAndStartChecks(): Promise<void> {
-  const prerequisites = [
+  const prerequisiteLoaders = [
     waitForRulesAndTemplates,
     waitForRemainingTranslations,
     loadTeamRules,
     preloadDiagram,
     preloadStepStatus,
   ]
-  await Promise.all(prerequisites.map((load) => load().catch(reportLoadFailure)))
+  await Promise.all(prerequisiteLoaders.map((load) => load().catch(reportLoadFailure)))
   await loadRulesAndTemplates()
 }
 

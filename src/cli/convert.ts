@@ -64,7 +64,8 @@ const options = {
 const maxListedChoices = 9
 
 /**
- * Matches the position at the start of an import error (`Line 3, column 1: `), and the request at its end.
+ * Matches the position at the start of an import error (`Line 3, column 1: `), and the request at its end
+ * (` Choose one.`).
  */
 const positionOrRequestPattern = /^Line \d+, column \d+: | Choose one\.$/g
 

@@ -21,7 +21,7 @@ export interface SettingInValuesFile {
   readonly fileAndLine: string | null
   /** The titles of the lint findings about the setting. */
   readonly findingTitles: readonly string[]
-  /** The title of the fix that `lint` offers for the given rule. */
+  /** The title of the fix that `lint` offers for the rule that detects the diagnosed cause. */
   readonly fixTitle: string | null
 }
 
@@ -29,7 +29,7 @@ export interface SettingInValuesFile {
 export interface DiagnosisReport {
   readonly diagnosis: Exclude<Diagnosis, { readonly kind: 'too-long' }>
   readonly input: DiagnosisInput
-  /** It is "stdin" for standard input. */
+  /** The name of the diagnosed file, or "stdin" for standard input. */
   readonly inputFileName: string
   /** `ruleId` is the lint rule that detects the diagnosed cause in a values file, if there is one. */
   readonly lookUpSetting: (setting: SettingAtFault, ruleId: string | null) => SettingInValuesFile
@@ -67,8 +67,8 @@ function convertHealthy(
 }
 
 /**
- * The fields of the message move to the top level. The others, such as further symptoms, are copied as they
- * are.
+ * The fields of the recognised message move to the top level. The remaining fields of the diagnosis, such as
+ * further symptoms, are copied as they are.
  */
 function convertKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): Api.Diagnosis {
   const { kind: verdict, recognizedMessage, ...copiedFields } = diagnosis

@@ -10,7 +10,10 @@ import { readValues } from './text/values/yaml.ts'
 // Keeps the text in the values editor and the overrides of a config in step. It writes changed overrides into
 // the user's text, and turns typed text into a change of the config.
 
-/** The three values that one key has. Each is undefined where the key is missing. */
+/**
+ * The values that one key has in the text, the overrides and the chart defaults. Undefined means that the key
+ * is missing there.
+ */
 interface KeyValues {
   readonly inText: Json
   readonly inOverrides: Json | undefined
@@ -68,8 +71,8 @@ function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | 
   // Without a default, the text needs exactly what the overrides have.
   if (inDefaults === undefined) return inOverrides
 
-  const staysSection = inOverrides === undefined || isObject(inOverrides)
-  if (isObject(inDefaults) && isObject(inText) && staysSection) {
+  const doesRemainSection = inOverrides === undefined || isObject(inOverrides)
+  if (isObject(inDefaults) && isObject(inText) && doesRemainSection) {
     const content = chooseSectionContent(inText, inOverrides ?? {}, inDefaults)
     const hasLostAllKeys = isEmpty(content) && !isEmpty(inText)
     return hasLostAllKeys ? undefined : content

@@ -19,17 +19,17 @@ const installerFilesKind = 'tool'
  * read.
  */
 export default function ApplyFooter(): React.JSX.Element | null {
-  const fileChange = useUserFileChangePlan()
+  const fileChangePlan = useUserFileChangePlan()
   const { files, problem, request } = useGeneratedFiles(installerFilesKind)
-  if (fileChange && fileChange.patches.length > 0) {
+  if (fileChangePlan && fileChangePlan.patches.length > 0) {
     return (
       <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
-        {formatPatchesLabel(fileChange)}
+        {formatPatchesLabel(fileChangePlan)}
       </Button>
     )
   }
-  // The file change is undefined while it is computed, and null if the user has no files open.
-  const shouldOfferValuesFile = fileChange === null && doCommandsUseGeneratedValues(request.config)
+  // The plan is undefined while it is computed, and null if the user has no files open.
+  const shouldOfferValuesFile = fileChangePlan === null && doCommandsUseGeneratedValues(request.config)
   if (!shouldOfferValuesFile) return null
   const canDownload = problem === null
   // The step already shows the options for secrets, so the download need not ask for them.

@@ -42,18 +42,18 @@ export function useUserFileChangePlan(): FileChangePlan | null | undefined {
   const config = useWizard((state) => state.config)
   const analysis = useWizard(({ view }) => view.runningChanges)
   const userFiles = useUserFiles()
-  const [fileChange, setFileChange] = useState<FileChangePlan | null>()
+  const [plan, setPlan] = useState<FileChangePlan | null>()
   useEffect(() => {
     if (!analysis || !canOfferFilePatch(config, userFiles.files)) return undefined
     let isCurrent = true
-    void getUserFileChangePlan().then((newFileChange) => {
-      if (isCurrent) setFileChange(newFileChange)
+    void getUserFileChangePlan().then((newPlan) => {
+      if (isCurrent) setPlan(newPlan)
     })
     return () => {
       isCurrent = false
     }
   }, [config, analysis, userFiles])
-  return canOfferFilePatch(config, userFiles.files) ? fileChange : null
+  return canOfferFilePatch(config, userFiles.files) ? plan : null
 }
 
 /** Returns the plan for the current state of the page; null if the user's files are not open. */
@@ -61,17 +61,17 @@ export function getUserFileChangePlan(): Promise<FileChangePlan | null> {
   const { config, view } = getWizardState()
   const request: FileChangeRequest = { config, analysis: view.runningChanges, ...useUserFiles.getState() }
   if (latestComputation && shallow(latestComputation.request, request)) return latestComputation.result
-  const result = computeFileChange(request).catch((error: unknown) => {
+  const result = computeFileChangePlan(request).catch((error: unknown) => {
     if (error instanceof OutdatedError) return getUserFileChangePlan()
     reportLoadFailure(error)
     return null
   })
-  // Tracking makes the Copy and Download buttons wait for the result.
+  // The Copy and Download buttons wait for the result.
   latestComputation = { request, result: holdExportsDuringLoad(result) }
   return latestComputation.result
 }
 
-async function computeFileChange(request: FileChangeRequest): Promise<FileChangePlan | null> {
+async function computeFileChangePlan(request: FileChangeRequest): Promise<FileChangePlan | null> {
   const { config, analysis, files, shouldChangeWholeFleet } = request
   if (!analysis || analysis.hasMissingValues || !canOfferFilePatch(config, files)) return null
   const { findFilesToEdit, planFileChange } = await import('../../repositories/edit/file-change.ts')

@@ -96,7 +96,7 @@ interface MethodFieldsProps {
 
 /** Shows the findings and fields of the selected access method. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
-  const isUnderQuota = useWizard(({ config, view }) => hasQuota(config, view))
+  const hasResourceQuota = useWizard(({ config, view }) => hasQuota(config, view))
   const genericEntries = useMemo(() => {
     const followUpEntries = (group.rows ?? []).flatMap((row) => row.followUpEntries ?? [])
     return followUpEntries.filter((entry) => 'path' in entry && !customFieldPathPattern.test(entry.path))
@@ -120,7 +120,7 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
           getHelp={messages.networksHelp}
         />
         <ConditionalTextField id="access-ip" definition={fixedIpInput} getHelp={messages.fixedIpHelp} />
-        {isLoadBalancer && isUnderQuota && (
+        {isLoadBalancer && hasResourceQuota && (
           <LabelledRow title={messages.quota()} note={messages.quotaNote()} />
         )}
         <Entries entries={genericEntries} />

@@ -18,6 +18,12 @@ interface Option {
   readonly label: string
 }
 
+/** The values that must have an option, even if the field does not list them. */
+interface RequiredValues {
+  readonly defaultValue: string
+  readonly currentValue?: string
+}
+
 /** The options of a setting that takes a boolean or a string, if its field names no others. */
 const booleanOrAutoValues = ['auto', 'true', 'false']
 
@@ -77,10 +83,7 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
  */
 function buildOptions(
   entry: FieldEntry,
-  {
-    defaultValue,
-    currentValue = defaultValue,
-  }: { readonly defaultValue: string; readonly currentValue?: string },
+  { defaultValue, currentValue = defaultValue }: RequiredValues,
 ): readonly Option[] {
   const values = new Set([...(entry.options ?? booleanOrAutoValues), defaultValue, currentValue])
   // The empty option would mean the same as the default, so it stays only while it is selected.

@@ -49,7 +49,7 @@ type StoreId = StoreInfo['id']
 const tableAnchor = 'stores'
 
 /** The stores that certainly work without a host cluster, with Standalone or Docker. */
-const storesWithoutHost: readonly StoreId[] = ['sqlite', 'embedded-etcd']
+const hostlessStoreIds: readonly StoreId[] = ['sqlite', 'embedded-etcd']
 
 /** Surviving a failed node takes a second control plane, and three members for the quorum of etcd. */
 const minRedundantReplicas = 2
@@ -71,18 +71,19 @@ let sizeCache:
   | undefined
 
 export function StoreTable(): React.JSX.Element {
+  // This ID names the group of radio buttons, and also identifies the paragraph with the help.
   const id = useId()
   const appliedStoreId = useWizard(
     ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
   )
   const selectedStoreId = useQueuedAnswer('store') ?? appliedStoreId
   const appliedStore = backingStores.find((store) => store.id === appliedStoreId)
-  const switchPath = (appliedStore?.enabledPath ?? '').split('.')
-  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(switchPath, catalog.minor)?.tier)
+  const enabledPath = (appliedStore?.enabledPath ?? '').split('.')
+  const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(enabledPath, catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
   const findings = useFieldFindings([tableAnchor])
   const offeredStores = backingStores.filter(
-    (store) => hasHost || store.id === appliedStoreId || storesWithoutHost.includes(store.id),
+    (store) => hasHost || store.id === appliedStoreId || hostlessStoreIds.includes(store.id),
   )
   return (
     <div data-path={tableAnchor} className={styles['stores']}>
@@ -131,13 +132,13 @@ interface StoreOutlook extends ClusterSize {
 function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps): React.JSX.Element {
   const size = useDeepEqualSelector((state) => getSizesByStoreId(state).get(store.id) ?? smallestSize)
   const hasHost = useDeploymentMode() === null
-  const switchPath = store.enabledPath.split('.')
-  const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, switchPath) === null)
+  const enabledPath = store.enabledPath.split('.')
+  const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, enabledPath) === null)
   const backupMethod = useWizard(({ view, catalog }) =>
     chooseBackupMethod(store.id, view.effectiveValues, parseMinorNumber(catalog.minor) ?? 0),
   )
   const outlook: StoreOutlook = { ...size, hasHost, isUnsupportedByChart }
-  const recordFocus = (): void => setLastFocusedField(switchPath, tableAnchor)
+  const recordFocus = (): void => setLastFocusedField(enabledPath, tableAnchor)
   const selectStore = (): void => {
     recordFocus()
     dispatchAnswer('store', store.id)

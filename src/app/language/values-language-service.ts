@@ -26,23 +26,19 @@ type FixPreviewer = (fix: Fix) => void
 export function createValuesLanguageService(previewFix: FixPreviewer): LanguageService {
   return {
     complete: async (text, offset, signal) => {
-      const answer = await queryEditorWorker(
+      const reply = await queryEditorWorker(
         getWizardState().catalog,
         { kind: 'complete', text, offset },
         signal,
       )
-      return answer?.kind === 'complete' ? answer.result : []
+      return reply?.kind === 'complete' ? reply.result : []
     },
     hover: async (text, offset, signal) => {
-      const answer = await queryEditorWorker(
-        getWizardState().catalog,
-        { kind: 'hover', text, offset },
-        signal,
-      )
-      return answer?.kind === 'hover' ? answer.result : null
+      const reply = await queryEditorWorker(getWizardState().catalog, { kind: 'hover', text, offset }, signal)
+      return reply?.kind === 'hover' ? reply.result : null
     },
     hoverAction: ({ path }) => {
-      // Standalone and Docker, which have a deployment mode, render no manifests.
+      // Standalone and Docker run without a host cluster, and render no manifests.
       const hasManifests = !resolveHostlessMode(getWizardState().config)
       return hasManifests ? { title: t`Show in the manifests`, run: () => revealInManifests(path) } : null
     },

@@ -142,19 +142,22 @@ function isBestMatch(result: FoundSetting): boolean {
 interface ResultListProps {
   readonly results: readonly FoundSetting[]
   readonly query: string
-  /** Counts through all groups. An index past the end selects the last result. */
+  /**
+   * The position of the selected result, counted across all groups. An index past the end selects the last
+   * result.
+   */
   readonly selectedIndex: number
 }
 
 function ResultList({ results, query, selectedIndex }: ResultListProps): React.JSX.Element {
-  const filledGroups = groupResults(results)
-  const orderedResults = filledGroups.flatMap(({ members }) => members)
+  const nonEmptyGroups = groupResults(results)
+  const orderedResults = nonEmptyGroups.flatMap(({ members }) => members)
   const selectedResult = orderedResults[Math.min(selectedIndex, orderedResults.length - 1)]
   // Single letters are not highlighted.
   const highlightedWords = listWordsToHighlight(query).filter((word) => word.length > 1)
   return (
     <div id="search-results" role="listbox" aria-label={messages.listLabel()} className={styles['list']}>
-      {filledGroups.map(({ id, getTitle, members }) => (
+      {nonEmptyGroups.map(({ id, getTitle, members }) => (
         <div key={id} role="group" aria-label={getTitle()}>
           <p aria-hidden="true">{getTitle()}</p>
           {members.map((result) => (

@@ -31,7 +31,7 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
   const treeRef = useRef<HTMLDivElement>(null)
   const [focusedRowId, setFocusedRowId] = useState('')
   const selectedRowId = formatFullPath(selectedPath)
-  const tabStopRowId = chooseTabStop(rows, [focusedRowId, selectedRowId])
+  const tabStopRowId = chooseTabStopRowId(rows, [focusedRowId, selectedRowId])
 
   // The state is read from the DOM and not from `rows`, so that the callback stays the same and the memoised
   // rows need not render again.
@@ -53,8 +53,9 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
         return setExpanded(action.rowIds, { isExpanded: false })
       case 'select':
         if (isCollapsedSection(action.row)) setExpanded([action.row.id], { isExpanded: true })
-        if (action.shouldFocusDetailPane)
+        if (action.shouldFocusDetailPane) {
           return openSettingAndFocus(action.row.path, /* focusTarget */ 'heading')
+        }
         return navigate(formatSettingsRoute(action.row.path))
     }
   }
@@ -93,7 +94,7 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
 }
 
 /** The Tab key reaches exactly one row: the first preferred row that is visible, or else the top row. */
-function chooseTabStop(rows: readonly TreeRow[], preferredRowIds: readonly string[]): string {
+function chooseTabStopRowId(rows: readonly TreeRow[], preferredRowIds: readonly string[]): string {
   const isVisible = (rowId: string): boolean => rows.some((row) => row.id === rowId)
   return preferredRowIds.find(isVisible) ?? rows[0]?.id ?? ''
 }
@@ -161,7 +162,7 @@ interface RowLinkProps extends RowInteractionProps, RowLabelProps {
   readonly level: number
   readonly positionAmongSiblings: number
   readonly siblingCount: number
-  /** It is null for a row without children. */
+  /** This is null for a row without children. */
   readonly isExpanded: boolean | null
 }
 

@@ -20,15 +20,15 @@ interface ReviewRow {
 }
 
 /**
- * Shows one row for each value to review. A replaced secret has a switch with which the user can declare it
- * harmless, or take that back.
+ * Shows one row for each value to review. A replaced secret has a toggle with which the user can mark it as
+ * not a secret, or remove that mark.
  */
 export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const valuesDeclaredHarmless = listValidNotSecretMarks(config)
-  const harmlessPaths = new Set(valuesDeclaredHarmless.map(({ path }) => formatPath(path)))
+  const notSecretMarks = listValidNotSecretMarks(config)
+  const notSecretPaths = new Set(notSecretMarks.map(({ path }) => formatPath(path)))
   const secretsByPath = new Map(props.replacedSecrets.map((secret) => [formatPath(secret.path), secret]))
-  const rows = listReviewRows(props.freeText, [...props.replacedSecrets, ...valuesDeclaredHarmless], config)
+  const rows = listReviewRows(props.freeText, [...props.replacedSecrets, ...notSecretMarks], config)
   return (
     // The keyboard must be able to scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -37,7 +37,7 @@ export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
         {rows.map(({ path, text }, index) => {
           const pathText = formatPath(path)
           const secretReason = secretsByPath.get(pathText)?.reason
-          const hasHarmlessSwitch = Boolean(secretReason) || harmlessPaths.has(pathText)
+          const hasSecretMarkToggle = Boolean(secretReason) || notSecretPaths.has(pathText)
           return (
             <li key={index}>
               <PathCode path={findEnvVariableName(config.overrides, path) ?? pathText} />
@@ -45,7 +45,7 @@ export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
               {secretReason && (
                 <small>{messages.secretReplacedBecause(describeSecretReason(secretReason))}</small>
               )}
-              {hasHarmlessSwitch && <SecretMarkToggles path={path} />}
+              {hasSecretMarkToggle && <SecretMarkToggles path={path} />}
             </li>
           )
         })}

@@ -136,7 +136,10 @@ function isResolvedByLaterEvent(
   return containerStart !== undefined && isClearlyLater(containerStart, complaint)
 }
 
-/** Ages are rounded or may be unknown, so the order of the lines decides where they do not. */
+/**
+ * Compares the ages of two events. Ages are rounded or may be unknown (NaN), so if they do not settle it, the
+ * order of the lines decides.
+ */
 function isLater(event: PastedEvent, other: PastedEvent): boolean {
   if (isClearlyLater(event, other)) return true
   const isAgeUnknown = Number.isNaN(event.ageSeconds) || Number.isNaN(other.ageSeconds)

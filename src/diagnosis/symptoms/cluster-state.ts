@@ -38,7 +38,8 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
-    // This early group ranks it before the faults that follow from a stopped control plane.
+    // The group `admission` ranks early, so this symptom comes before the faults that follow from a stopped
+    // control plane.
     precedenceGroup: 'admission',
     patterns: [],
     meaning: 'The control plane is scaled to zero replicas.',

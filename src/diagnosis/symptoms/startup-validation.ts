@@ -218,8 +218,8 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   {
     id: 'private-nodes-conflict',
     precedenceGroup: 'startup',
-    // The second pattern repeats a case of the first as plain text, which is always tried on wrapped lines
-    // too.
+    // The second pattern repeats one case of the first on purpose: a pattern that is plain text is always
+    // tried on messages that wrap over several lines, too.
     patterns: [/is (not|only) supported in private nodes mode/, /is not supported in private nodes mode/],
     meaning: 'This setting does not work together with private nodes.',
     causes: [

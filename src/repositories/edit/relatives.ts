@@ -13,8 +13,8 @@ import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
 import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 
-// Applies a change of one virtual cluster to its relatives: the other virtual clusters of the same tool that
-// share a file with it, such as the overlays of one Kustomize base.
+// Applies a change of one virtual cluster to its relatives: the other virtual clusters of the same installer
+// that share a file with it, such as the overlays of one Kustomize base.
 
 /** A virtual cluster, with the name and namespace of its release. */
 export interface ClusterWithRelease {
@@ -47,8 +47,8 @@ export function listClusterAndRelatives(
   const relatives = clusters.filter((other) => {
     if (other === cluster) return false
     if (lacksInstaller(other) && !lacksInstaller(cluster)) return false
-    const hasSameTool = other.tracedCluster?.tool === cluster.tracedCluster?.tool
-    return hasSameTool && listDefiningFilePaths(other).some((filePath) => ownFilePaths.has(filePath))
+    const hasSameInstaller = other.tracedCluster?.tool === cluster.tracedCluster?.tool
+    return hasSameInstaller && listDefiningFilePaths(other).some((filePath) => ownFilePaths.has(filePath))
   })
   return [cluster, ...relatives]
 }
@@ -134,7 +134,10 @@ function renameReleaseInText(key: string, text: string, { oldRelease, newRelease
   return renamedParts.join(newRelease.namespace)
 }
 
-/** `isInstallerFound` is null if we cannot tell, which does not count. */
+/**
+ * A cluster whose `isInstallerFound` is null does not count, because we cannot tell whether it has an
+ * installer.
+ */
 function lacksInstaller(cluster: ImportedCluster): boolean {
   return cluster.isInstallerFound === false
 }

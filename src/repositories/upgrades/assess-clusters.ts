@@ -47,12 +47,13 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   readonly versionFromComment?: string | undefined
   readonly support: SupportStatus | null
   readonly needsDecision: boolean
-  /** The objects of other files from which it takes values. */
+  /** The objects of other files from which the cluster takes values. */
   readonly valuesSourceObjects: readonly JsonObject[]
-  /** What the fields of its installer mean for the next step. */
+  /** What the fields of its installer mean for the next upgrade. */
   readonly installerReport: InstallerReport
   /**
-   * Null if it does not run, or if nothing is known about what runs. `compareWithRunningClusters` sets it.
+   * Null if the cluster does not run, or if nothing is known about what runs. `compareWithRunningClusters`
+   * sets this field.
    */
   readonly runningHealth: Pick<RunningClusterHealth, 'state' | 'text'> | null
   /** How the running cluster differs from its file, or null. `compareWithRunningClusters` sets it. */
@@ -60,7 +61,7 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
 }
 
 export interface ClustersAssessment extends Omit<ImportBatch, 'clusters' | 'filesRead'> {
-  /** Blocked clusters come first, then the oldest. Those whose `isInstalled` is false come last. */
+  /** Blocked clusters come first, then the oldest. Clusters whose `isInstallerFound` is false come last. */
   readonly clusters: readonly AssessedCluster[]
 }
 
@@ -83,7 +84,7 @@ export interface AssessmentOptions {
   readonly onProgress?: (assessment: ClustersAssessment, filesRead: number) => boolean | Promise<boolean>
 }
 
-/** Finds the virtual clusters in the files of a repository, and the next safe step of each. */
+/** Finds the virtual clusters in the files of a repository, and the next safe upgrade of each. */
 export async function assessClusters(
   files: readonly NamedFile[],
   options: AssessmentOptions,
@@ -95,11 +96,11 @@ export async function assessClusters(
     fileOutcomes: [],
     unrelatedGapCount: 0,
   }
-  const versionFileByFile = mapValuesFilesToVersionScripts(files)
+  const versionFilesByValuesFile = mapValuesFilesToVersionScripts(files)
   for await (const batch of importClustersInBatches(files)) {
     let { clusters } = assessment
     for (const cluster of batch.clusters) {
-      const versionFile = versionFileByFile.get(cluster.file)
+      const versionFile = versionFilesByValuesFile.get(cluster.file)
       clusters = insertSorted(clusters, await assessCluster(cluster, options, { files, versionFile }))
     }
     assessment = {
@@ -131,14 +132,24 @@ function insertSorted(
 
 const statesByUrgency: readonly AssessedCluster['upgradeState'][] = ['blocked', 'ready', 'latest']
 
-const compareByUrgency = (a: AssessedCluster, b: AssessedCluster): number =>
-  Number(a.isInstallerFound === false) - Number(b.isInstallerFound === false) ||
-  statesByUrgency.indexOf(a.upgradeState) - statesByUrgency.indexOf(b.upgradeState) ||
-  compareVersions(parseVersion(padVersion(a)), parseVersion(padVersion(b))) ||
-  a.name.localeCompare(b.name, 'en')
+/**
+ * Sorts the clusters whose installer was not found to the end. Then it sorts by upgrade state, by version
+ * with the oldest first, and by name.
+ */
+function compareByUrgency(a: AssessedCluster, b: AssessedCluster): number {
+  const isInstallerMissing = (cluster: AssessedCluster): boolean => cluster.isInstallerFound === false
+  if (isInstallerMissing(a) !== isInstallerMissing(b)) return isInstallerMissing(a) ? 1 : -1
+  const stateOrder = statesByUrgency.indexOf(a.upgradeState) - statesByUrgency.indexOf(b.upgradeState)
+  if (stateOrder !== 0) return stateOrder
+  const versionOrder = compareVersions(
+    parseVersion(getSortableVersion(a)),
+    parseVersion(getSortableVersion(b)),
+  )
+  return versionOrder || a.name.localeCompare(b.name, 'en')
+}
 
 /** Returns a version with three numbers, for sorting: `0.35` becomes `0.35.0`. */
-function padVersion({ version }: AssessedCluster): string {
+function getSortableVersion({ version }: AssessedCluster): string {
   if (version === null) return '0.0.0'
   const hasPatchNumber = /\.\d+\./.test(version)
   return hasPatchNumber ? version : `${version}.0`
@@ -149,10 +160,10 @@ function padVersion({ version }: AssessedCluster): string {
  * unique.
  */
 export function findRunningCluster(
-  running: readonly RunningVirtualCluster[],
+  runningClusters: readonly RunningVirtualCluster[],
   { name, namespace }: Pick<AssessedCluster, 'name' | 'namespace'>,
 ): RunningVirtualCluster | null {
-  const matches = running.filter(
+  const matches = runningClusters.filter(
     (cluster) => cluster.name === name && (namespace === null || cluster.namespace === namespace),
   )
   return matches.length === 1 ? (matches[0] ?? null) : null
@@ -180,7 +191,7 @@ export async function assessCluster(
     ...installerReport.changes.flatMap(createInstallerBlockers),
   ]
   return {
-    upgradeState: chooseState(blockers, outlook.nextUpgrade),
+    upgradeState: chooseUpgradeState(blockers, outlook.nextUpgrade),
     name: cluster.name,
     uniqueLabel: cluster.uniqueLabel,
     isInstallerFound: cluster.isInstallerFound,
@@ -214,16 +225,17 @@ interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' 
 
 function resolveNameAndVersion(
   cluster: ImportedCluster,
-  { fallbackChartVersion: fallbackVersion, runningClusters = [] }: AssessmentOptions,
+  { fallbackChartVersion, runningClusters = [] }: AssessmentOptions,
 ): ResolvedCluster {
   const { release, installer } = cluster.importedRelease
   const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
-  // A version that runs, or that the user has given, replaces that of a header comment.
-  const runningVersion = findRunningCluster(runningClusters, { name, namespace })?.chart ?? fallbackVersion
-  const input =
+  const runningVersion =
+    findRunningCluster(runningClusters, { name, namespace })?.chart ?? fallbackChartVersion
+  // A version that runs, or that the user has given, replaces the version in a header comment.
+  const importedRelease =
     runningVersion === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
-  return { ...cluster, importedRelease: input, name, namespace, ...decideVersion(input, runningVersion) }
+  return { ...cluster, importedRelease, name, namespace, ...decideVersion(importedRelease, runningVersion) }
 }
 
 /**
@@ -231,17 +243,20 @@ function resolveNameAndVersion(
  * `runningVersion`.
  */
 function decideVersion(
-  input: ImportedRelease,
+  importedRelease: ImportedRelease,
   runningVersion: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  const minorInFiles = input.declaredChart?.minor ?? input.unsupportedMinor
+  const minorInFiles = importedRelease.declaredChart?.minor ?? importedRelease.unsupportedMinor
   if (minorInFiles !== undefined) {
-    return { version: input.exactChartVersion ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
+    return {
+      version: importedRelease.exactChartVersion ?? minorInFiles,
+      chartMinor: toMinorVersion(minorInFiles),
+    }
   }
-  if (input.exactChartVersion === null && runningVersion !== undefined) {
+  if (importedRelease.exactChartVersion === null && runningVersion !== undefined) {
     return { version: runningVersion, chartMinor: toMinorVersion(runningVersion) }
   }
-  return { version: input.exactChartVersion, chartMinor: null }
+  return { version: importedRelease.exactChartVersion, chartMinor: null }
 }
 
 /** Matches a version such as `v0.35.3`, whose minor version is `0.35`. */
@@ -279,8 +294,8 @@ async function assessUpgrade(
     installerOverrides: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
     release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
   }
-  const isNewCluster = false
-  const advisedMinor = adviseVersion(buildSupportContext(importedRelease, options), { isNewCluster }).minor
+  const supportContext = buildSupportContext(importedRelease, options)
+  const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
   return findUpgradeOutlook(runningRelease, advisedMinor, options.codec)
 }
 
@@ -300,24 +315,24 @@ function checkInstallerFields(
   )
 }
 
-function chooseState(
+function chooseUpgradeState(
   blockers: readonly Blocker[],
-  nextStep: UpgradeOutlook['nextUpgrade'],
+  nextUpgrade: UpgradeOutlook['nextUpgrade'],
 ): AssessedCluster['upgradeState'] {
   if (blockers.length > 0) return 'blocked'
-  return nextStep ? 'ready' : 'latest'
+  return nextUpgrade ? 'ready' : 'latest'
 }
 
 /**
  * Explains why no upgrade can be planned: the values are too old, or the chart version is unknown or missing.
  */
 function createUnsupportedVersionBlocker(
-  input: ImportedRelease,
+  importedRelease: ImportedRelease,
   versionFile: NamedFile | undefined,
   tracedCluster: TracedClusterWithFiles | null,
 ): Blocker {
-  const version = input.exactChartVersion ?? input.unsupportedMinor ?? null
-  if (input.convertedFromDistro !== null)
+  const version = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
+  if (importedRelease.convertedFromDistro !== null)
     return {
       title: t`Values before 0.20`,
       text: t`These values have the format before 0.20. Open the file to convert them.`,
@@ -346,12 +361,13 @@ function explainMissingVersion(
 }
 
 /**
- * Returns a blocker if a field of the installer makes the next step dangerous, or if its effect is unknown.
+ * Returns a blocker if a field of the installer makes the next upgrade dangerous, or if its effect is
+ * unknown.
  */
-const createInstallerBlockers = (change: InstallerChange): readonly Blocker[] =>
-  change.effect || change.isUnknown
-    ? [{ title: change.field, text: describeInstallerChange(change), needsDecision: true }]
-    : []
+function createInstallerBlockers(change: InstallerChange): readonly Blocker[] {
+  if (!change.effect && !change.isUnknown) return []
+  return [{ title: change.field, text: describeInstallerChange(change), needsDecision: true }]
+}
 
 /**
  * Returns a blocker for each source of values that the file refers to, but that we cannot read. Any setting

@@ -20,8 +20,8 @@ import {
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from './identify.ts'
 
-// Converts a virtual cluster of an evaluated repository, whose values know their file and line, to the result
-// of importing a single file. All later code then works with both.
+// Converts a traced cluster (a virtual cluster of a repository, whose values know their file and line) to the
+// same form as the import of a single file. All later code then works with clusters from either source.
 
 type FileLookup = (filePath: string) => NamedFile
 
@@ -48,11 +48,11 @@ export async function importTracedCluster(
   const result = await importFileText(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
   if (!result.ok) return { ...result, line: name.location.line, column: 1 }
   // A downloaded values file states its chart version only in the comment at its top.
-  const imported = cluster.isVersionFromHeader ? keepHeaderVersionUnlessOutdated(result) : result
+  const importedRelease = cluster.isVersionFromHeader ? keepHeaderVersionUnlessOutdated(result) : result
   // Values that were converted from the format before 0.20 have other paths than those in the files.
-  const hasOriginalPaths = imported.convertedFromDistro === null
+  const hasOriginalPaths = importedRelease.convertedFromDistro === null
   return {
-    ...imported,
+    ...importedRelease,
     title: name.value,
     release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },
     installer: { tool, ...installerObject },
@@ -64,7 +64,7 @@ export async function importTracedCluster(
     valuesFileText: null,
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
     locateValue: hasOriginalPaths ? createValueLocator(cluster.values, getFile) : () => null,
-    notes: [...imported.notes, ...(cluster.importNotes ?? []), ...listUnreadableValuesNotes(cluster)],
+    notes: [...importedRelease.notes, ...(cluster.importNotes ?? []), ...listUnreadableValuesNotes(cluster)],
   }
 }
 
@@ -89,11 +89,11 @@ function formatAsHelmRelease(cluster: TracedCluster): string {
 function chooseChartVersion({ version, versionRange }: TracedCluster): string | undefined {
   if (version) return version.value
   if (!versionRange) return undefined
-  return findNewestMinor(versionRange.value) ?? versionRange.value
+  return findNewestMinorInRange(versionRange.value) ?? versionRange.value
 }
 
 /** Finds the newest known minor version in a range, which is what the tools install. */
-function findNewestMinor(range: string): string | null {
+function findNewestMinorInRange(range: string): string | null {
   // A minor version is in the range if one of its patch releases is. It is enough to try the highest, those
   // that the range names, and the first.
   const patchesToTry = [veryHighPatch, ...(range.match(patchNumberPattern) ?? []), '0']
@@ -108,6 +108,10 @@ function findNewestMinor(range: string): string | null {
   }
 }
 
+/**
+ * Returns `{ [field]: text }`, or an empty object if the text is missing or has a placeholder for an unknown
+ * value.
+ */
 function toFieldIfKnown(field: string, text: TracedString | null): object {
   return text === null || hasExternalPlaceholder(text.value) ? {} : { [field]: text.value }
 }

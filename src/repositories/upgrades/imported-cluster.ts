@@ -8,16 +8,16 @@ export interface ImportedCluster {
   readonly file: NamedFile
   /** Its name, chart version and values. */
   readonly importedRelease: ImportedRelease
-  /** Identifies it in a file that installs several. */
+  /** Identifies the cluster in a file that installs several. */
   readonly releaseIdInFile: string | null
   /** The same cluster with the file and line that set each value; null if it was read from a single file. */
   readonly tracedCluster: TracedClusterWithFiles | null
   /** Its name, plus whatever tells it apart from others of that name. Unique within one result. */
   readonly uniqueLabel: string
   /**
-   * False does not prove that nothing installs the cluster: the installer may be commented out, but the file
-   * may also be applied by hand or by a tool that we do not read. Null if a part that may install it is not
-   * evaluated.
+   * Whether the files contain an installer for the cluster. False does not prove that nothing installs it:
+   * the installer may be commented out, but the file may also be applied by hand or by a tool that we do not
+   * read. Null if a part of the repository that may install the cluster cannot be evaluated.
    */
   readonly isInstallerFound: boolean | null
 }

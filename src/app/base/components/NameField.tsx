@@ -37,7 +37,8 @@ export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.El
       content: text,
       error: null,
       onChange: handleChangeBeforeFormLoads,
-      // An error shows only if the text is written while the input has no focus, so it is written again.
+      // The form shows an error only for text that is written while the input has no focus, so the text is
+      // written again on blur.
       onBlur: () => writeReleaseField(field, text),
     })
     writeReleaseField(field, text)

@@ -29,7 +29,7 @@ export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.
   const wholeValueMark = createNotSecretMark(config.overrides, path)
   if (!wholeValueMark) return null
   const savedMarks = listValidNotSecretMarks(config)
-  const text = String(wholeValueMark.value)
+  const valueText = String(wholeValueMark.value)
   const markedParts = savedMarks
     .filter((mark) => isSameJson(mark.path, path))
     .map((mark) => ({ mark, isMarked: true }))
@@ -40,7 +40,7 @@ export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.
     isMarked: false,
   }))
   const partsInTextOrder = [...markedParts, ...secretParts].toSorted(
-    (a, b) => text.indexOf(a.mark.part ?? '') - text.indexOf(b.mark.part ?? ''),
+    (a, b) => valueText.indexOf(a.mark.part ?? '') - valueText.indexOf(b.mark.part ?? ''),
   )
   const hasSeveralParts = partsInTextOrder.length > 1
   return (
@@ -49,8 +49,8 @@ export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.
         const label = isMarked ? t`Treat as a secret` : t`Not a secret`
         const toggledMarks = isMarked ? savedMarks.filter((other) => other !== mark) : [...savedMarks, mark]
         return (
-          <div key={mark.part ?? text} className={styles['value']}>
-            <samp>{mark.part ?? text}</samp>
+          <div key={mark.part ?? valueText} className={styles['value']}>
+            <samp>{mark.part ?? valueText}</samp>
             <Button
               variant="link"
               size="small"

@@ -66,10 +66,10 @@ interface Cancellation<Message> {
 export class WorkerClient<Message, Reply, Result> {
   readonly #startWorker: WorkerConnector<Message, Reply>
   readonly #protocol: Protocol<Reply, Result>
-  readonly #pending = new Map<number, (result: Result | null) => void>()
-  #port: WorkerConnection<Message> | null = null
-  #timer: ReturnType<typeof setTimeout> | undefined
-  #lastId = 0
+  readonly #resolversByRequestId = new Map<number, (result: Result | null) => void>()
+  #connection: WorkerConnection<Message> | null = null
+  #failureTimer: ReturnType<typeof setTimeout> | undefined
+  #lastRequestId = 0
 
   constructor(startWorker: WorkerConnector<Message, Reply>, protocol: Protocol<Reply, Result>) {
     this.#startWorker = startWorker
@@ -77,27 +77,27 @@ export class WorkerClient<Message, Reply, Result> {
   }
 
   get isRunning(): boolean {
-    return this.#port !== null
+    return this.#connection !== null
   }
 
   start(): void {
-    // Events of a terminated worker may still be on their way.
+    // Events of a terminated worker may still be on their way, so only those of the current connection count.
     const connection: WorkerConnection<Message> = this.#startWorker(
       (reply) => {
-        if (this.#port === connection) this.#protocol.onReply(reply)
+        if (this.#connection === connection) this.#protocol.onReply(reply)
       },
       () => {
-        if (this.#port === connection) this.stopAndFailRequests()
+        if (this.#connection === connection) this.stopAndFailRequests()
       },
     )
-    this.#port = connection
+    this.#connection = connection
   }
 
   /** Terminates the worker. Its requests stay pending. */
   stop(): void {
     this.stopFailureTimer()
-    this.#port?.end()
-    this.#port = null
+    this.#connection?.end()
+    this.#connection = null
   }
 
   /** Terminates the worker and resolves its requests as failed. */
@@ -107,7 +107,7 @@ export class WorkerClient<Message, Reply, Result> {
   }
 
   post(message: Message): void {
-    this.#port?.post(message)
+    this.#connection?.post(message)
   }
 
   /** Adds a pending request and calls `send` with its id. The result is null if the request is cancelled. */
@@ -115,13 +115,13 @@ export class WorkerClient<Message, Reply, Result> {
     send: (id: number) => void,
     cancellation?: Cancellation<Message>,
   ): Promise<Result | null> {
-    const id = ++this.#lastId
-    const result = new Promise<Result | null>((resolve) => this.#pending.set(id, resolve))
+    const id = ++this.#lastRequestId
+    const result = new Promise<Result | null>((resolve) => this.#resolversByRequestId.set(id, resolve))
     send(id)
     cancellation?.signal.addEventListener(
       'abort',
       () => {
-        if (this.#pending.has(id)) this.post(cancellation.buildCancelMessage(id))
+        if (this.#resolversByRequestId.has(id)) this.post(cancellation.buildCancelMessage(id))
         this.resolve(id, null)
       },
       { once: true },
@@ -130,21 +130,21 @@ export class WorkerClient<Message, Reply, Result> {
   }
 
   resolve(id: number, result: Result | null): void {
-    this.#pending.get(id)?.(result)
-    this.#pending.delete(id)
+    this.#resolversByRequestId.get(id)?.(result)
+    this.#resolversByRequestId.delete(id)
   }
 
   resolvePendingRequests(result: Result | null): void {
-    for (const id of this.#pending.keys()) this.resolve(id, result)
+    for (const id of this.#resolversByRequestId.keys()) this.resolve(id, result)
   }
 
-  /** The worker fails unless the timeout is cleared or set again within this time. */
+  /** The worker counts as failed unless the timer is stopped or started again within this time. */
   startFailureTimer(timeoutMs: number): void {
     this.stopFailureTimer()
-    this.#timer = setTimeout(() => this.stopAndFailRequests(), timeoutMs)
+    this.#failureTimer = setTimeout(() => this.stopAndFailRequests(), timeoutMs)
   }
 
   stopFailureTimer(): void {
-    clearTimeout(this.#timer)
+    clearTimeout(this.#failureTimer)
   }
 }

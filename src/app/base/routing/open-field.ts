@@ -26,7 +26,7 @@ export const useOpenTabAndSections = create<OpenTabAndSections>()(() => ({
 /** The collapsible section with the restrictions, such as the proxy, on the Start step. */
 export const restrictionsSectionId = 'start/restrictions'
 
-/** The names of the text fields in that section start with this, as in `start-proxy-url`. */
+/** The names of the text fields in the restrictions section start with this, as in `start-proxy-url`. */
 const restrictionFieldPrefix = 'start-'
 
 /** Matches the environment variables HTTP_PROXY and HTTPS_PROXY, in upper or lower case. */

@@ -58,7 +58,8 @@ const replacedFragmentListeners = new Set<(fragment: string) => void>()
 export function navigate(route: string): void {
   // A settings route is always set, so that `settings` leads from a single setting back to the list.
   const isSettingsRoute = route.startsWith('settings')
-  if (isSettingsRoute || route !== readRequestedView()) location.hash = route
+  const isAlreadyOpen = !isSettingsRoute && route === readRequestedView()
+  if (!isAlreadyOpen) location.hash = route
 }
 
 /** Returns the current view, and renders again when it changes. An unknown view gives the first step. */

@@ -25,13 +25,13 @@ import { chart as newerChart } from './v0.28.ts'
 // experimental features that chart 0.28 dropped: generic sync, and the isolated control plane, whose pods can
 // run in another cluster.
 
-const newerParts = newerChart.versionSpecific
+const partsOfNewerChart = newerChart.versionSpecific
 
 const whenControlPlaneIsolated = whenTruthy('experimental.isolatedControlPlane.enabled')
 
-// In these RBAC tables, an entry with `after` is inserted after the named one. Any other entry replaces that
-// of chart 0.28.
-const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
+// In these RBAC tables, an entry with `after` is inserted after the named one. Any other entry replaces the
+// entry with the same name in chart 0.28.
+const roleRules = replaceRemoveOrInsertEntries(partsOfNewerChart.roleRules, {
   endpoints: grantRulesWhen(
     whenAny(whenTruthy('sync.toHost.endpoints.enabled'), isControlPlaneRemote),
     buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.patchAndUpdate]),
@@ -39,7 +39,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
   genericSync: { after: 'plugins', add: (context) => readGenericSyncRules(context, 'role') },
 })
 
-const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+const clusterRoleRules = replaceRemoveOrInsertEntries(partsOfNewerChart.clusterRoleRules, {
   isolatedControlPlane: {
     after: 'nodes',
     add: grantRulesWhen(
@@ -50,13 +50,16 @@ const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRule
   genericSync: { after: 'plugins', add: (context) => readGenericSyncRules(context, 'clusterRole') },
 })
 
-const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
-  genericSync: {
-    after: 'plugins',
-    add: (context) => readGenericSyncRules(context, 'clusterRole').length > 0,
+const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(
+  partsOfNewerChart.conditionsNeedingClusterRole,
+  {
+    genericSync: {
+      after: 'plugins',
+      add: (context) => readGenericSyncRules(context, 'clusterRole').length > 0,
+    },
+    isolatedControlPlane: { after: 'storageClassesToHost', add: whenControlPlaneIsolated },
   },
-  isolatedControlPlane: { after: 'storageClassesToHost', add: whenControlPlaneIsolated },
-})
+)
 
 export const chart = deriveOlderChart(newerChart, {
   templates: {

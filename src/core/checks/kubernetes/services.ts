@@ -31,8 +31,10 @@ type Port = ApiServerDecoded<ServicePort>
 
 const sourceRangesAnnotationKey = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 const oneDaySeconds = 86_400
+const firstNodePort = 30_000
+const lastNodePort = 32_767
 const checkAffinityTimeout = createRangeCheck(1, oneDaySeconds)
-const checkNodePort = createRangeCheck(30_000, 32_767)
+const checkNodePort = createRangeCheck(firstNodePort, lastNodePort)
 
 export const serviceChecksByType: ChecksByKubernetesType = {
   ServiceSpec: validateServiceSpec,

@@ -25,6 +25,7 @@ import { workloadChecksByType } from './workloads.ts'
 
 interface StructField {
   readonly name: string
+  /** The type of the field, such as `PodSpec` or `[]Container`. */
   readonly typeText: string
   readonly value: unknown
 }

@@ -161,8 +161,8 @@ function completeValues(request: CompletionRequest, setting: TypedSetting): read
 }
 
 /**
- * Directly after `key:`, the colon would become part of the value. A comma in `[a,` gets a space after it
- * too.
+ * A value needs a space directly after `key:`, or the colon would become part of the value. It also gets one
+ * after the comma in `[a,`.
  */
 function needsLeadingSpace({ text, cursor }: CompletionRequest): boolean {
   const previousCharacter = text[cursor.start - 1]
@@ -187,6 +187,7 @@ function listSuggestedValues(chartData: EditorChartData, setting: TypedSetting):
   return [...values]
 }
 
+/** Lists the values of a switch: a setting that takes a boolean, and in some cases also `auto`. */
 function listSwitchValues(type: SettingValueType): readonly Json[] {
   if (type === 'boolean') return [true, false]
   return type === 'string|boolean' ? ['auto', true, false] : []

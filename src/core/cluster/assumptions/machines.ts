@@ -44,7 +44,7 @@ export const joinNodeEnabledPath = splitDottedPath('controlPlane.standalone.join
  * A quorum survives the loss of one machine only with 3 or more. With 2, the second control plane only adds
  * risk.
  */
-const minHaNodes = 3
+const minMachinesForQuorum = 3
 
 /**
  * Returns null if the virtual cluster runs as pods in a host cluster. For Standalone, `cluster.nodes` is the
@@ -57,23 +57,23 @@ export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overr
   const statedMachineCount = config.cluster.nodes
   const store = readBackingStore(overrides)
   const controlPlaneRunsWorkloads = getAtPath(overrides, joinNodeEnabledPath) !== false
-  const mayHaveQuorum = statedMachineCount === null || statedMachineCount >= minHaNodes
+  const mayHaveQuorum = statedMachineCount === null || statedMachineCount >= minMachinesForQuorum
   const isHighlyAvailable = deploymentMode === 'standalone' && store !== 'sqlite' && mayHaveQuorum
-  const controlPlaneCount = isHighlyAvailable ? minHaNodes : 1
+  const controlPlaneCount = isHighlyAvailable ? minMachinesForQuorum : 1
   // Unless the user has stated a number, we assume the fewest machines that can run workloads.
   const assumedMachineCount = controlPlaneRunsWorkloads ? controlPlaneCount : controlPlaneCount + 1
-  const names =
+  const machineNames =
     deploymentMode === 'docker'
       ? [release.name, ...readDockerWorkers(overrides).map((node) => read.string(node, ['name']))]
       : listStandaloneNames(statedMachineCount ?? assumedMachineCount)
   return {
     deploymentMode,
-    machines: names.map((name, index) => {
+    machines: machineNames.map((name, index) => {
       const isControlPlane = index < controlPlaneCount
       return { name, isControlPlane, runsWorkloads: !isControlPlane || controlPlaneRunsWorkloads }
     }),
     controlPlaneCount,
-    workerCount: names.length - controlPlaneCount,
+    workerCount: machineNames.length - controlPlaneCount,
     store,
     isCountAssumed: deploymentMode === 'standalone' && statedMachineCount === null,
   }

@@ -51,9 +51,9 @@ export function listNodeUpgradeSteps(
   if (isApiDownUntilNodeReturns) steps.push(buildUncordonStep())
   steps.push(...listUpgradePrecautions(installation))
 
-  const crowdedDomain = findCrowdedNodeOrZone(installation, podsAfterUpgrade)
-  if (crowdedDomain) {
-    steps.push(...listRespreadSteps(crowdedDomain, namespace))
+  const crowdedNodeOrZone = findCrowdedNodeOrZone(installation, podsAfterUpgrade)
+  if (crowdedNodeOrZone) {
+    steps.push(...listRespreadSteps(crowdedNodeOrZone, namespace))
   } else if (mustNewNodesJoinFirst(installation)) {
     steps.push({ text: t`If nodes are replaced, let each new one join before you delete the old one.` })
   }

@@ -110,12 +110,15 @@ const kindsWithFixedPodCount: ReadonlySet<unknown> = new Set([
  * Adds up the rendered workloads and CoreDNS, which only the effective values describe. This is a minimum: it
  * excludes the pods of tenants, and claims and pods that controllers of the host cluster add.
  */
-export function computeFootprint(manifests: readonly Manifest[], effective: JsonObject = {}): Footprint {
+export function computeFootprint(
+  manifests: readonly Manifest[],
+  effectiveValues: JsonObject = {},
+): Footprint {
   const objects = manifests.map(({ object }) => object).filter((object) => object !== null)
-  const workloads = measureWorkloads(objects, effective)
+  const workloads = measureWorkloads(objects, effectiveValues)
   const claimObjects = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
   const controlPlane = findControlPlaneWorkload(manifests)
-  const backupClaims = controlPlane ? listBackupVolumeClaims(effective, controlPlane.name) : []
+  const backupClaims = controlPlane ? listBackupVolumeClaims(effectiveValues, controlPlane.name) : []
   const separateClaims = [...claimObjects, ...backupClaims].map(measureClaim)
   const claimBytesPerWorkload = workloads.map(({ replicas, claims }) => replicas * sumClaimBytes(claims))
   const spreadNeeds = workloads.flatMap((workload) => workload.spreadNeeds)
@@ -142,14 +145,14 @@ export function sumPodRequests(pod: PodContainers): ResourceTotals {
 
 function measureWorkloads(
   objects: readonly JsonObject[],
-  effective: JsonObject,
+  effectiveValues: JsonObject,
 ): readonly WorkloadFootprint[] {
   // If nothing is rendered, there is no control plane that could start CoreDNS either.
   if (objects.length === 0) return []
   const chartWorkloads = objects
     .filter(({ kind }) => kindsWithFixedPodCount.has(kind))
     .map((object) => measureWorkload(readAsWorkload(object), 'chart'))
-  const coredns = findCorednsSyncedToHost(effective)
+  const coredns = findCorednsSyncedToHost(effectiveValues)
   return coredns ? [...chartWorkloads, measureWorkload(coredns, 'control-plane')] : chartWorkloads
 }
 

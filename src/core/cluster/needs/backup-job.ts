@@ -58,17 +58,17 @@ function buildAccessKeyCheck(secretName: string, namespace: string): HostCheck {
 /** Builds the commands that run the job once and wait for it. */
 export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'name' | 'namespace'>) {
   const cronJobName = getBackupCronJobName(name)
-  const job = `${cronJobName}-trial`
-  const inNamespace = ['--namespace', namespace] as const
+  const jobName = `${cronJobName}-trial`
+  const namespaceOption = ['--namespace', namespace] as const
   return [
-    buildShellCommand('kubectl delete', `job/${job}`, ['--ignore-not-found'], inNamespace),
-    buildShellCommand('kubectl create job', job, ['--from', `cronjob/${cronJobName}`], inNamespace),
+    buildShellCommand('kubectl delete', `job/${jobName}`, ['--ignore-not-found'], namespaceOption),
+    buildShellCommand('kubectl create job', jobName, ['--from', `cronjob/${cronJobName}`], namespaceOption),
     buildShellCommand(
       'kubectl wait',
-      `job/${job}`,
+      `job/${jobName}`,
       ['--for', 'condition=Complete'],
       ['--timeout', '10m'],
-      inNamespace,
+      namespaceOption,
     ),
   ]
 }

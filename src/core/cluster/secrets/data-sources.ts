@@ -30,7 +30,7 @@ const leadingParameterPattern = /^[^:@?]*=/
  * Matches a host with a domain (`db.example`), with the port of PostgreSQL, MySQL or etcd, or in brackets
  * (`tcp(db)`).
  */
-const certainHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
+const unambiguousHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
 
 const maxParsedLength = 10_000
 
@@ -57,7 +57,8 @@ export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan
 function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (value.length > maxParsedLength) return null
   if (libpqPattern.test(value)) return findParameterSecrets(value, 'space-separated')
-  if (!value.split(endpointSeparatorPattern).every(isCompleteUrl)) return null
+  const endpoints = value.split(endpointSeparatorPattern)
+  if (!endpoints.every(isCompleteUrl)) return null
   // Even with `https://`, this is no web address, so every query parameter counts unless it is known to be
   // harmless.
   return searchEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
@@ -73,5 +74,5 @@ function isCompleteUrl(url: string): boolean {
   if (!isUrlOrMysql || leadingParameterPattern.test(afterScheme)) return false
   // `postgres://admin:1234` looks like a host with a port, but may be a login whose `@` is not typed yet.
   const mayEndInPassword = !hostsAndPath.hasPath && afterScheme.includes(':')
-  return !mayEndInPassword || certainHostPattern.test(hostsAndPath.hosts)
+  return !mayEndInPassword || unambiguousHostPattern.test(hostsAndPath.hosts)
 }

@@ -19,7 +19,7 @@ export interface ApiDnsName {
 const localNamePattern = /^[^.]+$|\.(?:svc|local|localhost)$/
 
 /** Matches the names that a cloud gives to a load balancer, and those that contain their IP address. */
-const assignedNamePattern = /\.(?:amazonaws\.com|cloudapp\.azure\.com|nip\.io|sslip\.io)$/
+const automaticDnsNamePattern = /\.(?:amazonaws\.com|cloudapp\.azure\.com|nip\.io|sslip\.io)$/
 
 /** Returns the first name of the API server that needs a DNS record, or null if the values have none. */
 export function findApiDnsName(values: JsonObject): ApiDnsName | null {
@@ -52,5 +52,5 @@ function listLoadBalancerHosts(values: JsonObject): readonly string[] {
 
 function needsDnsRecord(name: string): boolean {
   if (name === '' || !isHostName(name)) return false
-  return !localNamePattern.test(name) && !assignedNamePattern.test(name)
+  return !localNamePattern.test(name) && !automaticDnsNamePattern.test(name)
 }

@@ -17,6 +17,7 @@ const etcdPeerPort = 2380
 const mysqlPort = 3306
 const postgresPort = 5432
 
+/** Matches everything up to the end of the login, such as `postgres://admin:secret@`. */
 const upToLoginEndPattern = /.*@/
 /** Matches the port in `host:5432/db` or `tcp(host:3306)/db`. */
 const databasePortPattern = /:(?<port>\d{1,5})\)?(?:[/?]|$)/

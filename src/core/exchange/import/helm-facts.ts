@@ -36,7 +36,7 @@ const factNames = Object.keys(validPatternsByFact) as readonly FactName[]
 
 /** Matches a chart as `helm list` prints it, such as `vcluster-0.35.1`. */
 const versionedChartPattern = /^(?<chart>[a-z].*?)-v?(?<version>\d+\.\d+\.\d+[\w.+-]*)$/i
-/** Limits the work of that pattern on very long words. */
+/** Limits the work of `versionedChartPattern` on very long words. */
 const maxVersionedChartLength = 200
 /** Matches a label such as `chart: vcluster-0.30.1`. */
 const chartLabelPattern = /\bchart: *"?vcluster-(?<version>\d+\.\d+\.\d+[^"\s]*)/
@@ -113,8 +113,8 @@ function parseStatusOutput(storedRelease: Json): HelmFacts {
 }
 
 /**
- * In both outputs, the fields have the names of our facts. But `helm list` has the version in the field
- * `chart`.
+ * In the output of `helm get metadata` and of `helm list`, the fields have the names of our facts. But
+ * `helm list` has the version in the field `chart`.
  */
 function parseMetadataOrListItem(output: Json): HelmFacts | null {
   const facts: UncheckedFacts = {}
@@ -163,9 +163,9 @@ export function explainMissingHelmValues(facts: HelmFacts): string {
 export function listHelmStatusNotes(facts: HelmFacts): readonly ImportNote[] {
   const { status = 'deployed' } = facts
   if (status === 'deployed') return []
-  const history = `helm history ${formatReleaseArguments(facts)}`
+  const historyCommand = `helm history ${formatReleaseArguments(facts)}`
   const message = status.startsWith('pending')
-    ? t`The release has the status ${status}: an operation is running or was interrupted, and Helm rejects upgrades until it ends. Check "${history}".`
-    : t`The release has the status ${status}, so its version and values may not be the ones that run. Find the deployed revision with "${history}".`
+    ? t`The release has the status ${status}: an operation is running or was interrupted, and Helm rejects upgrades until it ends. Check "${historyCommand}".`
+    : t`The release has the status ${status}, so its version and values may not be the ones that run. Find the deployed revision with "${historyCommand}".`
   return [createCautionNote(message)]
 }

@@ -31,11 +31,18 @@ export function findReleasesInObjects(
   otherObjects: readonly JsonObject[] = [],
 ): readonly (FoundRelease | ImportFailure)[] {
   const allObjects = [...objects.map(({ object }) => object), ...otherObjects]
-  return objects.flatMap((objectInDocument) => {
-    for (const reader of readers) {
-      const result = reader(objectInDocument, allObjects)
-      if (result) return [result]
-    }
-    return []
-  })
+  const results = objects.map((objectInDocument) => readWithFirstMatchingReader(objectInDocument, allObjects))
+  return results.filter((result) => result !== null)
+}
+
+/** Returns null if no reader recognises the object. */
+function readWithFirstMatchingReader(
+  objectInDocument: ObjectInDocument,
+  allObjects: readonly JsonObject[],
+): FoundRelease | ImportFailure | null {
+  for (const reader of readers) {
+    const result = reader(objectInDocument, allObjects)
+    if (result) return result
+  }
+  return null
 }

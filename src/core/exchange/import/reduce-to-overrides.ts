@@ -15,7 +15,8 @@ import {
 } from './result.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
-// version for them. It handles the values format since chart 0.20; the earlier one is converted in `legacy`.
+// version for them. It handles the values format since chart 0.20; the folder `legacy` converts the earlier
+// one.
 
 /** What is known about the chart that the values are imported for. */
 export interface ImportChartHints {
@@ -42,7 +43,10 @@ interface Reduction {
   readonly notes: readonly ImportNote[]
 }
 
-/** No chart renders without these sections, which Helm prints near the start and the end of all values. */
+/**
+ * No chart renders without these sections. Helm prints one near the start of all values and one near the end,
+ * so a missing section shows that the text was cut off.
+ */
 const requiredSectionPaths = [
   ['controlPlane', 'advanced'],
   ['sync', 'toHost'],

@@ -33,9 +33,9 @@ export function buildUpgradeBackupBlocks(
   input: PlanInput,
   { from }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const hostInstallation = findRunbookContextOfState(input, from)
-  if (hostInstallation) return buildDataBackupBlocks(hostInstallation)
-  // Standalone and the Docker driver run without a host cluster.
+  const runbookContext = findRunbookContextOfState(input, from)
+  if (runbookContext) return buildDataBackupBlocks(runbookContext)
+  // Standalone and the Docker driver run without a host cluster, so they have no runbook context.
   return [
     runbookBlock.text(t`Keep a copy of the running values with the snapshot.`),
     ...buildHostlessBackupBlocks(input, from),

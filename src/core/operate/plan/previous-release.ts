@@ -29,15 +29,21 @@ export interface FileUndoInstructions {
   /** A sentence, such as "Revert the commit of the upgrade". */
   readonly undoSentence: string
   /**
-   * If the plan has edited the files with Git patches, the commands that reverse them. They replace the
-   * sentence.
+   * If the plan has edited the files with Git patches, the commands that reverse those patches. These
+   * commands replace `undoSentence`.
    */
   readonly reversePatchBlocks: readonly RunbookBlock[] | null
 }
 
-interface ReturnOptions extends FileUndoInstructions {
+interface ApplyPreviousOptions extends FileUndoInstructions {
   /** Later commands need the vCluster CLI of the older version. */
   readonly needsOlderCli?: boolean
+}
+
+interface InstallerCommandOptions {
+  readonly upgrades: readonly PlannedUpgrade[]
+  readonly firstUpgrade: PlannedUpgrade
+  readonly valuesFile: ShellWord
 }
 
 /**
@@ -47,13 +53,13 @@ interface ReturnOptions extends FileUndoInstructions {
 export function buildApplyPreviousBlocks(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
-  { undoSentence, reversePatchBlocks, needsOlderCli = false }: ReturnOptions,
+  { undoSentence, reversePatchBlocks, needsOlderCli = false }: ApplyPreviousOptions,
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
   const usesValuesVariable = canPlanPassValuesFile(input) && !input.patchesByUpgradeId
-  const file = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
-  const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, file })
+  const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
+  const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, valuesFile })
 
   const mustUndoByHand = !usesValuesVariable && !reversePatchBlocks
   const versionsSentence = describePreviousVersions(upgrades)
@@ -69,30 +75,30 @@ export function buildApplyPreviousBlocks(
   return [...blocks, ...commandBlocks]
 }
 
-/** Writes the commands for the first upgrade. With the shell variables, they serve the others too. */
+/**
+ * Writes the commands that undo the first upgrade. The shell variables make them work for the later upgrades
+ * too.
+ */
 function buildInstallerCommands(
   input: PlanInput,
-  {
-    upgrades,
-    firstUpgrade,
-    file,
-  }: { upgrades: readonly PlannedUpgrade[]; firstUpgrade: PlannedUpgrade; file: ShellWord },
+  { upgrades, firstUpgrade, valuesFile }: InstallerCommandOptions,
 ): readonly RunbookBlock[] {
   const { from: previousRelease, to: failedRelease } = firstUpgrade
-  const version = findVersionVariable(upgrades)
-  const hostInstallation = findRunbookContextOfState(input, previousRelease)
-  if (!hostInstallation) {
+  const chartVersionVariable = findVersionVariable(upgrades)
+  // Standalone and Docker have no host cluster, and therefore no runbook context.
+  const previousContext = findRunbookContextOfState(input, previousRelease)
+  if (!previousContext) {
     const changeBack = { oldRelease: failedRelease, newRelease: previousRelease }
-    return buildHostlessApplyBlocks(input, changeBack, { valuesFile: file, chartVersionVariable: version })
+    return buildHostlessApplyBlocks(input, changeBack, { valuesFile, chartVersionVariable })
   }
   // Only an installer that leaves objects behind when they are no longer rendered (Argo CD) needs their list.
   const needsPruning = getInstallerOperations(input.installer).prune !== undefined
   return buildInstallerApplyBlocks({
-    contextAfterChange: hostInstallation,
+    contextAfterChange: previousContext,
     installer: getInstallerForCommands(input),
     isInstallerPaused: false,
-    valuesFile: file,
-    chartVersionVariable: version,
+    valuesFile,
+    chartVersionVariable,
     obsoleteObjects: needsPruning
       ? upgrades.flatMap((upgrade) => listAddedObjects(input, upgrade))
       : undefined,
@@ -120,29 +126,29 @@ export function buildPreviousVersionCheck(
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   const { from: previousRelease, to: failedRelease } = lastUpgrade
-  const hostInstallation = findRunbookContextOfState(input, previousRelease)
-  if (!hostInstallation) return []
-  const waitCommands = shouldWaitForPods ? buildRolloutWaits(hostInstallation) : []
-  const mayReturnToUnknownChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
-  if (mayReturnToUnknownChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
+  const previousContext = findRunbookContextOfState(input, previousRelease)
+  if (!previousContext) return []
+  const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
+  const mayReturnToLegacyChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
+  if (mayReturnToLegacyChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
   const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedRelease, previousRelease) : {}
   const changesOnlyValues = evidence.shouldCheckPodAge !== undefined
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
     : t`You should see the previous version, and no error. Otherwise, stop.`
-  const expectedVersions: DeploymentGoal = {
-    contextAfterChange: hostInstallation,
+  const deploymentGoal: DeploymentGoal = {
+    contextAfterChange: previousContext,
     installer: getInstallerForCommands(input),
     chartVersionVariable: findVersionVariable(upgrades),
     ...evidence,
   }
-  return buildVersionCheckBlocks(expectedVersions, waitCommands, expectedResult)
+  return buildVersionCheckBlocks(deploymentGoal, waitCommands, expectedResult)
 }
 
 /**
  * A chart before 0.20 cannot be rendered, so `input.runningRelease` holds its values converted for a later
- * chart. The upgrade that leads there is the one that leaves the legacy chart.
+ * chart. The upgrade that ends at `input.runningRelease` is therefore the one that leaves the legacy chart.
  */
 function startsFromLegacyChart(input: PlanInput, upgrade: PlannedUpgrade): boolean {
   return input.hasLegacyValuesFormat === true && upgrade.to === input.runningRelease

@@ -22,8 +22,8 @@ import { assembleFileText } from './splice-document.ts'
 type PatchOptions = Partial<Pick<PatchState, 'wholeRewriteDepth' | 'shouldAlignComments'>>
 
 /**
- * Each half of the changes parses the text again. With more changes than this, all changed top-level keys are
- * rewritten at once instead.
+ * Bisecting parses the text again for each half of the changes. With more changes than this, all changed
+ * top-level keys are rewritten at once instead.
  */
 const maxChangesToBisect = 100
 
@@ -145,7 +145,10 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
   if (becomesBlank && document.textAfterFirstDocument !== '') appendText(`{}${eol}`)
 }
 
-/** The root follows no key or dash, so its place begins with the root itself, and lacks no colon. */
+/**
+ * Describes where the root stands. It follows no key or dash, so its place begins with the root itself.
+ * `hasColon` is true, so that no colon is inserted.
+ */
 function createRootPlace(root: YamlNode): ValuePlace {
   return {
     node: root,

@@ -36,6 +36,7 @@ function replaceInFlow(state: PatchState, place: ValuePlace, newValue: Json): vo
   const { node } = place
   const surroundingStyle = detectFlowStyle(document, node)
   const shouldKeepDoubleQuotes = typeof newValue === 'string' && node.quote === '"'
+  // The JSON style writes strings in double quotes.
   const style: typeof surroundingStyle = shouldKeepDoubleQuotes
     ? { ...surroundingStyle, isJson: true }
     : surroundingStyle
@@ -56,12 +57,12 @@ function replaceInFlow(state: PatchState, place: ValuePlace, newValue: Json): vo
 function replaceInBlock(state: PatchState, place: ValuePlace, newValue: Json): void {
   const { node } = place
   const position = place.isItem ? 'after-dash' : 'after-key'
-  const formatted = formatBlockValue(newValue, state.document.style, position, node.quote)
-  const areBothInline = !isBlockStyle(node) && node.kind !== 'empty' && formatted.linesBelow.length === 0
+  const formattedValue = formatBlockValue(newValue, state.document.style, position, node.quote)
+  const areBothInline = !isBlockStyle(node) && node.kind !== 'empty' && formattedValue.linesBelow.length === 0
   const canReplaceInline =
     areBothInline && findCommentsInRange(state, node.startAfterAnchorAndTag, node.end).length === 0
-  if (canReplaceInline) replaceInline(state, node, newValue, formatted.inlineText)
-  else replaceLines(state, place, newValue, formatted)
+  if (canReplaceInline) replaceInline(state, node, newValue, formattedValue.inlineText)
+  else replaceLines(state, place, newValue, formattedValue)
 }
 
 /**
@@ -80,7 +81,7 @@ function replaceLines(
   state: PatchState,
   place: ValuePlace,
   newValue: Json,
-  formatted: BlockValueLines,
+  formattedValue: BlockValueLines,
 ): void {
   const { source, eol } = state.document
   const start = place.afterIndicatorOffset
@@ -88,13 +89,14 @@ function replaceLines(
   const oldComments = findCommentsInRange(state, start, end)
 
   // In a list item with several lines, an anchor would belong to the first key.
-  const isMultilineItem = place.isItem && formatted.linesBelow.length > 0
+  const isMultilineItem = place.isItem && formattedValue.linesBelow.length > 0
   const keptAnchor = isMultilineItem ? null : getDefinedAnchor(place.node)
   if (keptAnchor !== null) state.valuesByAnchor.set(keptAnchor, newValue)
 
   const firstLine =
-    formatFirstLine(source, place, formatted, keptAnchor) + extractTrailingComment(source, place, oldComments)
-  const laterLines = formatLaterLines(source, place, formatted, oldComments)
+    formatFirstLine(source, place, formattedValue, keptAnchor) +
+    extractTrailingComment(source, place, oldComments)
+  const laterLines = formatLaterLines(source, place, formattedValue, oldComments)
   state.replacements.push({ start, end, text: [firstLine, ...laterLines].join(eol) })
 }
 
@@ -102,15 +104,15 @@ function replaceLines(
 function formatFirstLine(
   source: string,
   place: ValuePlace,
-  formatted: BlockValueLines,
+  formattedValue: BlockValueLines,
   anchor: string | null,
 ): string {
   const parts: string[] = []
   if (anchor !== null) parts.push(`&${anchor}`)
-  if (formatted.inlineText !== '') parts.push(formatted.inlineText)
+  if (formattedValue.inlineText !== '') parts.push(formattedValue.inlineText)
   if (parts.length === 0) return ''
   const oldSpacing = source.slice(place.afterIndicatorOffset, place.node.start)
-  const canKeepSpacing = formatted.linesBelow.length === 0 && onlySpacesPattern.test(oldSpacing)
+  const canKeepSpacing = formattedValue.linesBelow.length === 0 && onlySpacesPattern.test(oldSpacing)
   return (canKeepSpacing ? oldSpacing : ' ') + parts.join(' ')
 }
 
@@ -139,12 +141,12 @@ function extractTrailingComment(
 function formatLaterLines(
   source: string,
   place: ValuePlace,
-  formatted: BlockValueLines,
+  formattedValue: BlockValueLines,
   oldComments: readonly YamlComment[],
 ): readonly string[] {
-  const valueLines = indentValueLines(place, formatted)
+  const valueLines = indentValueLines(place, formattedValue)
   const ownLineComments = oldComments.filter((comment) => comment.isOnOwnLine)
-  const startsBelowKey = formatted.inlineText === ''
+  const startsBelowKey = formattedValue.inlineText === ''
   if (startsBelowKey || valueLines.length === 0) {
     const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
     return [...commentLines, ...valueLines]
@@ -165,7 +167,8 @@ function indentValueLines(
 ): readonly string[] {
   const replacesBlockScalar = blockScalarHeaderPattern.test(inlineText) && node.blockScalarColumn > column
   if (!replacesBlockScalar) return shiftLines(linesBelow, column)
-  const currentIndent = linesBelow.find((line) => line !== '')?.search(/[^ ]/) ?? 0
+  const firstTextLine = linesBelow.find((line) => line !== '')
+  const currentIndent = firstTextLine?.search(/[^ ]/) ?? 0
   return shiftLines(linesBelow, node.blockScalarColumn - currentIndent)
 }
 

@@ -2,6 +2,9 @@ import type { Json, Path } from '../json.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from './pattern-tree.ts'
 
+/** In the tree of settings, this segment stands for any item of a list. */
+const listItemSegment = '[]'
+
 // Walks a user's values and the tree of all chart settings side by side.
 
 /** A key or list item of the values. */
@@ -27,7 +30,7 @@ export function* walkSettingKeys(
   const isContentOpen = tree.children.size === 0
   if (isScalar || isContentOpen) return
   const isList = Array.isArray(values)
-  const itemSetting = isList ? findChildForSegment(tree, '[]') : undefined
+  const itemSetting = isList ? findChildForSegment(tree, listItemSegment) : undefined
   // A list where the chart expects a map is a type error, which the schema check reports.
   if (isList && !itemSetting) return
   for (const [key, value] of Object.entries(values)) {

@@ -60,7 +60,7 @@ export function readTracedDataKey(object: TracedMap, key: string): TracedString 
   return createUnreadableTextPlaceholder(keyDescription, content.value, content.location)
 }
 
-/** Reads a key of `stringData` or `data`. In a Secret, the latter is Base64, unless it is encrypted. */
+/** Reads a key of `stringData` or `data`. In a Secret, `data` is Base64, unless it is encrypted. */
 function readDecodedText(object: TracedMap, key: string): TracedString | null {
   const stringDataEntry = getTracedValue(object, ['stringData', key])
   const entry = stringDataEntry ?? getTracedValue(object, ['data', key])
@@ -75,8 +75,9 @@ function readDecodedText(object: TracedMap, key: string): TracedString | null {
 function decodeEntry(entry: TracedScalar, base64Text: string): TracedString | null {
   const value = decodeBase64(base64Text.replaceAll(/\s/g, ''))
   if (value === null) return null
-  // The lines of wrapped Base64 are not those of the decoded text. Base64 on one line only has a `locateLine`
-  // if Kustomize has generated it, and then that points into the original file.
+  // `locateLine` maps a line of the text to its place in a file, but the lines of wrapped Base64 are not
+  // those of the decoded text. Base64 on one line has a `locateLine` only if Kustomize has generated it, and
+  // that function then points into the original file.
   const isWrapped = base64Text.includes('\n')
   return { ...entry, value, locateLine: isWrapped ? undefined : entry.locateLine }
 }

@@ -13,8 +13,10 @@ import {
 // - `policy`: it decides removals, so a change is mentioned.
 // - `host`: it selects the host cluster.
 // - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
-//   the second argument of `harmlessIfOneOfElse`, which compares values as text.
+// - `unchecked`: its effect is unknown. This is the role of a field that is not listed.
+//
+// A role can depend on the value: `harmlessIfOneOfElse(values, otherRole)` gives `harmless` if the value, as
+// text, is one of `values`. Otherwise it gives `otherRole`, which is `unchecked` by default.
 
 /** The fields that a release can also get from `helmDefaults`. */
 const helmDefaultsFields: FieldTable = {
@@ -71,9 +73,10 @@ const releaseFields: FieldTable = {
   // A changed name or namespace is normally reported as a replaced release, without a comparison of fields.
   // Its role only matters if the old or the new one is not known.
   ...assignRoleToFields('origin', ['chart', 'name', 'namespace']),
-  installed: (value) => {
-    if (value.kind !== 'scalar' || typeof value.value !== 'boolean') return 'unchecked'
-    return value.value ? 'harmless' : 'policy'
+  installed: (field) => {
+    if (field.kind !== 'scalar' || typeof field.value !== 'boolean') return 'unchecked'
+    const isInstalled = field.value
+    return isInstalled ? 'harmless' : 'policy'
   },
   ...assignRoleToFields('harmless', [
     'description',

@@ -23,6 +23,7 @@ interface PresetDistance {
   readonly settingCount: number
 }
 
+/** The title is looked for only in this many lines at the top of the file. */
 const titleSearchLineCount = 5
 
 /**
@@ -30,7 +31,7 @@ const titleSearchLineCount = 5
  */
 const presetNameEndPattern = /,| on | in /
 
-/** Another backing store than the preset's own counts as half a differing setting. */
+/** If the config has a different backing store than the preset, this counts as half a differing setting. */
 const otherStorePenalty = 0.5
 
 /**

@@ -28,6 +28,7 @@ const productionLimits = { cpu: 4, memory: 8 * bytesPerGibibyte }
 const maxCoresWithRestarts = 0.5
 /** From this memory limit on, the control plane should have a GOMEMLIMIT. */
 const largeMemoryLimitBytes = 8 * bytesPerGibibyte
+/** The suggested GOMEMLIMIT is this share of the memory limit. */
 const goShareOfMemoryLimit = 0.75
 
 export function checkRequestsBelowDefault(context: RuleContext): readonly RawFinding[] {

@@ -91,8 +91,10 @@ function allowsNodeDns(egressRule: Json, resolverRanges: readonly string[]): boo
   const ranges = [linkLocalCidr]
   // A rule without ports counts only for link-local addresses.
   const hasPorts = read.list(egressRule, ['ports']).length > 0
-  if (hasPorts) ranges.push(...resolverRanges.filter((range) => range !== ''))
-  if (ranges.some((range) => allowsEgressToRange(egressRule, range, dnsPort))) return true
+  const namedResolverRanges = resolverRanges.filter((range) => range !== '')
+  if (hasPorts) ranges.push(...namedResolverRanges)
+  const allowsResolverAddress = ranges.some((range) => allowsEgressToRange(egressRule, range, dnsPort))
+  if (allowsResolverAddress) return true
 
   const mentionsDnsCachePods = JSON.stringify(egressRule).includes('node-local-dns')
   return mentionsDnsCachePods && allowsPort(egressRule, dnsPort)

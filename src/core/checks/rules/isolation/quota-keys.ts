@@ -107,7 +107,7 @@ const nodeServicesRule: Rule = {
     const hasServicePerNode = seesAllNodes(values) && read.isTrue(values, proxyKubeletsByIpPath)
     if (nodeCount === null || !hasServicePerNode) return []
     return ['count/services', 'services'].flatMap((key) =>
-      checkRoomBesideNodeServices(context, key, nodeCount),
+      checkServiceQuotaLeavesRoom(context, key, nodeCount),
     )
   },
   examples: {
@@ -132,25 +132,28 @@ function seesAllNodes(values: JsonObject): boolean {
   return hasVirtualScheduler(values) && !hasSelectorLabels
 }
 
-function checkRoomBesideNodeServices(
+/**
+ * Reports a quota key for Services if the Services of the nodes and of the virtual cluster itself use it up.
+ */
+function checkServiceQuotaLeavesRoom(
   context: RuleContext,
   key: string,
   nodeCount: number,
 ): readonly RawFinding[] {
-  const allowedServices = quantityToNumber(readEnabledQuota(context)[key])
-  if (allowedServices === null) return []
-  const overheadServices = computeQuotaOverhead(context, key) ?? 0
-  const takenServices = nodeCount + overheadServices
-  if (takenServices < allowedServices) return []
+  const allowedServiceCount = quantityToNumber(readEnabledQuota(context)[key])
+  if (allowedServiceCount === null) return []
+  const overheadServiceCount = computeQuotaOverhead(context, key) ?? 0
+  const takenServiceCount = nodeCount + overheadServiceCount
+  if (takenServiceCount < allowedServiceCount) return []
 
   // The fix adds the taken Services, so that the whole current quota is left for workloads.
-  const suggestedQuota = takenServices + allowedServices
+  const suggestedQuota = takenServiceCount + allowedServiceCount
   const keyPath = [...quotaPath, key]
   return [
     {
       paths: [keyPath, [...nodeSelectorPath, 'all'], proxyKubeletsByIpPath],
       missingFact: 'nodes',
-      message: t`The quota allows ${allowedServices} Services: the nodes take ${nodeCount}, and the virtual cluster itself ${overheadServices}. None is left for workloads.`,
+      message: t`The quota allows ${allowedServiceCount} Services: the nodes take ${nodeCount}, and the virtual cluster itself ${overheadServiceCount}. None is left for workloads.`,
       fix: fix.toConfirm(t`Allow ${suggestedQuota} Services`, editValue.set(keyPath, suggestedQuota)),
       alternatives: [
         fix.toConfirm(t`Reach kubelets by host name only`, editValue.set(proxyKubeletsByIpPath, false)),

@@ -100,8 +100,8 @@ const rules: readonly Rule[] = [
     why: 'Priority classes keep their value on the host cluster, up to one billion. Without synced classes, vCluster removes the priority of each pod.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/priorityclasses/translate.go@v0.36.1'],
     check(context) {
-      if (!read.isTrue(context.values, prioritiesToHostEnabledPath) || !areTenantsRestricted(context))
-        return []
+      const syncsPrioritiesToHost = read.isTrue(context.values, prioritiesToHostEnabledPath)
+      if (!syncsPrioritiesToHost || !areTenantsRestricted(context)) return []
       const message = t`Tenants can choose a priority that evicts other pods of the host cluster.`
       return [
         { paths: [prioritiesToHostEnabledPath], message, fix: buildDisableFix(prioritiesToHostEnabledPath) },
@@ -144,7 +144,7 @@ const rules: readonly Rule[] = [
       'loft-sh/vcluster-docs security/shared-nodes-hardening.mdx',
     ],
     check(context) {
-      const featurePath = findMultiNamespaceFeature(context.values)
+      const featurePath = findMultiNamespaceFeaturePath(context.values)
       const limitKinds = listLimitKinds(context)
       if (!featurePath || limitKinds.length === 0) return []
       return [
@@ -232,7 +232,7 @@ const rules: readonly Rule[] = [
       `${syncDocsFolder}/to-host/advanced/namespaces.mdx`,
     ],
     check({ values }) {
-      const featurePath = findMultiNamespaceFeature(values)
+      const featurePath = findMultiNamespaceFeaturePath(values)
       if (!featurePath || !read.isTrue(values, networkPoliciesToHostEnabledPath)) return []
       return [
         {
@@ -348,7 +348,7 @@ function listLimitKinds(context: RuleContext): readonly string[] {
   return kinds
 }
 
-function findMultiNamespaceFeature(values: JsonObject): Path | undefined {
+function findMultiNamespaceFeaturePath(values: JsonObject): Path | undefined {
   return multiNamespaceFeaturePaths.find((featurePath) => read.isTrue(values, [...featurePath, 'enabled']))
 }
 

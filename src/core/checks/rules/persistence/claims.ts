@@ -16,7 +16,7 @@ interface ClaimSize {
   readonly path: Path
   /** The size as the values give it, such as `10Gi`. */
   readonly value: Json
-  /** The same as a short text. */
+  /** The size as a short text for messages. */
   readonly text: string
   /** This is 0 if the size is not a valid quantity. */
   readonly bytes: number
@@ -31,6 +31,7 @@ const minSqliteGibibytes = 5
 const forgottenUnitPattern = /^\d{1,4}$/
 const maxShownValueLength = 40
 
+/** The part of an example that states the purpose production. */
 const forProduction = { cluster: { intent: 'production' } } as const
 
 export const claimSizeRules: readonly Rule[] = [

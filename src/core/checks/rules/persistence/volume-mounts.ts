@@ -141,7 +141,9 @@ function checkMountedVolumesExist({ values }: RuleContext, pod: PodVolumeLayout)
   return findings
 }
 
-/** Reports each name of the chart that the user's volumes have too, at its first use. */
+/**
+ * Reports each volume name that both the chart and the user have, at the user's first volume with that name.
+ */
 function checkVolumeNames(context: RuleContext, pod: PodVolumeLayout): readonly RawFinding[] {
   const userVolumeNames = readNames(context.values, pod.addVolumesPath)
   const clashingNames = pod.chartVolumeNames.filter((volumeName) => userVolumeNames.includes(volumeName))
@@ -156,8 +158,8 @@ function checkVolumeNames(context: RuleContext, pod: PodVolumeLayout): readonly 
 }
 
 /**
- * A clash keeps the pod from starting, except one with the chart's volume claim: that replaces the user's
- * volume.
+ * A name clash keeps the pod from starting. The exception is a clash with the chart's volume claim, because
+ * the claim replaces the user's volume.
  */
 function hasFatalNameClash(context: RuleContext): boolean {
   return listPodVolumeLayouts(context).some((pod) =>

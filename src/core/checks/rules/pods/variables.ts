@@ -30,7 +30,7 @@ const accidentalEscapePattern = /(?<!\$)\${2,3}(?![$({])/g
 
 /** Matches an address with `$$` in its login, such as `http://bob:pa$$word@proxy`. */
 const loginWithDollarsPattern = /^(?:\w+:\/\/)?[^\s/]*\$\$\S*@[^\s@]+$/
-/** That pattern backtracks, so it gets only the start of a long value. */
+/** `loginWithDollarsPattern` backtracks, so it gets only the start of a long value. */
 const maxAddressLength = 2000
 
 const secretNamePattern = /pass|pwd|secret|token|key/i
@@ -101,8 +101,8 @@ export const environmentVariableRules: readonly Rule[] = [
 ]
 
 /**
- * Reports the first variable that refers to a later one. The others are left out, because one move may fix
- * them too.
+ * Reports the first variable that refers to a later one. Further such variables are not reported, because one
+ * move may fix them too.
  */
 function checkReferenceOrder({ values }: RuleContext): readonly RawFinding[] {
   const reference = findFirstForwardReference(listControlPlaneEnvVariables(values))

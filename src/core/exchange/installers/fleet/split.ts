@@ -8,7 +8,10 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
 export const placeholderRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
 
-/** The replacement is a function, so that a `$` in the name has no special meaning. */
+/**
+ * Puts a real name in place of the placeholder. The replacement is a function, so that a `$` in the name has
+ * no special meaning.
+ */
 export const replacePlaceholderReleaseName = (text: string, name: string): string =>
   text.replaceAll(placeholderRelease.name, () => name)
 
@@ -16,8 +19,8 @@ export const replacePlaceholderReleaseName = (text: string, name: string): strin
 export interface SharedAndPerClusterValues {
   readonly sharedValues: JsonObject
   /**
-   * Returns the settings that one virtual cluster adds. The name may be an expression of the tool that fills
-   * it in.
+   * Returns the settings that one virtual cluster adds. `name` may also be a template expression, which the
+   * installer fills in.
    */
   readonly getClusterOverrides: (name: string) => JsonObject
 }
@@ -36,8 +39,8 @@ function mapStrings(value: Json, change: (text: string) => string): Json {
 /**
  * Replaces `release: NAME` in label selectors with "the label `release` exists", so that all virtual clusters
  * can share the selector. This works because a selector looks only into its own namespace, which has one
- * release. Dropping the label would also select pods of tenants, which can have the same label `app`. They
- * cannot have `release`, because vCluster renames that label.
+ * release. Dropping the label would also select pods of tenants, which can have the same label `app`. Those
+ * pods cannot have `release`, because vCluster renames that label.
  */
 function removeNameFromSelectors(value: Json): Json {
   if (isList(value)) return value.map(removeNameFromSelectors)
@@ -68,8 +71,8 @@ function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): 
   for (const [key, value] of Object.entries(values)) {
     const containsName = JSON.stringify([key, value]).includes(placeholderRelease.name)
     const groupOfSetting = containsName ? 'with-name' : 'without-name'
-    if (containsName && isObject(value) && !key.includes(placeholderRelease.name)) {
-      // The name is somewhere inside this map, so the map is split as well.
+    const hasNameInsideMap = containsName && isObject(value) && !key.includes(placeholderRelease.name)
+    if (hasNameInsideMap) {
       const child = pickSettings(value, group)
       if (Object.keys(child).length > 0) entries.push([key, child])
     } else if (groupOfSetting === group) {
@@ -80,18 +83,18 @@ function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): 
 }
 
 /**
- * Where the user has typed `namePlaceholder` by hand, puts the name of `placeholderRelease`, so that only one
- * stand-in remains. No other text of the user changes.
+ * A user can type `namePlaceholder` to mean "the name of each virtual cluster". This replaces it with the
+ * name of `placeholderRelease`, so that the values have only one kind of placeholder.
  */
 export const insertPlaceholderReleaseName = (values: JsonObject): JsonObject =>
   mapStrings(values, (text) => replaceName(text, namePlaceholder, placeholderRelease.name)) as JsonObject
 
-const fillInName = (values: Json, name: string): JsonObject =>
+const fillInClusterName = (values: Json, name: string): JsonObject =>
   mapStrings(values, (text) => replacePlaceholderReleaseName(text, name)) as JsonObject
 
 /** Returns all values of one virtual cluster, as Helm merges its two files. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  fillInName(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
+  fillInClusterName(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
 
 /** Splits the values that the form produces for `placeholderRelease`. */
 export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
@@ -99,6 +102,6 @@ export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterVal
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     sharedValues: pickSettings(values, 'without-name'),
-    getClusterOverrides: (name) => fillInName(nameDependentValues, name),
+    getClusterOverrides: (name) => fillInClusterName(nameDependentValues, name),
   }
 }

@@ -3,7 +3,7 @@ import { trimTrailingAsciiWhitespace } from '../line-breaks.ts'
 import { createGoError } from './value.ts'
 
 // Splits a Go template into tokens. An action is the part between `{{` and `}}`. With a "trim marker", `{{- `
-// removes the white space before the action, and ` -}}` that after it.
+// removes the white space before the action, and ` -}}` removes the white space after it.
 
 export type TokenKind =
   | 'text'
@@ -93,7 +93,7 @@ const tokenPatterns: readonly { readonly kind: TokenKind; readonly pattern: RegE
 ]
 
 const nameKinds = new Set<TokenKind>(['field', 'dot', 'variable', 'identifier'])
-/** Matches what may follow a name. So `.my-key` is an error. */
+/** Matches what may follow a name. A hyphen may not, so `.my-key` is an error. */
 const nameTerminatorPattern = /[ \t\r\n.,|:()]|}}|$/y
 
 /** Matches `\xff`, `\uffff`, `\Uffffffff`, the octal `\377`, or else a backslash with the next character. */
@@ -219,8 +219,8 @@ function createToken(kind: TokenKind, text: string): Token {
 }
 
 /**
- * Returns the content of a literal in quotes or backticks. The latter has no escapes, but loses its carriage
- * returns.
+ * Returns the content of a literal in quotes or backticks. A literal in backticks has no escapes, but loses
+ * its carriage returns.
  */
 function decodeLiteral(literal: string): string {
   const quote = literal.charAt(0)
@@ -240,6 +240,7 @@ function decodeEscape(escape: string, quote: string): string {
 
 /** Returns null for an escape without a number, for a byte above ASCII, and for an invalid code point. */
 function decodeNumericEscape(escape: string): string | null {
+  // The marker is `x`, `u` or `U`, or the first digit of an octal escape such as `\377`.
   const marker = escape.charAt(1)
   const laterDigits = escape.slice(2)
   if (laterDigits === '') return null
