@@ -57,7 +57,7 @@ export interface ReleaseInput extends HelmSetOptionValues {
   readonly alreadyReadFile?: NamedText | undefined
   /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
   readonly valuesSources?: readonly ValuesSource[] | undefined
-  /** Ignores the version in a header comment, as `chart` does. */
+  /** Ignores the chart version that a header comment states. Setting `chart` has that effect too. */
   readonly ignoresHeader?: boolean
   readonly name?: string | undefined
   readonly namespace?: string | undefined
@@ -75,8 +75,9 @@ export interface LoadedRelease {
   readonly referencedFiles: readonly NamedFile[]
   readonly importResult: ImportResult
   /**
-   * Returns the text of the input file with `values` in place of its current values; null if that would add a
-   * secret to it, such as one of a Secret that it refers to. Only for a single input file.
+   * Returns the text of the input file with `values` in place of its current values. Returns null if that
+   * would add a secret to the file, such as a password from a Secret that the file refers to. Only for a
+   * single input file.
    */
   readonly rewriteValuesInFile: (
     imported: ImportedRelease,
@@ -118,7 +119,8 @@ const patchVersionPattern = /^\d+\.\d+\.\d+$/
 
 /**
  * Loads the release that a command is about. Chart and names come from the options, else from the files, else
- * from the defaults. Notes about the files go to standard error. @throws UsageError
+ * from the defaults. Notes about the files go to standard error.
+ * @throws UsageError
  */
 export async function loadRelease(
   io: ReadingIo,
@@ -134,7 +136,7 @@ export async function loadRelease(
     chartOption,
   )
 
-  const { importResult: resultWithoutFlags, referencedFiles } = await importFiles(
+  const { importResult: resultBeforeSetOptions, referencedFiles } = await importFiles(
     io,
     input,
     vclusterFiles,
@@ -142,9 +144,9 @@ export async function loadRelease(
   )
   const wrapperValues = mergeValuesInOrder(wrapperValuesByFile)
   const vclusterPath = userChart?.valuesPrefix ?? []
-  const { imported: importResult, wrapperValues: wrapperValuesWithFlags } = resultWithoutFlags.ok
-    ? await applyHelmSetOptions(io, input, { imported: resultWithoutFlags, vclusterPath, wrapperValues })
-    : { imported: resultWithoutFlags, wrapperValues }
+  const { imported: importResult, wrapperValues: wrapperValuesAfterSetOptions } = resultBeforeSetOptions.ok
+    ? await applyHelmSetOptions(io, input, { imported: resultBeforeSetOptions, vclusterPath, wrapperValues })
+    : { imported: resultBeforeSetOptions, wrapperValues }
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
   const chart = chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult))
@@ -158,7 +160,7 @@ export async function loadRelease(
       vclusterFiles[0] ?? emptyValuesFile,
       buildImportOptions(input, chartOption),
     ),
-    chart: userChart ? userChart.withWrapperValues(wrapperValuesWithFlags) : chart,
+    chart: userChart ? userChart.withWrapperValues(wrapperValuesAfterSetOptions) : chart,
     versionFromComment,
     ...resolveNames(input, importResult, defaultNames),
   }

@@ -1,10 +1,10 @@
-import names from './tool-names.json' with { type: 'json' }
+import generatedTraitsById from './tool-names.json' with { type: 'json' }
 
 // The titles and traits of the installers: the tools that install a release, such as Helm, Flux and Argo CD.
 // Their code (exchange/installers) loads on demand, but the first page and the rules need these traits at
 // once, so `npm run generate:tools` copies them into a JSON file.
 
-export type InstallerId = keyof typeof names
+export type InstallerId = keyof typeof generatedTraitsById
 
 /**
  * An installer's "own object" describes the release to it, such as Flux's HelmRelease or Argo CD's
@@ -46,12 +46,13 @@ interface FleetSupport {
   readonly needsRepository?: boolean
 }
 
-export const installerTraitsById: Readonly<Record<InstallerId, InstallerTraits & FleetSupport>> = names
+export const installerTraitsById: Readonly<Record<InstallerId, InstallerTraits & FleetSupport>> =
+  generatedTraitsById
 
 /** The installer that we assume if neither the user nor a file names one. */
 export const defaultInstallerId: InstallerId = 'helm'
 
-export const installerIds = Object.keys(names) as readonly InstallerId[]
+export const installerIds = Object.keys(generatedTraitsById) as readonly InstallerId[]
 
 export const isInstallerId = (text: unknown): text is InstallerId => installerIds.some((id) => id === text)
 

@@ -117,8 +117,9 @@ function rankProblems(
 ): readonly ObservedProblem[] {
   const stateProblems = [...findStateProblems(symptomMatches, parsedOutput)]
   const missingPod = findMissingControlPlane(parsedOutput)
-  if (missingPod && !mayExplainMissingPod(unknownFailure, missingPod, parsedOutput))
+  if (missingPod && !mayExplainMissingPod(unknownFailure, missingPod, parsedOutput)) {
     stateProblems.push(missingPod)
+  }
   const problems = findProblems(symptomMatches, stateProblems, parsedOutput)
   return prependRejectedConfig(problems, unknownFailure, parsedOutput)
 }
@@ -139,8 +140,8 @@ function mayExplainMissingPod(
 }
 
 /**
- * Adds a problem at the front if the control plane has rejected its settings. It checks them before it
- * starts, so no later problem can be the cause.
+ * Adds a problem at the front if the control plane has rejected its settings. The control plane checks its
+ * settings before it starts, so no later problem can be the cause.
  */
 function prependRejectedConfig(
   problems: readonly ObservedProblem[],
@@ -148,7 +149,8 @@ function prependRejectedConfig(
   parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
   if (unknownFailure?.vclusterMessage?.origin !== 'start-check') return problems
-  // The problems that rank before those of the backing store happen even before the settings are checked.
+  // Problems that rank before the precedence group `store` (the backing store) happen even before the
+  // settings are checked.
   const [firstProblem] = problems
   if (firstProblem && isRankedBefore(firstProblem.symptom.precedenceGroup, 'store')) return problems
   return [createProblemAtLine('config-refused', unknownFailure.lineIndex, parsedOutput), ...problems]
@@ -195,9 +197,9 @@ function diagnoseProblem(
   const otherSymptoms = describeSymptoms(allProblems, parsedOutput).filter(
     ({ symptom }) => symptom !== recognizedMessage.symptom,
   )
-  const extras = { state: summariseClusterState(parsedOutput), also: otherSymptoms, conflict }
+  const commonFields = { state: summariseClusterState(parsedOutput), also: otherSymptoms, conflict }
   const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
-  if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...extras }
+  if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...commonFields }
   return {
     kind: 'unknown',
     recognizedMessage,
@@ -206,7 +208,7 @@ function diagnoseProblem(
     reason: null,
     next: explanation.nextCommand,
     choices: [],
-    ...extras,
+    ...commonFields,
   }
 }
 

@@ -205,8 +205,8 @@ interface ChipProps extends Pick<GridCell, 'instanceCount' | 'note'> {
 }
 
 /**
- * Renders both the full and the short name. The style sheet shows the one that fits. The note ends the last
- * line.
+ * Renders both the full and the short name. The style sheet shows the one that fits. The note goes at the end
+ * of the chip's last line.
  */
 function Chip({ row: { component, embeddedStore }, instanceCount, note }: ChipProps): React.JSX.Element {
   const noteElement = note && <span className={styles['note']}>{note}</span>

@@ -9,8 +9,8 @@ import { dismissNotice, type Notice, notify } from '../base/state/notices.ts'
  * first one. The warning is dismissed when that list of fields changes.
  */
 export function showInvalidInputWarning(): void {
-  // This also puts the list into the store `useInvalidInputStore`, which replaces it with a new array on a
-  // change.
+  // This call also puts the list into `useInvalidInputStore`. The store replaces the array on every change,
+  // so the subscription below can compare by identity.
   const invalidInputs = revealAndListInvalidInputs()
   const [firstInput] = invalidInputs
   if (!firstInput) return
@@ -18,7 +18,6 @@ export function showInvalidInputWarning(): void {
   const warning: Notice = {
     tone: 'warning',
     text: t`Your input for ${fieldTitles} is not valid, so it is not in the file.`,
-    // The subject is the part of the text that is shown in bold.
     highlightedText: fieldTitles,
     action: {
       title: invalidInputs.length === 1 ? t`Go to the field` : t`Go to the first field`,

@@ -30,8 +30,8 @@ export interface FieldFrameProps {
   /** The ID of the control. */
   readonly id: string
   /**
-   * The IDs by which links and findings locate the field, usually dotted paths. Its own comes first, followed
-   * by those of other settings that it writes too.
+   * The IDs by which links and findings locate the field, usually dotted paths. The field's own ID comes
+   * first, followed by the IDs of other settings that it writes too.
    */
   readonly anchors: readonly string[]
   readonly path: Path
@@ -43,7 +43,7 @@ export interface FieldFrameProps {
   readonly runningValue: string | null
   /** What the setting needs from the host cluster; null while it is off or unset. */
   readonly hostRequirements: HostRequirements | null
-  /** With several inputs, the label points to none of them. They refer to it instead. */
+  /** With several inputs, the label has no `htmlFor`. Each input refers to the label's ID instead. */
   readonly hasSeveralInputs?: boolean | undefined
   readonly isFullWidth?: boolean | undefined
   /** A text area has no room in a table cell, so it goes below the table row. */
@@ -75,7 +75,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const [isFocusInside, setFocusInside] = useState(false)
   const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
-  // The second condition ends that once another field gets the focus.
+  // `isLastFocusedField` corrects that as soon as another field gets the focus.
   const hasFocus = isFocusInside && isLastFocusedField
   const containerProps = buildContainerProps(field, findings, setFocusInside)
   const layoutProps: LayoutProps = { field, containerProps, findings, licenceTier, hasFocus }
@@ -223,7 +223,7 @@ interface CellLabelProps {
   readonly isVisible: boolean
 }
 
-/** A label that only screen readers get also names the row, as in `etcd, Replicas`. */
+/** A label that is only for screen readers also names the row, as in `etcd, Replicas`. */
 function CellLabel({ field, rowTitle, isVisible }: CellLabelProps): React.JSX.Element {
   const { id, title, hasSeveralInputs } = field
   const needsRowTitle = !isVisible && !title.includes(rowTitle)

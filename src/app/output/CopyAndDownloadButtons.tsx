@@ -9,7 +9,7 @@ import { outputToolbarMessages as messages } from './messages.ts'
 // The Copy and Download buttons above the output tabs. They are rendered before the code of any tab has
 // loaded, so the visible tab registers its text with them later.
 
-interface FileActionsProps {
+interface CopyAndDownloadButtonsProps {
   /** Screen readers say this after the words "Copy" and "Download". */
   readonly contentName: string
   /** Selects the generated files to download, such as the values file or the manifests. */
@@ -25,7 +25,7 @@ interface VisibleTab {
 
 const useVisibleTab = create<VisibleTab>()(() => ({ getText: null }))
 
-export function CopyAndDownloadButtons(props: FileActionsProps): React.JSX.Element {
+export function CopyAndDownloadButtons(props: CopyAndDownloadButtonsProps): React.JSX.Element {
   const { getText, customDownload } = useVisibleTab()
   return (
     <>

@@ -82,10 +82,8 @@ export function toFixJson(
     values: redactionWarning + redactedYaml,
     redacted: true,
   }
-  const edits = listEdits(
-    { before: config.overrides, after: fixedValues, afterWithoutSecrets: redactedValues },
-    [],
-  )
+  const rootStates = { before: config.overrides, after: fixedValues, afterWithoutSecrets: redactedValues }
+  const edits = listEdits(rootStates, [])
   const areAllEditsPrintable = edits.every((edit) => edit !== null)
   return areAllEditsPrintable ? { ...redactedFix, edits } : redactedFix
 }

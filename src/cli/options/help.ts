@@ -9,10 +9,10 @@ export function formatOptionsHelp(table: OptionTable): string {
     synopsis: formatSynopsis(key, option),
     description: describeOption(option),
   }))
-  const indent = Math.max(0, ...rows.map(({ synopsis }) => synopsis.length)) + spacesBetweenColumns
+  const firstColumnWidth = Math.max(0, ...rows.map(({ synopsis }) => synopsis.length)) + spacesBetweenColumns
   const rowTexts = rows.map(({ synopsis, description }) => {
-    const descriptionLines = wrapWords(description, maxLineLength - indent)
-    return synopsis.padEnd(indent) + descriptionLines.join(`\n${' '.repeat(indent)}`)
+    const descriptionLines = wrapWords(description, maxLineLength - firstColumnWidth)
+    return synopsis.padEnd(firstColumnWidth) + descriptionLines.join(`\n${' '.repeat(firstColumnWidth)}`)
   })
   return rowTexts.join('\n')
 }

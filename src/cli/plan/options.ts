@@ -14,7 +14,8 @@ import {
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { describeUnknownChart, stripVersionPrefix, warnIfVersionUnverified } from '../built-in-charts.ts'
 
-// The options of `plan`.
+// Declares the options of the command `plan`, which plans a change of a running virtual cluster, and checks
+// the options that name chart versions.
 
 export const planFormats = ['text', 'markdown', 'json'] as const
 

@@ -18,9 +18,9 @@ const fieldCopyPattern = /^(?:replacements|vars):|\bReplacementTransformer\b/m
 const kindLinePattern = /^kind:/m
 
 /**
- * Registers the files of a repository with the collector of secrets. Most are manifests of other software,
- * and searching them would take as long as the command itself. A report can quote such a file only in a
- * message about it, so it is searched only if the report names it.
+ * Registers the files of a repository with the collector of secrets. Most files are manifests of other
+ * software, and searching them would take as long as the command itself. A report can quote such a manifest
+ * only in a message about that file, so the file is searched only if the report names it.
  */
 export function addFileSecrets(secrets: KnownSecrets, files: readonly NamedFile[]): void {
   const doesAnyFileCopyFields = files.some(({ text }) => fieldCopyPattern.test(text))

@@ -9,8 +9,8 @@ import type * as Api from '../api.d.ts'
 import { UsageError } from '../usage-error.ts'
 import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
 
-// Builds the result of `whatif` for Standalone and Docker, which run on machines instead of in pods. It is
-// printed as JSON, so its field names are published and cannot change.
+// Builds the result of the command `whatif` for Standalone and Docker, which run on machines instead of in
+// pods. The result is printed as JSON, so its field names are published and cannot change.
 
 /** The result that the library declares for `whatif`, plus the machines. */
 export interface MachinesReport extends Omit<Api.Outlook, 'ok'> {
@@ -27,9 +27,9 @@ export function buildMachinesReport(plan: MachinePlan, options: NodeFailureOptio
   const failedMachineNames = readFailedMachineNames(plan, options)
   const resilience = summariseMachineResilience(plan)
   // The summary is positive only if the API survives the failure of any one machine.
-  const survivesAnyMachine = resilience.tone === 'ok'
+  const survivesAnyMachineFailure = resilience.tone === 'ok'
   // `no` means "not assured". That always holds for zones, because the zones of machines are not known.
-  const apiSurvival = { node: survivesAnyMachine ? 'always' : 'no', zone: 'no' } as const
+  const apiSurvival = { node: survivesAnyMachineFailure ? 'always' : 'no', zone: 'no' } as const
   const requestedFailure = failedMachineNames ? reportRequestedFailure(plan, failedMachineNames) : null
   return {
     way: plan.deploymentMode,
@@ -71,8 +71,8 @@ function reportUsualFailures(plan: MachinePlan): MachinesReport['failures'] {
 }
 
 /**
- * Returns a sentence for each thing that a failure can affect, such as the API, under the title of that
- * thing.
+ * Says what the failure means for each part that it can affect, such as the API. The result maps the title of
+ * each part to a sentence.
  */
 function describeEffectsByTitle(plan: MachinePlan, failedMachineNames: readonly string[]): Api.Answers {
   const effects = listMachineFailureEffects(plan, failedMachineNames)

@@ -29,6 +29,8 @@ drain, upgrade, nodes, removed, disks, store and host; pods are called cp-0, etc
 Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
 const jsonIndentWidth = 2
+const successExitCode = 0
+const rejectedValuesExitCode = 1
 
 /** `vcluster-wizard whatif`. */
 export const whatifCommand = defineCommand({
@@ -38,19 +40,19 @@ export const whatifCommand = defineCommand({
   run: async (options, io) => {
     if (options.batch) {
       await runBatch(io, 'whatif')
-      return 0
+      return successExitCode
     }
     if (options.printConfig) {
       // This shows the options together with the defaults from the team's file, and simulates nothing.
       const firstValuesFile = options.file?.[0]
       const teamFile = await loadTeamFile(io, options, firstValuesFile)
       await printEffectiveTeamSettings(io, 'whatif', options, teamFile)
-      return 0
+      return successExitCode
     }
     const result = await simulateFailure(options, io)
-    if (!result.ok) return 1
+    if (!result.ok) return rejectedValuesExitCode
     if (options.output === 'json') await io.out(`${toLogSafeJson(result.report, jsonIndentWidth)}\n`)
     else await io.out(formatWhatif(result))
-    return 0
+    return successExitCode
   },
 })

@@ -16,12 +16,13 @@ import type { SymptomMatch } from './match-collector.ts'
 
 /** A known symptom of one object. `logSources` are the programs that may have written its lines. */
 export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSources'> {
-  /** The line that shows it for this object. */
+  /** The line that shows the symptom for this object. */
   readonly lineIndex: number
-  /** The last line that shows it. */
+  /** The last line that shows the symptom for any object. */
   readonly lastLineIndex: number
+  /** The object that has the symptom. */
   readonly subject: ObjectOfLine
-  /** A fact from elsewhere in the text that proves it. */
+  /** A fact from elsewhere in the text that proves the problem. */
   readonly proofNote?: string
 }
 
@@ -30,7 +31,9 @@ export interface OutputWithClusters {
   readonly evidence: ParsedOutput
   /** Virtual clusters that the text itself names. */
   readonly clustersNamedInText: VirtualClusters
-  /** Those clusters, and also the requested one if the text shows its objects or names no other cluster. */
+  /**
+   * `clustersNamedInText`, plus `requestedCluster` if the text shows its objects or names no other cluster.
+   */
   readonly knownClusters: VirtualClusters
   /** The cluster that the user's file and options name; null if they name none. */
   readonly requestedCluster: VirtualCluster | null
@@ -40,15 +43,15 @@ export interface OutputWithClusters {
 
 /** How close the object of a problem is to the virtual cluster, the closest first. */
 const distances = [
-  // It is a part of the virtual cluster, or is taken for one.
+  // The object is a part of the virtual cluster, or is taken for one.
   'own',
-  // It is one of its workloads.
+  // The object is a workload of the virtual cluster.
   'workload',
-  // Nothing links it to the virtual cluster.
+  // Nothing links the object to the virtual cluster.
   'unrelated',
-  // It is proven not to belong to vCluster.
+  // The object is proven not to belong to vCluster.
   'foreign',
-  // It is ready again.
+  // The object is ready again.
   'recovered',
 ] as const
 
@@ -90,35 +93,33 @@ export function findProblems(
   stateProblems: readonly ObservedProblem[],
   output: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  const newestRunStart = output.evidence.faultCandidateLines.findLastIndex((line) =>
-    programStartPattern.test(line),
+  const latestRestartLineIndex = output.evidence.faultCandidateLines.findLastIndex((text) =>
+    programStartPattern.test(text),
   )
   const matchedProblems = symptomMatches
     .filter(({ symptom }) => symptom.precedenceGroup !== 'harmless')
-    .map((symptomMatch) => rankMatch(symptomMatch, output))
+    .map((symptomMatch) => toRankedProblem(symptomMatch, output))
   const rankedStateProblems = stateProblems.map((problem): RankedProblem => ({
     ...problem,
     distance: 'own',
     matchLength: 0,
   }))
   const problems = [...matchedProblems, ...rankedStateProblems].toSorted((a, b) =>
-    compareProblems(a, b, newestRunStart),
+    compareProblems(a, b, latestRestartLineIndex),
   )
   const oldAddressProblem = findOldAddressProblem(output)
   return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
 }
 
-/**
- * Puts the more likely root cause first. `newestRunStart` is the line at which a log shows the latest
- * restart.
- */
-function compareProblems(a: RankedProblem, b: RankedProblem, newestRunStart: number): number {
+/** Puts the more likely root cause first. */
+function compareProblems(a: RankedProblem, b: RankedProblem, latestRestartLineIndex: number): number {
   const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
-  const newestRunFirst = Number(b.lastLineIndex >= newestRunStart) - Number(a.lastLineIndex >= newestRunStart)
-  const earlierStageFirst = comparePrecedenceGroups(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
+  const newestRunFirst =
+    Number(b.lastLineIndex >= latestRestartLineIndex) - Number(a.lastLineIndex >= latestRestartLineIndex)
+  const earlierGroupFirst = comparePrecedenceGroups(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
-  const order = relevantFirst || newestRunFirst || earlierStageFirst || closerFirst || longerMatchFirst
+  const order = relevantFirst || newestRunFirst || earlierGroupFirst || closerFirst || longerMatchFirst
   // Among equals, the order of the list of symptoms decides.
   return order || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
 }
@@ -132,18 +133,18 @@ function compareDistances(a: Distance, b: Distance): number {
 }
 
 /**
- * Picks the object of a symptom that is closest to the virtual cluster; among equals, the last one in the
- * text.
+ * Turns a matched symptom into a problem. Of the objects that show the symptom, it picks the one that is
+ * closest to the virtual cluster; among equals, the last one in the text.
  */
-function rankMatch(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
+function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
   const { symptom, logSources, lineIndices, lastLineIndex, longestMatchLength } = symptomMatch
   const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
-  const examineLine = (line: number): Occurrence => {
-    const subject = findObjectOfLine(line, output.evidence, output.knownClusters)
+  const examineLine = (lineIndex: number): Occurrence => {
+    const subject = findObjectOfLine(lineIndex, output.evidence, output.knownClusters)
     const isOtherNode =
       relevantNodes !== null && subject.kind === 'node' && !relevantNodes.has(subject.name ?? '')
-    const distance = isOtherNode ? 'unrelated' : measureDistance(subject, line, symptom, output)
-    return { lineIndex: line, subject, distance }
+    const distance = isOtherNode ? 'unrelated' : measureDistance(subject, lineIndex, symptom, output)
+    return { lineIndex, subject, distance }
   }
   const occurrences = lineIndices.slice(-maxExaminedLines).map(examineLine)
   const closestFirst = occurrences.toSorted(
@@ -164,7 +165,8 @@ function measureDistance(
   if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return 'foreign'
-  // From the stage `consequence` on, symptoms name no fault of their own: a pod waits, for example.
+  // From the precedence group `consequence` on, symptoms name no fault of their own: a pod waits, for
+  // example.
   const isUnspecificSymptom = !isRankedBefore(precedenceGroup, 'consequence')
   const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
   if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
@@ -186,17 +188,21 @@ function findRelevantNodes({ evidence, knownClusters }: OutputWithClusters): Rea
 }
 
 /** Reports a symptom at a line that was found by other evidence, not by the patterns of the symptom. */
-export const createProblem = (id: string, line: number, subject: ObjectOfLine): ObservedProblem => ({
+export const createProblem = (id: string, lineIndex: number, subject: ObjectOfLine): ObservedProblem => ({
   symptom: getSymptomById(id),
   logSources: new Set(),
-  lineIndex: line,
-  lastLineIndex: line,
+  lineIndex,
+  lastLineIndex: lineIndex,
   subject,
 })
 
 /** Works like `createProblem`, for the object that the line is about. */
-export const createProblemAtLine = (id: string, line: number, context: OutputWithClusters): ObservedProblem =>
-  createProblem(id, line, findObjectOfLine(line, context.evidence, context.knownClusters))
+export const createProblemAtLine = (
+  id: string,
+  lineIndex: number,
+  context: OutputWithClusters,
+): ObservedProblem =>
+  createProblem(id, lineIndex, findObjectOfLine(lineIndex, context.evidence, context.knownClusters))
 
 /**
  * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer
@@ -226,6 +232,6 @@ function isControlPlaneService({ kind, name, cellsByColumn }: PastedObject): boo
   return hasIpAddress && !extraServicePattern.test(name)
 }
 
-function isFailedCallOfPod(line: string): boolean {
-  return !vclusterLogLinePattern.test(line) && failedApiCallPattern.test(line)
+function isFailedCallOfPod(lineText: string): boolean {
+  return !vclusterLogLinePattern.test(lineText) && failedApiCallPattern.test(lineText)
 }

@@ -59,7 +59,8 @@ export function rewriteManifestsAsDescriptions(pastedLines: PastedLines): Rewrit
   while (lineIndex < cleanLines.length) {
     const manifest = readManifest(lineIndex)
     if (manifest) {
-      for (const line of ['', ...formatAsDescription(manifest.object)]) addLine(line, lineIndex)
+      const descriptionLines = ['', ...formatAsDescription(manifest.object)]
+      for (const line of descriptionLines) addLine(line, lineIndex)
       lineIndex = manifest.end
     } else {
       addLine(cleanLines[lineIndex] ?? '', lineIndex)
@@ -81,7 +82,8 @@ function createManifestReader(pastedLines: PastedLines) {
     const span = findManifestSpan(pastedLines, start)
     if (!span) return null
     remainingLineBudget -= span.end - span.start
-    // Cleaning breaks escaped quotes, but a manifest that was quoted in a mail parses only after it.
+    // Cleaning breaks escaped quotes, so the raw lines are tried first. A manifest that was quoted in a mail
+    // parses only from the clean lines.
     const object = parseManifest(rawLines, span) ?? parseManifest(cleanLines, span)
     return object ? { object, end: span.end } : null
   }
@@ -106,7 +108,9 @@ function findEndOfJson(lines: readonly string[], start: number): number {
   let openBraceCount = 0
   for (let lineIndex = start; lineIndex < lines.length; lineIndex++) {
     const lineWithoutStrings = (lines[lineIndex] ?? '').replaceAll(jsonStringPattern, '')
-    for (const [brace] of lineWithoutStrings.matchAll(/[{}]/g)) openBraceCount += brace === '{' ? 1 : -1
+    for (const [brace] of lineWithoutStrings.matchAll(/[{}]/g)) {
+      openBraceCount += brace === '{' ? 1 : -1
+    }
     if (openBraceCount <= 0) return lineIndex + 1
   }
   return lines.length

@@ -7,8 +7,9 @@ export type PrintedRow = Readonly<Record<string, string>>
 export interface Health {
   status?: string
   /**
-   * Undefined if the text does not say, or if the object has no such state. Where `kubectl describe` counts
-   * only running pods, which may not be ready, it is false if there are too few, and otherwise undefined.
+   * Undefined if the text does not say, or if the object has no such state. For some workloads,
+   * `kubectl describe` counts only running pods, which may not be ready. Too few running pods then give
+   * false, and enough give undefined.
    */
   isReady?: boolean | undefined
   /** For a StatefulSet, Deployment or ReplicaSet. */
@@ -38,13 +39,13 @@ export interface PastedObject extends Health {
   hasFailedRevision?: boolean
 }
 
-export const createPastedObject = (kind: string, name: string, line: number): PastedObject => ({
+export const createPastedObject = (kind: string, name: string, lineIndex: number): PastedObject => ({
   kind,
   name,
   namespace: undefined,
   labelsText: '',
   images: [],
-  lineIndex: line,
+  lineIndex,
   cellsByColumn: {},
 })
 

@@ -14,15 +14,16 @@ export interface InstallerTask {
   /** The task that created the object. Null for the objects that were applied first. */
   readonly parent: InstallerTask | null
   /**
-   * While an Argo CD object installs something, the Application that does so. For an ApplicationSet, that is
-   * one that it has generated.
+   * The Application that does the installing; set only while an Argo CD object installs something. It is
+   * `object` itself, or, if `object` is an ApplicationSet, one of the Applications that it has generated.
    */
   readonly application?: TracedMap
 }
 
 /**
- * Identifies a task. Position and name are both needed: one file can create several objects, and several
- * files can use the same name. The namespace is ignored for Argo CD, which keeps its Applications in one.
+ * Identifies a task. Location and name are both needed: one file can create several objects, and several
+ * files can use the same name. The namespace is ignored for Argo CD, which keeps all its Applications in one
+ * namespace.
  */
 export function formatInstallerTaskKey({ object, hostClusterId }: InstallerTask): string {
   const namespace = isArgoObject(object) ? '' : getTracedString(object, metadataNamespacePath)?.value

@@ -17,7 +17,7 @@ import {
 export interface UnreadableValuesSource {
   /** For example `Secret audit, key values.yaml`. */
   readonly name: string
-  /** Their encrypted text; null if the repository does not have them. */
+  /** The encrypted text of the values; null if the repository does not contain them. */
   readonly encryptedText: string | null
 }
 
@@ -56,7 +56,7 @@ export interface TracedCluster {
   readonly isVersionFromHeader?: true
   /** The line of the script or module, if it computes the chart version from an expression. */
   readonly computedVersionLocation?: FileLine
-  /** The team's settings, merged, without chart defaults. */
+  /** The values that the repository sets, merged, without chart defaults. */
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
   readonly commandValuesFiles?: readonly string[]
@@ -76,7 +76,10 @@ export interface TracedCluster {
   readonly importNotes?: readonly ImportNote[]
   /** Whether some values come from a Secret. They can be secret under any name. */
   readonly hasValuesFromSecret?: boolean | undefined
-  /** The file with the object that installs it: a HelmRelease, an Application, or a kustomization.yaml. */
+  /**
+   * The file with the object that installs the cluster: a HelmRelease, an Application, or a
+   * kustomization.yaml.
+   */
   readonly file: string
   /**
    * Tells apart clusters of the same name when two versions of a repository are compared. Made of the file in
@@ -85,16 +88,18 @@ export interface TracedCluster {
   readonly comparisonKey?: string
   /** The name and namespace of the HelmRelease or Application, for commands. */
   readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
-  /** The Flux and Argo CD objects that install it, directly or through each other, the nearest first. */
+  /**
+   * The Flux and Argo CD objects that install the cluster, directly or through each other, the nearest first.
+   */
   readonly gitOpsOwners?: readonly GitOpsOwner[]
   /**
-   * The objects that lead to it, the nearest first. Unlike `gitOpsOwners`, these have traced fields and their
-   * Flux sources.
+   * The objects that lead to the cluster, the nearest first. Unlike `gitOpsOwners`, these have traced fields
+   * and their Flux sources.
    */
   readonly tracedOwnerObjects?: readonly AppliedObject[]
-  /** Set if Terraform or Helmfile installs it. */
+  /** Set if Terraform or Helmfile installs the cluster. */
   readonly installingBlock?: InstallingBlock | undefined
-  /** Its Namespace, if one of the objects in the repository applies it. */
+  /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
   readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
@@ -138,12 +143,17 @@ export interface RepositoryGap {
   readonly expectedRepositoryUrl?: string | undefined
 }
 
-/** Splits a version into an exact one and a range. Helm accepts `0.34` and `v0.34.x` as ranges. */
+/** Matches an exact version, such as `0.34.1` or `v0.35.0-rc.1`. */
+const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/
+
+/**
+ * Puts a version into the field `version` if it is exact, and else into `versionRange`. Helm accepts `0.34`
+ * and `v0.34.x` as ranges.
+ */
 export function toVersionOrRangeFields(
   version: TracedString | null,
 ): Pick<TracedCluster, 'version' | 'versionRange'> {
-  // An exact version looks like `0.34.1` or `v0.35.0-rc.1`.
-  const isExact = version !== null && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version.value)
+  const isExact = version !== null && exactVersionPattern.test(version.value)
   return { version: isExact ? version : null, versionRange: isExact ? null : version }
 }
 

@@ -83,20 +83,20 @@ function listUnchangedUncheckedFields(
 }
 
 /**
- * Lists the changes, the worst first. A field that a special check reports is not reported again as an
- * ordinary change.
+ * Lists the changes, the worst first. Lost owners and sources, and dangerous fields of Flux, have dedicated
+ * checks. A field that such a check reports is not reported again as an ordinary change.
  */
 function listChanges(
   fieldPairs: readonly InstallerFieldPair[],
   comparison: InstallerComparison,
 ): readonly InstallerChange[] {
-  const specialChanges = [...reportLostOwnersAndSources(comparison)]
+  const changesFromDedicatedChecks = [...reportLostOwnersAndSources(comparison)]
   if (comparison.after.definition.tool === 'Flux')
-    specialChanges.push(...reportDangerousFluxFields(comparison))
+    changesFromDedicatedChecks.push(...reportDangerousFluxFields(comparison))
   const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>
-    specialChanges.some((change) => change.field === field && change.object === object)
+    changesFromDedicatedChecks.some((change) => change.field === field && change.object === object)
 
-  const changes = [...specialChanges]
+  const changes = [...changesFromDedicatedChecks]
   for (const pair of fieldPairs) {
     const change = pair.isChanged ? reportChangedField(pair, comparison) : null
     if (change && !isAlreadyReported(change)) changes.push(change)
@@ -125,6 +125,7 @@ function reportChangedField(
     ...locateField(pair.field, sideWithField.definition),
     ...verdict,
     before: oldText,
+    // The two texts are equal if, for example, both values are secret and shown only as "set".
     after: newText === oldText ? t`changed` : newText,
   }
 }

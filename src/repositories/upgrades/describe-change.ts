@@ -35,15 +35,19 @@ export const getIncompleteValuesWarning = (): string =>
   t`These files only refer to some of the values, so the change may have other effects:`
 
 function formatVersions({ from, to }: PlannedChange): string {
-  const [before, after] = [from.catalog.chartVersion, to.catalog.chartVersion]
-  return before === after ? t`on ${before}` : t`${before} to ${after}`
+  const oldVersion = from.catalog.chartVersion
+  const newVersion = to.catalog.chartVersion
+  return oldVersion === newVersion ? t`on ${oldVersion}` : t`${oldVersion} to ${newVersion}`
 }
 
 /**
  * Formats the name, versions and worst effect in one line, such as `shop, 0.33.1 to 0.34.0: … (1 condition)`.
  */
-export function formatPlannedChangeTitle(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
-  const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, rows)}`
+export function formatPlannedChangeTitle(
+  change: PlannedChange,
+  changedValueRows: readonly ChangedValueRow[],
+): string {
+  const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, changedValueRows)}`
   // A condition is something that the host cluster must provide before the change.
   const conditionCount = change.plan.newHostChecks.length
   if (conditionCount === 0) return title
@@ -52,16 +56,18 @@ export function formatPlannedChangeTitle(change: PlannedChange, rows: readonly C
 
 function describeWorstEffect(
   { from, to, effects, unreadableValuesNotes, installerReport }: PlannedChange,
-  rows: readonly ChangedValueRow[],
+  changedValueRows: readonly ChangedValueRow[],
 ): string {
-  // The user should take back a setting that causes damage.
-  const isDamagingOrRefused = rows.some(({ group }) => group === 'take-back' || group === 'refused')
+  // The group `take-back` has the settings that cause damage, which the user should take back.
+  const isDamagingOrRefused = changedValueRows.some(
+    ({ group }) => group === 'take-back' || group === 'refused',
+  )
   const installerHeadline = findInstallerHeadline(installerReport, isDamagingOrRefused)
   if (installerHeadline !== null) return installerHeadline
   // If we cannot read some of the values, only damage or a refusal is certain.
   if (unreadableValuesNotes.length > 0 && !isDamagingOrRefused)
     return t`The effect cannot be determined from these files`
-  return buildChangeHeadline(rows, effects, countUpgrades(from, to, effects)).title
+  return buildChangeHeadline(changedValueRows, effects, countUpgrades(from, to, effects)).title
 }
 
 /** Returns the note for a group of changed settings with the same effect. The note may be empty. */
@@ -74,7 +80,10 @@ export function formatGroupNote(group: EffectGroup, change: PlannedChange): stri
   return sentences.join(' ')
 }
 
-/** We do not promise that nothing restarts if we cannot read some values, or if the installer may do more. */
+/**
+ * Returns the effects, without `no-restart` if that is not certain: if we cannot read some values, or if the
+ * installer may do more.
+ */
 function listCertainEffects({
   effects,
   unreadableValuesNotes,
@@ -88,7 +97,8 @@ function listCertainEffects({
 function describeRepetition(restartNote: string, { from, to, effects }: PlannedChange): readonly string[] {
   const upgradeCount = countUpgrades(from, to, effects)
   if (upgradeCount === 1) return []
-  // The note is the summary of one of the effects. Only its text shows which one.
+  // `restartNote` is the summary of one of the effects, so comparing the texts shows which effect it is
+  // about.
   const etcdEffects = effects.filter(({ affectedComponent }) => affectedComponent === 'etcd')
   const isAboutEtcd = etcdEffects.some(({ name }) => summariseEffect(name) === restartNote)
   return [

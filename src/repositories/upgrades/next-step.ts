@@ -48,7 +48,7 @@ export interface NextUpgrade {
   readonly kind: 'minor' | 'patch' | 'convert'
   /** The exact chart version, `0.36.1`. */
   readonly version: string
-  /** The values after it. */
+  /** The values after the upgrade. */
   readonly values: JsonObject
   /** The number of changes to the values. */
   readonly fixCount: number
@@ -80,9 +80,12 @@ interface RunningRelease {
 
 const loadChart = memoize(loadChartOfMinor)
 
-const k3sPath: Path = ['controlPlane', 'distro', 'k3s', 'enabled']
-const k0sPath: Path = ['controlPlane', 'distro', 'k0s', 'enabled']
+const k3sEnabledPath: Path = ['controlPlane', 'distro', 'k3s', 'enabled']
+const k0sEnabledPath: Path = ['controlPlane', 'distro', 'k0s', 'enabled']
 const k8sTagPath: Path = ['controlPlane', 'distro', 'k8s', 'image', 'tag']
+
+const firstMinorWithoutK3s = '0.33'
+const firstMinorWithoutK0s = '0.26'
 
 const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')
 
@@ -92,11 +95,12 @@ interface CurrentRelease extends RunningRelease {
    * The chart that we ship for the running minor version. Its patch version may differ from the running one.
    */
   readonly minorChart: LoadedChart
+  /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
   readonly rendered: RenderedRelease
 }
 
-interface UpgradeTarget {
+interface ChosenUpgrade {
   readonly kind: NextUpgrade['kind']
   readonly chart: LoadedChart
   readonly laterUpgradeCount: number
@@ -133,12 +137,12 @@ export async function findUpgradeOutlook(
   }
 
   const current: CurrentRelease = { ...running, minorChart, codec, rendered }
-  // Like `minors`, this lists the newest first.
+  // The newest minor comes first, so the next one is the last.
   const newerMinors = chartMinorsNewestFirst.filter(
-    (other) => compareMinors(other, chartMinor) > 0 && compareMinors(other, latestMinor) <= 0,
+    (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
   )
   const { kind, chart, laterUpgradeCount } = await chooseUpgrade(current, runningChart, newerMinors)
-  const laterNotes = await describeLaterUpgrades(current, kind, newerMinors)
+  const laterNotes = await listLaterUpgradeNotes(current, kind, newerMinors)
   const isUpToDate = kind === 'patch' && chart !== null && !hasNewerChartVersion(chart, rendered)
   if (!chart || isUpToDate) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: laterNotes }
   return { ...planUpgrade(current, { kind, chart, laterUpgradeCount }), laterUpgradeNotes: laterNotes }
@@ -158,25 +162,27 @@ function renderRelease(
 }
 
 const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
-  getAtPath(effectiveValues, k3sPath) === true
+  getAtPath(effectiveValues, k3sEnabledPath) === true
 
 /** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
 async function chooseUpgrade(
   current: CurrentRelease,
   runningChart: LoadedChart,
   newerMinors: readonly string[],
-): Promise<Omit<UpgradeTarget, 'chart'> & { readonly chart: LoadedChart | null }> {
+): Promise<Omit<ChosenUpgrade, 'chart'> & { readonly chart: LoadedChart | null }> {
   const { chartMinor, minorChart, rendered } = current
   const laterUpgradeCount = newerMinors.length
   const latestPatchChart = selectPatchVersion(minorChart, getLatestPatchVersion(minorChart.catalog))
-  const patchUpgrade: UpgradeTarget = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
+  const patchUpgrade: ChosenUpgrade = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
   const nextMinor = newerMinors.at(-1)
   if (nextMinor === undefined) return patchUpgrade
 
   const nextChart = await loadChart(nextMinor)
-  const nextMinorRemovesK3s = !isMinorAtLeast(chartMinor, '0.33') && isMinorAtLeast(nextMinor, '0.33')
-  if (nextMinorRemovesK3s && usesK3s(rendered))
+  const nextMinorRemovesK3s =
+    !isMinorAtLeast(chartMinor, firstMinorWithoutK3s) && isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
+  if (nextMinorRemovesK3s && usesK3s(rendered)) {
     return { kind: 'convert', chart: runningChart, laterUpgradeCount }
+  }
   if (nextChart && needsPatchFirst(current, nextChart)) return patchUpgrade
   return { kind: 'minor', chart: nextChart, laterUpgradeCount: laterUpgradeCount - 1 }
 }
@@ -190,48 +196,49 @@ function needsPatchFirst(current: CurrentRelease, nextChart: LoadedChart): boole
 }
 
 /** Lists the notes about the way to the latest version, which is the first of `newerMinors`. */
-async function describeLaterUpgrades(
+async function listLaterUpgradeNotes(
   { chartMinor, minorChart, rendered }: CurrentRelease,
   kind: NextUpgrade['kind'],
   newerMinors: readonly string[],
 ): Promise<readonly string[]> {
   const notes: string[] = []
   const keepsK3s = usesK3s(rendered) && kind !== 'convert'
-  if (keepsK3s && newerMinors.some((other) => isMinorAtLeast(other, '0.33')))
-    notes.push(describeLaterConversion())
-  const usesK0s = getAtPath(rendered.effectiveValues, k0sPath) === true
-  if (usesK0s && !isMinorAtLeast(chartMinor, '0.26')) notes.push(describeK0sRemoval())
+  if (keepsK3s && newerMinors.some((minor) => isMinorAtLeast(minor, firstMinorWithoutK3s))) {
+    notes.push(describeLaterK3sConversion())
+  }
+  const usesK0s = getAtPath(rendered.effectiveValues, k0sEnabledPath) === true
+  if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) notes.push(describeK0sRemoval())
   const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? minorChart
-  return [...notes, ...describePinnedKubernetes(rendered, latestChart)]
+  return [...notes, ...listPinnedKubernetesNotes(rendered, latestChart)]
 }
 
 function planUpgrade(
   current: CurrentRelease,
-  target: UpgradeTarget,
+  chosenUpgrade: ChosenUpgrade,
 ): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
   const { importedRelease, rendered: from } = current
-  const { kind, chart } = target
+  const { kind, chart } = chosenUpgrade
   const migration =
     kind === 'convert'
       ? convertK3sValues(importedRelease.values, chart)
       : migrateToChart(importedRelease.values, chart)
-  const plan = buildUpgradePlan(current, target, migration.values)
+  const plan = buildUpgradePlan(current, chosenUpgrade, migration.values)
 
   // If some values are in sources that we cannot read, the rendered cluster is not the one that runs. The
   // plan's corrections and effects are then ignored.
   const hasUnreadableValues = importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
   const stepsWithEdits = hasUnreadableValues ? [] : plan.steps.filter(({ edits }) => edits)
   const to = hasUnreadableValues ? renderRelease(current, chart, migration.values) : plan.to
-  const fixBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
+  const valueChangeBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
   const errorBlockers = hasUnreadableValues ? [] : listPlanErrorBlockers(from, plan)
   return {
-    blockers: [...fixBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
+    blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
     nextUpgrade: {
       kind,
       version: chart.catalog.chartVersion,
       values: to.overrides,
-      fixCount: fixBlockers.length,
-      laterUpgradeCount: target.laterUpgradeCount,
+      fixCount: valueChangeBlockers.length,
+      laterUpgradeCount: chosenUpgrade.laterUpgradeCount,
       from,
       to,
       plan,
@@ -242,13 +249,13 @@ function planUpgrade(
 function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
   return {
     values: migrateRunningOverrides(runningValues, catalog).values,
-    blockers: [createConversionBlocker()],
+    blockers: [createK3sConversionBlocker()],
   }
 }
 
 function buildUpgradePlan(
   current: CurrentRelease,
-  { kind, chart }: UpgradeTarget,
+  { kind, chart }: ChosenUpgrade,
   newValues: JsonObject,
 ): Plan {
   const { importedRelease, chartMinor, release, installerOverrides, minorChart, codec, rendered } = current
@@ -291,19 +298,20 @@ function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Bloc
 }
 
 /**
- * Converts a step that corrects the values. The first part of its content gives the reason, if that is a
- * text.
+ * Converts a plan step that corrects the values into a blocker. The first block of the step gives the reason,
+ * if that block is a text.
  */
-function createCorrectionBlocker({ title, blocks: contentParts }: PlanStep): Blocker {
-  const [firstPart] = contentParts
-  const reasonText = firstPart && 'text' in firstPart ? firstPart.text : title
+function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
+  const [firstBlock] = blocks
+  const reasonText = firstBlock && 'text' in firstBlock ? firstBlock.text : title
   return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
 }
 
-const listRunningErrorBlockers = ({ title, blocks: contentParts }: PlanStep): readonly Blocker[] =>
-  contentParts
-    .flatMap((part) => (part.kind === 'list' ? part.items : []))
-    .map((text) => ({ title, text, needsDecision: true }))
+/** Returns a blocker for each error that the plan step `fix-running` lists. */
+function listRunningErrorBlockers({ title, blocks }: PlanStep): readonly Blocker[] {
+  const errorTexts = blocks.filter((block) => block.kind === 'list').flatMap(({ items }) => items)
+  return errorTexts.map((text) => ({ title, text, needsDecision: true }))
+}
 
 const hasNewerChartVersion = (
   candidate: Pick<RenderedRelease, 'catalog'>,
@@ -314,13 +322,13 @@ const hasNewerChartVersion = (
     parseVersion(reference.catalog.chartVersion),
   ) > 0
 
-const createConversionBlocker = (): Blocker => ({
+const createK3sConversionBlocker = (): Blocker => ({
   title: t`k3s is removed in 0.33`,
   text: t`Convert k3s to k8s before the upgrade to 0.33. This cannot be undone.`,
   needsDecision: true,
 })
 
-const describeLaterConversion = (): string =>
+const describeLaterK3sConversion = (): string =>
   t`On 0.32, k3s must be converted to k8s, because 0.33 removes it. This cannot be undone.`
 
 const describeK0sRemoval = (): string =>
@@ -330,7 +338,7 @@ const describeK0sRemoval = (): string =>
  * Returns a note if the values pin a Kubernetes version that is older than the default of the given chart,
  * because upgrading the chart will not change it.
  */
-function describePinnedKubernetes(from: RenderedRelease, { catalog }: LoadedChart): readonly string[] {
+function listPinnedKubernetesNotes(from: RenderedRelease, { catalog }: LoadedChart): readonly string[] {
   // Only the path of the setting is needed, so the version is left empty.
   const { path: imageTagPath } = buildKubernetesVersionEdit(from, '')
   const pinnedKubeMinor = readKubeMinor(from.overrides, imageTagPath)

@@ -4,10 +4,13 @@ import type { NamedFile } from './identify.ts'
 import { isScriptOrModuleFile } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 
-// A values file has no chart version, but we can tell the user which script or module may set it.
+// A values file states no chart version. This file finds the script, workflow, Helmfile or Terraform module
+// that may set the version, so that we can point the user to it.
 
 /** Matches what separates file paths from other text, such as spaces, quotes and `${…}`. */
 const nonPathCharactersPattern = /[^\w./-]+/
+const versionWordPattern = /version/i
+const yamlExtensionPattern = /\.ya?ml$/
 
 /**
  * Maps each YAML file to a script or module that names it and mentions a version. One in the same folder is
@@ -19,7 +22,9 @@ export function mapValuesFilesToVersionScripts(
   const filesByPath = new Map(files.map((file) => [toNormalizedPath(file.name), file]))
   const scriptByValuesFile = new Map<NamedFile, NamedFile>()
   for (const [scriptPath, script] of filesByPath) {
-    if (!isScriptOrModuleFile(scriptPath, script.text) || !/version/i.test(script.text)) continue
+    const maySetVersion =
+      isScriptOrModuleFile(scriptPath, script.text) && versionWordPattern.test(script.text)
+    if (!maySetVersion) continue
     for (const valuesPath of listMentionedYamlPaths(scriptPath, script.text)) {
       const valuesFile = filesByPath.get(valuesPath)
       if (!valuesFile || valuesPath === scriptPath) continue
@@ -32,9 +37,11 @@ export function mapValuesFilesToVersionScripts(
 
 /** Lists the paths in the repository that the names of YAML files in a script may stand for. */
 function listMentionedYamlPaths(scriptPath: string, scriptText: string): readonly string[] {
-  const yamlPaths = scriptText.split(nonPathCharactersPattern).filter((word) => /\.ya?ml$/.test(word))
+  const yamlPaths = scriptText
+    .split(nonPathCharactersPattern)
+    .filter((word) => yamlExtensionPattern.test(word))
   return yamlPaths.flatMap((yamlPath) => {
-    // The split leaves `/values.yaml` of `${DIR}/values.yaml`, which is not an absolute path.
+    // Splitting `${DIR}/values.yaml` leaves `/values.yaml`, which is not meant as an absolute path.
     const relativePath = yamlPath.replace(/^\//, '')
     return listCandidatePaths(relativePath, { filePath: scriptPath, isScript: true })
   })

@@ -81,14 +81,18 @@ export function writeAnswer(
 export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Config {
   const { question, oldConfig, oldAnswer, newAnswer } = change
   const answersToSave: SavedAnswer[] = []
-  if (oldAnswer !== null)
+  if (oldAnswer !== null) {
     answersToSave.push(buildSavedAnswer(oldAnswer, { newConfig, userConfig: oldConfig }, change))
+  }
 
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
     if (savedAnswer.answer === newAnswer) continue
-    if (index < maxSimulatedSavedAnswers)
+    const shouldRefresh = index < maxSimulatedSavedAnswers
+    if (shouldRefresh) {
       answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
-    else if (hasSavedValues(savedAnswer)) answersToSave.push(savedAnswer)
+    } else if (hasSavedValues(savedAnswer)) {
+      answersToSave.push(savedAnswer)
+    }
   }
   return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
@@ -119,11 +123,12 @@ function writeAndRestore(change: AnswerChange): Config {
  * address, as it would have directly after "Ingress".
  */
 function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config {
-  const sources = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
+  const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
   let config = writtenConfig
-  for (const source of sources) {
+  for (const source of answersToInheritFrom) {
     const inheritedValues = findInheritedValues(source, change)
-    // Nothing counts as just written, so an inherited value does not replace an existing one.
+    // Passing the same config twice says that no value was just written, so an inherited value replaces no
+    // existing one.
     config = restoreSavedValues(inheritedValues, { configBefore: config, configAfter: config }, change.charts)
   }
   return config
@@ -141,8 +146,8 @@ function findInheritedValues(source: SavedAnswer, change: AnswerChange): SavedVa
 }
 
 /**
- * Saves an answer again, so that choosing it after this change gives the same values as choosing it instead
- * of this change would have.
+ * Adapts the values of a saved answer to `newConfig`. For example, while the user switches from A to B, the
+ * saved answer C is rebuilt so that going on from B to C gives the same values as going from A directly to C.
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
   if (change.charts.skipsSavedAnswerUpdate) return savedAnswer
@@ -150,7 +155,10 @@ function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change:
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig: configWithValues }, change)
 }
 
-/** Builds the saved answer with which switching from `newConfig` to `answer` results in `userConfig`. */
+/**
+ * Builds the saved answer with which switching from `newConfig` to `answer` results in `userConfig`, the
+ * config with the user's own settings.
+ */
 function buildSavedAnswer(
   answer: string,
   { newConfig, userConfig }: { readonly newConfig: Config; readonly userConfig: Config },
@@ -167,8 +175,11 @@ function buildSavedAnswer(
  */
 function simulateSavedAnswer(savedAnswer: SavedAnswer, change: AnswerChange) {
   const configWithoutValues = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
-  const write = { configBefore: change.oldConfig, configAfter: configWithoutValues }
-  return { configWithoutValues, configWithValues: restoreSavedValues(savedAnswer, write, change.charts) }
+  const configsAroundWrite = { configBefore: change.oldConfig, configAfter: configWithoutValues }
+  return {
+    configWithoutValues,
+    configWithValues: restoreSavedValues(savedAnswer, configsAroundWrite, change.charts),
+  }
 }
 
 /**

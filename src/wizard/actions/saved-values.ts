@@ -27,7 +27,7 @@ import { updateSetUps } from './update-set-ups.ts'
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
 /** The config just before and just after an answer has written its settings. */
-interface AnswerWrite {
+interface ConfigsAroundWrite {
   readonly configBefore: Config
   readonly configAfter: Config
 }
@@ -62,33 +62,34 @@ export function findValuesToSave(
  */
 export function restoreSavedValues(
   savedValues: SavedValues,
-  write: AnswerWrite,
+  configsAroundWrite: ConfigsAroundWrite,
   charts: LoadedCharts,
 ): Config {
   const {
-    plain: baseValues,
+    plain: writtenValues,
     wanted: userValues,
     facts: userFacts,
     isVerbatim: shouldSkipSetUps,
   } = savedValues
-  const { configBefore, configAfter } = write
+  const { configBefore, configAfter } = configsAroundWrite
 
-  // The values may have been saved with a newer chart, unless the answer itself selects their chart.
+  // The values may have been saved with a newer chart, so settings that this chart lacks are dropped. That is
+  // not needed if the answer itself has switched to the chart of the saved values.
   const hasSwitchedChart = configAfter.chart !== configBefore.chart
   const valuesToRestore = hasSwitchedChart
     ? userValues
     : dropUnsupportedSettings(userValues, configAfter.chart)
 
   // In a conflict, a saved value wins over one that the answer has just written, but not over a user's edit.
-  // `baseValues` cannot tell the two apart: an older version of the wizard, whose answers wrote other values,
-  // may have saved them.
+  // `writtenValues` cannot tell the two apart, because it may have been saved by an older version of the
+  // wizard, whose answers wrote other values.
   const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
     itemKey === undefined
-      ? mayOverwriteSetting(conflict, write)
-      : mayOverwriteListItem(conflict.path, itemKey, write)
+      ? mayOverwriteSetting(conflict, configsAroundWrite)
+      : mayOverwriteListItem(conflict.path, itemKey, configsAroundWrite)
   const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
-    base: baseValues,
+    base: writtenValues,
     incoming: valuesToRestore,
     mayOverwrite,
   })
@@ -103,7 +104,7 @@ export function restoreSavedValues(
 /** A saved value may replace a setting that did not exist before the answer, but may not remove it. */
 function mayOverwriteSetting(
   { path, after: savedValue }: PathChange,
-  { configBefore }: AnswerWrite,
+  { configBefore }: ConfigsAroundWrite,
 ): boolean {
   return savedValue !== undefined && !hasSetting(configBefore, path)
 }
@@ -115,7 +116,7 @@ function mayOverwriteSetting(
 function mayOverwriteListItem(
   listPath: Path,
   itemKey: string,
-  { configBefore, configAfter }: AnswerWrite,
+  { configBefore, configAfter }: ConfigsAroundWrite,
 ): boolean {
   const itemBefore = findListItem(configBefore, listPath, itemKey)
   const itemAfter = findListItem(configAfter, listPath, itemKey)
@@ -149,5 +150,5 @@ function collectChangedValues(changes: readonly PathChange[], side: 'before' | '
 
 function pickClusterFacts({ cluster }: Config) {
   const { nodes, zones, tool: installer } = cluster
-  return { nodes, zones, ...(installer && { tool: installer }) }
+  return installer ? { nodes, zones, tool: installer } : { nodes, zones }
 }

@@ -63,7 +63,8 @@ export function buildOverridesWithSecretReferences(config: Config): JsonObject |
 }
 
 /**
- * Finds the variables below `controlPlane`, including those of etcd, whose value could come from a Secret.
+ * Finds the variables with a password below `controlPlane`, including those of etcd, whose value could come
+ * from a Secret.
  */
 function findPasswordVariables({
   overrides,

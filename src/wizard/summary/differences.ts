@@ -34,12 +34,15 @@ export function listChangedSecrets(valuesBefore: JsonObject, valuesAfter: JsonOb
   const redactedBefore = redact(valuesBefore)
   const redactedAfter = redact(valuesAfter)
   const changes: RowChange[] = []
-  // A placeholder from a link is not among the redacted secrets, so it does not count as a change.
+  // A config from a shared link has placeholders instead of secrets. They are not in `redactedSecrets`, so
+  // they do not count as changes.
   for (const { path } of redactedAfter.redactedSecrets) {
     const hasChanged = getAtPath(valuesBefore, path) !== getAtPath(valuesAfter, path)
     const isHiddenByRedaction =
       getAtPath(redactedBefore.values, path) === getAtPath(redactedAfter.values, path)
     if (hasChanged && isHiddenByRedaction) {
+      // The text of the value is replaced below, so the row is built without a value and without chart
+      // defaults.
       const row = buildSettingRow({ path, value: undefined }, {})
       changes.push({
         before: { ...row, valueText: t`A secret` },

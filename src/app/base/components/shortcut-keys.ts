@@ -9,6 +9,7 @@ const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.isContentEditable || target.matches('input:not([type=radio], [type=checkbox]), textarea'))
 
+/** The control that `focusKeepingUndoShortcut` has focused, until the user types into it. */
 let autoFocusedControl: EventTarget | null = null
 
 /** Focuses a control after an action. Until the user types there, Ctrl+Z takes that action back. */

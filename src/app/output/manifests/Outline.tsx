@@ -87,9 +87,9 @@ interface ObjectItemProps extends OutlineProps {
 /** A click on the item jumps to the object's first finding, or else to its `kind:` line. */
 function ObjectItem(props: ObjectItemProps): React.JSX.Element {
   const { object, editEffects, explanation, findings, onGoToLine } = props
-  const objectFindings = findings.filter(
-    ({ line: lineNumber }) => explanation?.lines[lineNumber - 1]?.object.id === object.id,
-  )
+  const isAtThisObject = ({ line: lineNumber }: FindingAtLine): boolean =>
+    explanation?.lines[lineNumber - 1]?.object.id === object.id
+  const objectFindings = findings.filter(isAtThisObject)
   return (
     <li>
       <button type="button" onClick={() => onGoToLine(objectFindings[0]?.line ?? findKindLineNumber(object))}>

@@ -9,9 +9,9 @@ import type { MovedSettingPart } from './moved-setting-parts.ts'
 import { type MovedSetting, movedSettings } from './moved-settings.ts'
 import { getBuiltInChartMinor } from './other-versions.ts'
 
-// Migrates the user's overrides to a newer chart version, following the table `movedSettings`. A section can
-// move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`. A part is "dropped" if it has an
-// effect now, but no place in the newer chart.
+// Migrates the user's overrides to a newer chart version, following the entries of the table `movedSettings`.
+// A section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`. A part is "dropped"
+// if it has an effect now, but no place in the newer chart. A "leaf" is a single value with its path.
 
 /**
  * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
@@ -129,7 +129,7 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
     ? [...migratedParts.oldPaths, ...leftoverParts.ineffectivePaths]
     : [oldPath]
   const leavesToSet = migratedParts.newLeaves.filter(({ path }) =>
-    mustSetPath(path, oldPath, migration.values),
+    needsSetEdit(path, oldPath, migration.values),
   )
   const move: SettingMove = {
     oldPath,
@@ -146,9 +146,10 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
 }
 
 /**
- * A new path that already has its value needs no edit, unless it lies in the old setting, which is removed.
+ * A new path that already has a value needs no edit, unless the path lies within the old setting, which is
+ * removed.
  */
-function mustSetPath(newPath: Path, oldPath: Path, values: JsonObject): boolean {
+function needsSetEdit(newPath: Path, oldPath: Path, values: JsonObject): boolean {
   return isPathPrefix(oldPath, newPath) || getAtPath(values, newPath) === undefined
 }
 

@@ -12,9 +12,9 @@ export function explainTemplateError(
   error: { readonly message: string; readonly path?: Path | undefined },
 ): { readonly paths: readonly Path[]; readonly message: string } {
   const { path: errorPath = [] } = error
-  const paths =
+  const suspectPaths =
     errorPath.length > 0 ? [shortenToNullSection(overrides, errorPath)] : findNullsAndTemplates(overrides)
-  return { paths, message: describeError(overrides, paths, error.message) }
+  return { paths: suspectPaths, message: describeError(overrides, suspectPaths, error.message) }
 }
 
 /**
@@ -35,7 +35,10 @@ function shortenToNullSection(overrides: JsonObject, path: Path): Path {
 function findNullsAndTemplates(value: Json, path: Path = []): readonly Path[] {
   const isTemplate = typeof value === 'string' && value.includes('{{')
   if (value === null || isTemplate) return [path]
-  if (Array.isArray(value)) return value.some((item) => findNullsAndTemplates(item).length > 0) ? [path] : []
+  if (Array.isArray(value)) {
+    const hasSuspectItem = value.some((item) => findNullsAndTemplates(item).length > 0)
+    return hasSuspectItem ? [path] : []
+  }
   if (!isObject(value)) return []
   return Object.entries(value).flatMap(([key, child]) => findNullsAndTemplates(child, [...path, key]))
 }

@@ -25,7 +25,10 @@ export interface SwitchedSection {
    * about the section.
    */
   readonly otherSwitchPaths?: readonly string[]
-  /** Replaces the test of all switches, for a section where they alone do not tell whether it is in use. */
+  /**
+   * Decides whether the section is in use, where its switches alone do not tell. The switches are then not
+   * read.
+   */
   readonly isInUse?: (context: ValuesContext) => boolean
   /** Enabling the section changes the kind of virtual cluster or has prerequisites, so no fix offers that. */
   readonly hasNoEnablingFix?: true
@@ -193,11 +196,11 @@ export function findDisabledMoveTarget(
   edits: readonly Edit[],
 ): SwitchedSection | undefined {
   const removedPaths = edits.filter(({ op }) => op === 'unset').map(({ path }) => path)
-  const settingEdits = edits.filter((edit) => edit.op === 'set')
-  const isMove = removedPaths.length > 0 && settingEdits.length > 0
+  const setEdits = edits.filter((edit) => edit.op === 'set')
+  const isMove = removedPaths.length > 0 && setEdits.length > 0
   if (!isMove) return undefined
   const editedContext = { ...context, values: edits.reduce(applyEditToValues, context.values) }
-  for (const addedPath of settingEdits.flatMap((edit) => listLeafPaths(edit.value, edit.path))) {
+  for (const addedPath of setEdits.flatMap((edit) => listLeafPaths(edit.value, edit.path))) {
     const section = findDisabledSection(editedContext, addedPath)
     if (!section) continue
     const comesFromSameSection = removedPaths.some((removedPath) => containsPath(section, removedPath))

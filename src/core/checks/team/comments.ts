@@ -17,7 +17,10 @@ export interface AcceptCommentContent {
 /** An accept comment that was found in a text. Line numbers count from 1. */
 export interface AcceptComment extends AcceptCommentContent {
   readonly lineNumber: number
-  /** The setting that the comment belongs to: on its own line, or else the next one. Null if none follows. */
+  /**
+   * The line of the setting that the comment belongs to: the comment's own line, or else the next line with a
+   * setting. Null if none follows.
+   */
   readonly settingLineNumber: number | null
   /** A comment at the first setting also accepts findings that have no line. */
   readonly belongsToFirstSetting: boolean
@@ -68,7 +71,8 @@ function findSettingLineNumber(lines: readonly string[], startIndex: number): nu
 }
 
 /**
- * Adds a comment above the setting of each finding, or at the start of the text if it lacks the setting.
+ * Adds a comment above the setting of each finding, or at the start of the text if the text lacks the
+ * setting.
  * @param pathsPerFinding the paths of each finding, the main one first
  */
 export function addAcceptComment(
@@ -114,7 +118,10 @@ export function removeAcceptComment(text: string, lineNumber: number): string {
 /** The ID of the rule that reports an accept comment without effect. */
 export const unusedCommentRuleId = 'accept-unused'
 
-/** Returns the title and the rationale of that rule, for its findings and for the list of all rules. */
+/**
+ * Returns the title and the rationale of the rule `accept-unused`, for its findings and for the list of all
+ * rules.
+ */
 export const getUnusedCommentRuleTexts = () => ({
   title: t`Comment accepts nothing`,
   why: t`A comment without effect hides what is really accepted.`,

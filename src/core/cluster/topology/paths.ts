@@ -5,7 +5,7 @@ const backingStore = 'controlPlane.backingStore'
 const etcdStatefulSet = `${backingStore}.etcd.deploy.statefulSet`
 
 /**
- * The paths of frequently used settings in vCluster's Helm values, as lists of keys: `settingPaths.coredns`
+ * The paths of frequently used settings in vCluster's Helm values, as lists of keys: `valuePaths.coredns`
  * is `['controlPlane', 'coredns']`.
  */
 export const valuePaths = {

@@ -100,19 +100,21 @@ function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]
 }
 
 /**
- * Of several sources, this picks the one for vCluster, or else the first with Helm settings, or else the
- * first.
+ * Returns the path of the source with the chart. Of several sources, this picks the one for vCluster, or else
+ * the first with Helm settings, or else the first.
  */
 function findChartSourcePath(object: JsonObject, specPath: Path): Path {
   const sources = read.list(object, [...specPath, 'sources'])
   if (sources.length === 0) {
+    // An Application that uses Argo CD's source hydrator has its source in `drySource`.
     const drySourcePath = [...specPath, 'sourceHydrator', 'drySource']
     return getAtPath(object, drySourcePath) === undefined ? [...specPath, 'source'] : drySourcePath
   }
-  let index = sources.findIndex((source) => isVclusterChart(readChartName(source) ?? ''))
-  if (index < 0) index = sources.findIndex((source) => isObject(getAtPath(source, ['helm'])))
-  if (index < 0) index = 0
-  return [...specPath, 'sources', String(index)]
+  const vclusterIndex = sources.findIndex((source) => isVclusterChart(readChartName(source) ?? ''))
+  if (vclusterIndex >= 0) return [...specPath, 'sources', String(vclusterIndex)]
+  const helmIndex = sources.findIndex((source) => isObject(getAtPath(source, ['helm'])))
+  const sourceIndex = helmIndex >= 0 ? helmIndex : 0
+  return [...specPath, 'sources', String(sourceIndex)]
 }
 
 /**
@@ -145,7 +147,8 @@ function readChart({ kind, source }: ChartSource): DescribedRelease['chart'] {
 }
 
 /**
- * The map `valuesObject` replaces the text `values`. It is also the place for values if there are none yet.
+ * Returns the path of `helm.values` (a text) or `helm.valuesObject` (a map). The map wins if both are set,
+ * and is also the place for values if there are none yet.
  */
 function findInlineValuesPath({ source, sourcePath }: ChartSource): Path {
   const usesValuesText = hasValuesText(source) && !hasValuesObject(source)

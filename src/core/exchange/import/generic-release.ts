@@ -25,7 +25,7 @@ import { buildRelease } from './value-layers.ts'
 
 type ReleaseResult = FoundRelease | ImportFailure
 
-// Different tools have different names for the same field. The sources are listed in `release-fields.ts`. The
+// Different tools have different names for the same field; `release-fields.ts` cites their documentation. The
 // field `name` is ambiguous: it names the release if one of `chartFields` is set, and otherwise the chart.
 const chartFields = ['chart', 'chartName', 'chartname', 'chart_ref', 'remoteChart', 'chartPath']
 const versionFields = ['version', 'chartVersion', 'chart_version', 'targetRevision']

@@ -74,9 +74,10 @@ function repairAndRecogniseText(
   options: ImportOptions,
 ): RecognisedText | ImportFailure {
   const cleanedPaste = cleanPasteCached(pastedText, knownSettings)
-  const unrepairableProblem = cleanedPaste.unrepairableDamage
-  if (unrepairableProblem)
-    return createImportFailure('unreadable', unrepairableProblem.message, unrepairableProblem.line)
+  const { unrepairableDamage } = cleanedPaste
+  if (unrepairableDamage) {
+    return createImportFailure('unreadable', unrepairableDamage.message, unrepairableDamage.line)
+  }
 
   const helmOutputResult = readHelmOutput(
     { pastedText, repairedYaml: cleanedPaste.text },

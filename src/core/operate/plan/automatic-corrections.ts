@@ -20,7 +20,7 @@ export interface CorrectionWithReason extends ValueCorrection {
  * These rules report bugs of a vCluster version. Their fixes only keep what worked before, so they are
  * applied even for a warning.
  */
-const versionBugRules: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
+const versionBugRuleIds: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
 
 const maxCorrections = 20
 
@@ -32,7 +32,8 @@ export function findAutomaticCorrections(
 ): readonly CorrectionWithReason[] {
   const corrections: CorrectionWithReason[] = []
   let correctedRelease = release
-  // The values are linted again after each correction, because it may change a list that the next one edits.
+  // The values are linted again after each correction, because a correction may change a list that the next
+  // correction edits.
   while (corrections.length < maxCorrections) {
     const findings = findFindingsOnlyInRelease(input, correctedRelease, input.runningRelease).filter(
       shouldCorrect,
@@ -59,8 +60,8 @@ function findFirstCorrection(
 }
 
 /**
- * The user may already have resolved the finding of an intermediate version in the new values. In that case,
- * returns a correction that copies their setting into that version.
+ * `release` may be an intermediate version of the upgrade. If the user has already resolved its finding in
+ * the new values, this returns a correction that copies the user's setting into the intermediate version.
  */
 function copySettingFromNewValues(
   input: PlanInput,
@@ -86,7 +87,7 @@ function copySettingFromNewValues(
  * the values.
  */
 function convertFixToCorrection({ rule, severity, fix }: Finding): ValueCorrection | null {
-  const mustBeFixed = severity === 'error' || versionBugRules.has(rule)
+  const mustBeFixed = severity === 'error' || versionBugRuleIds.has(rule)
   if (!fix || !mustBeFixed) return null
   const { edits = [], ...otherChanges } = fix.patch
   const editsOnlyValues = edits.length > 0 && Object.keys(otherChanges).length === 0

@@ -21,6 +21,10 @@ import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from '.
 const podOwnerColumns =
   'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,CONTROLLER:.metadata.ownerReferences[?(@.controller==true)].name'
 
+/** With fewer replicas or members, the loss of one cannot be survived, so there is nothing to test. */
+const minControlPlaneReplicas = 2
+const minEtcdMembers = 3
+
 /** Returns null if the control plane and etcd have too few replicas for any test. */
 export function buildFailoverSection(context: RunbookContext): RunbookSection | null {
   const blocks = [...buildLeaderTest(context), ...buildEtcdMemberTest(context), ...buildDrainTest(context)]
@@ -58,7 +62,7 @@ function countToleratedEtcdFailures(memberCount: number): number {
 function buildLeaderTest(context: RunbookContext): readonly RunbookBlock[] {
   const { controlPlane, topology } = context
   const { replicas, kind } = controlPlane
-  if (replicas < 2) return []
+  if (replicas < minControlPlaneReplicas) return []
   // With any store but embedded etcd, one remaining replica is enough.
   const toleratedFailures =
     topology.store === 'embedded-etcd' ? countToleratedEtcdFailures(replicas) : replicas - 1
@@ -83,7 +87,7 @@ function buildLeaderTest(context: RunbookContext): readonly RunbookBlock[] {
 
 function buildEtcdMemberTest(context: RunbookContext): readonly RunbookBlock[] {
   const { deployedEtcd } = context
-  if (!deployedEtcd || deployedEtcd.replicas < 3) return []
+  if (!deployedEtcd || deployedEtcd.replicas < minEtcdMembers) return []
   const lastPod = deployedEtcd.pods.at(-1)
   if (lastPod === undefined) return []
   const toleratedFailures = countToleratedEtcdFailures(deployedEtcd.replicas)
@@ -104,7 +108,7 @@ function buildEtcdMemberTest(context: RunbookContext): readonly RunbookBlock[] {
 
 /** Returns the test that drains the node of the leader. */
 function buildDrainTest(context: RunbookContext): readonly RunbookBlock[] {
-  if (context.controlPlane.replicas < 2) return []
+  if (context.controlPlane.replicas < minControlPlaneReplicas) return []
   return [
     runbookBlock.text(
       t`Then drain a node. This evicts all pods on it, including those of other virtual clusters, so do it in a maintenance window.`,

@@ -2,8 +2,7 @@
 // several virtual clusters. Filling in the template gives each text again, so it never guesses.
 
 /**
- * A text, with the value that each variable has in it: `{ text: 'helm status red', values: { name: 'red' }
- * }`.
+ * A text, with the value that each variable has in it. In `helm status red`, the variable `name` is `red`.
  */
 export interface TextVariant {
   readonly text: string

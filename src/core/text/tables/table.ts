@@ -9,7 +9,9 @@ export interface TableHeading {
   readonly titleOffsets: readonly number[]
 }
 
-/** What separates the cells of a table. Editors and chats cause the last two forms. */
+/**
+ * What separates the cells of a table. `gaps` and `words` arise when an editor or a chat changes the spacing.
+ */
 export type CellSeparation =
   | 'tabs'
   /** Each cell begins below the title of its column. */
@@ -23,8 +25,8 @@ export type CellSeparation =
 const titlePattern =
   /(?:LAST|FIRST) SEEN|NODE SELECTOR|CREATED AT|NOMINATED NODE|READINESS GATES|ACCESS MODES|RECLAIM POLICY|(?:SYNC|HEALTH) STATUS|APP VERSION|EXPIRES ON|VOLUME ATTRIBUTES CLASS|\S+/g
 /**
- * Matches the ` (default)` after the name of the default class. The limit keeps the search fast in a long run
- * of spaces.
+ * Matches the ` (default)` after the name of the default class, such as a storage class. The limit of 99
+ * keeps the search fast in a long run of spaces.
  */
 const defaultClassMarkPattern = /\s{1,99}\(default\)/
 /** Matches the ` (5m ago)` after a number of restarts. */
@@ -39,8 +41,9 @@ export function readTableHeading(line: string): TableHeading {
 /** Finds out what separates the cells of these rows. */
 export function detectCellSeparation(rows: readonly string[], heading: TableHeading): CellSeparation {
   if (heading.line.includes('\t')) return 'tabs'
-  if (hasMultipleSpacesBetweenWords(heading.line) && rows.every((row) => isRowAligned(row, heading)))
-    return 'aligned'
+  const isAligned =
+    hasMultipleSpacesBetweenWords(heading.line) && rows.every((row) => isRowAligned(row, heading))
+  if (isAligned) return 'aligned'
   // One cell may be missing, because an empty cell disappears in the spaces around it.
   const minCellCount = heading.titles.length - 1
   const splitsAtMultipleSpaces = (row: string): boolean =>

@@ -40,9 +40,9 @@ export function listGeneratedArtifacts(generator: TracedMap): readonly TracedMap
 }
 
 /**
- * Finds the source and folder from which a folder of an artifact is copied. Returns null unless it is a
- * complete copy of exactly one. For example, after copying `@repo/apps/**` to `@artifact/`, the folder `shop`
- * comes from `apps/shop`.
+ * Finds the source and folder from which a folder of an artifact is copied. Returns null unless the
+ * artifact's folder is a complete copy of exactly one source folder. For example, after copying
+ * `@repo/apps/**` to `@artifact/`, the folder `shop` comes from `apps/shop`.
  */
 export function findFolderCopiedToArtifact(
   artifact: TracedMap,

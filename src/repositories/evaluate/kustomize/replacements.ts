@@ -118,8 +118,8 @@ function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceVal
   const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
     parseKustomizeSelector(rejection, 'replacement'),
   )
-  const writtenPaths = getStringList(target, ['fieldPaths'])
-  const paths = (writtenPaths.length > 0 ? writtenPaths : [defaultFieldPath]).map(splitFieldPath)
+  const declaredFieldPaths = getStringList(target, ['fieldPaths'])
+  const paths = (declaredFieldPaths.length > 0 ? declaredFieldPaths : [defaultFieldPath]).map(splitFieldPath)
   const fieldUpdate = {
     change: (oldField: TracedValue | undefined) => computeNewField(oldField, sourceValue, target),
     // With `create`, missing fields are added, and count as written on the line of the target.

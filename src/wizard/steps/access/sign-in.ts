@@ -22,8 +22,9 @@ import { buildMountedFileItemMatchers, withFileMountedForApiServer } from './mou
 // The part "Sign-in with OIDC" of the Access step: a switch, and fields for the `--oidc-*` flags of the API
 // server.
 //
-// Those flags are enough, because vCluster's proxy lets the API server check each bearer token (TokenReview).
-// Source: loft-sh/vcluster pkg/authentication/delegatingauthenticator/delegatingauthenticator.go@v0.36.1.
+// The flags of the API server are enough, because vCluster's proxy lets the API server check each bearer
+// token (TokenReview). Source: loft-sh/vcluster
+// pkg/authentication/delegatingauthenticator/delegatingauthenticator.go@v0.36.1.
 
 /** The CA certificate of the identity provider, as a file that is mounted for the API server. */
 const issuerCaFile = apiServerMountedFiles.issuerCa
@@ -52,7 +53,7 @@ const oidcValues: OwnedValues = {
   },
 }
 
-/** The flag, volume and mount of the CA alone. */
+/** What turning off the private CA removes: its flag, volume and mount. */
 const issuerCaValues: OwnedValues = { ownsItemByListPath: buildMountedFileItemMatchers(issuerCaFile) }
 
 const isOidcOn: ConfigCondition = (_, { effectiveValues }) => hasFlagWithPrefix(effectiveValues, '--oidc-')
@@ -98,7 +99,9 @@ const privateCaSwitch = defineSwitch(
   buildIssuerCaEdits,
 )
 
-/** Each of these fields edits one flag in the list of arguments, through its lens. */
+/**
+ * Each of these fields edits one flag. Its `lens` reads and writes that flag within the list of arguments.
+ */
 const flagFields: readonly FieldEntry[] = [
   {
     path: apiServerArgsPath,

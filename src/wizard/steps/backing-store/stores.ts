@@ -81,7 +81,7 @@ export const backingStores: readonly StoreInfo[] = [
 ]
 
 /**
- * Returns the store that the values turn on. If they turn on several, the last one in the list above wins.
+ * Returns the store that the values turn on. If they turn on several, the last one in `backingStores` wins.
  */
 export function readStoreId(values: JsonObject): Store {
   const enabledStore = backingStores.findLast((store) => getDottedValue(values, store.enabledPath) === true)

@@ -106,8 +106,9 @@ export const networkIsolationSetUp: SetUp = {
  */
 export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
   if (!hasLimitRangePolicy(config, view)) return {}
-  // In a file that the user has opened, every limit counts as their own. With a generated starting point, a
-  // limit that differs from it was added afterwards, possibly by the wizard.
+  // In a file that the user has opened, every limit counts as the user's own. If the wizard has generated the
+  // starting point, a limit that differs from the starting point was added afterwards, possibly by the
+  // wizard.
   const isGeneratedStart = config.start.presetId !== null
   const mayBeAddedByWizard = (path: Path): boolean =>
     isGeneratedStart && differsFromStartingPoint(config, path)
@@ -147,8 +148,8 @@ function buildDisableEdit(policyPath: string): Edit {
 }
 
 /**
- * Turning the quota on also turns on the LimitRange. Turning it off removes that too, unless the user has
- * changed it.
+ * Turning the quota on also turns on the LimitRange. Turning the quota off also removes the LimitRange,
+ * unless the user has changed its settings.
  */
 function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
   if (isOn) return [buildEnableEdit(quotaPath), buildEnableEdit(limitRangePath)]
@@ -159,8 +160,8 @@ function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): read
 }
 
 /**
- * The chart would turn the quota on and off together with the LimitRange, so these edits also pin its current
- * state.
+ * The chart would turn the quota on and off together with the LimitRange, so these edits also pin the current
+ * state of the quota.
  */
 function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
   const quotaEnabledPath = `${quotaPath}.enabled`
@@ -168,7 +169,7 @@ function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean):
   const pinQuotaEdit = buildSetOrUnsetEdit(quotaEnabledPath, isQuotaOn)
   if (isOn) return [pinQuotaEdit, buildEnableEdit(limitRangePath)]
   if (isQuotaOn) return [pinQuotaEdit, buildDisableEdit(limitRangePath)]
-  // Both are off now. The quota keeps its `enabled: false` only next to other settings.
+  // Both policies are off now. The quota keeps `enabled: false` only if it has other settings too.
   const hasQuotaSettings = hasSettingsBesidesEnabled(config.overrides, quotaPath)
   return [
     hasQuotaSettings ? pinQuotaEdit : buildRemoveEdit(quotaEnabledPath),
@@ -204,6 +205,7 @@ function buildQuotaForServices({ config, view }: FormState): JsonObject {
  */
 function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
   const oldLists = hasNetworkIsolation(before.config, before.view) ? listRequiredLists(before) : []
+  // Without network isolation, the old lists no longer require any items.
   const newLists = hasNetworkIsolation(after.config, after.view)
     ? listRequiredLists(after)
     : oldLists.map((list) => ({ ...list, items: [] }))

@@ -21,8 +21,9 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 // templates/statefulset.yaml. The `emulate…` functions return the value that YAML would read from the text
 // that the chart prints.
 //
-// Whatever differs between chart versions is called through `context.versionSpecific`. The exports of the
-// same name in this file are the variants of the newest chart.
+// Functions that differ between chart versions are called through `context.versionSpecific`. Where this file
+// exports a function with the same name, such as `chooseWorkloadKind`, that export is the variant for the
+// newest chart.
 
 const minKubeMinorForRetentionPolicy = 27
 

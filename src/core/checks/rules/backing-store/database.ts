@@ -10,15 +10,17 @@ import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 // backups, its connections and its password. The "data source" is the connection string, and kine is the
 // component that connects the API server to the database.
 
-const docs = [
+const externalDatabaseDocs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
 ]
 
 /** Matches the placeholders of the documentation, as in `mysql://username:password@tcp(hostname:3306)/`. */
 const placeholderPattern = /username:password|hostname|CONNECTION_STRING|CHANGE_ME/
 
-const withPassword = { dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full' }
-const withoutPassword = { dataSource: 'postgres://vc@db.example.com:5432/team_a?sslmode=verify-full' }
+const settingsWithPassword = {
+  dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full',
+}
+const settingsWithoutPassword = { dataSource: 'postgres://vc@db.example.com:5432/team_a?sslmode=verify-full' }
 
 export const databaseOperationRules: readonly Rule[] = [
   {
@@ -27,7 +29,7 @@ export const databaseOperationRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'This database is not managed by vCluster',
     why: 'The virtual cluster is only as available as its database.',
-    docs,
+    docs: externalDatabaseDocs,
     check(context) {
       if (!usesExternalDatabase(context)) return []
       const isMysql = parseDataSource(readExternalDataSource(context)).scheme === 'mysql'
@@ -38,7 +40,10 @@ export const databaseOperationRules: readonly Rule[] = [
       return [{ paths: [valuePaths.externalDatabaseEnabled], message }]
     },
     examples: {
-      bad: [databaseExample(withPassword), databaseExample({ dataSource: 'mysql://vc@tcp(db:3306)/a' })],
+      bad: [
+        databaseExample(settingsWithPassword),
+        databaseExample({ dataSource: 'mysql://vc@tcp(db:3306)/a' }),
+      ],
       good: [{}],
     },
   },
@@ -57,10 +62,10 @@ export const databaseOperationRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        databaseExample(withPassword, { highAvailability: { replicas: 3 } }),
-        databaseExample(withPassword, { highAvailability: { replicas: 2 } }),
+        databaseExample(settingsWithPassword, { highAvailability: { replicas: 3 } }),
+        databaseExample(settingsWithPassword, { highAvailability: { replicas: 2 } }),
       ],
-      good: [databaseExample(withPassword)],
+      good: [databaseExample(settingsWithPassword)],
     },
   },
   {
@@ -75,7 +80,10 @@ export const databaseOperationRules: readonly Rule[] = [
       const message = t`Everyone who may read the logs or processes of the pod sees the whole data source.`
       return [{ paths: [valuePaths.externalDataSource], message }]
     },
-    examples: { bad: [databaseExample(withPassword)], good: [databaseExample(withoutPassword)] },
+    examples: {
+      bad: [databaseExample(settingsWithPassword)],
+      good: [databaseExample(settingsWithoutPassword)],
+    },
   },
   {
     id: 'db-placeholder',
@@ -84,7 +92,7 @@ export const databaseOperationRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Placeholder in the database address',
     why: 'The address comes from the documentation and still contains its placeholders.',
-    docs,
+    docs: externalDatabaseDocs,
     check(context) {
       const placeholder = placeholderPattern.exec(readExternalDataSource(context))?.[0]
       if (placeholder === undefined) return []
@@ -100,7 +108,7 @@ export const databaseOperationRules: readonly Rule[] = [
         databaseExample({ dataSource: 'mysql://username:password@tcp(hostname:3306)/vcluster-1' }),
         databaseExample({ dataSource: 'postgres://vc:CHANGE_ME@db.example.com:5432/team' }),
       ],
-      good: [databaseExample(withPassword)],
+      good: [databaseExample(settingsWithPassword)],
     },
   },
   {
@@ -119,7 +127,10 @@ export const databaseOperationRules: readonly Rule[] = [
       const message = t`Anyone who can read this file or the log of the control plane can read the password.`
       return [{ paths: [valuePaths.externalDataSource], message }]
     },
-    examples: { bad: [databaseExample(withPassword)], good: [databaseExample(withoutPassword)] },
+    examples: {
+      bad: [databaseExample(settingsWithPassword)],
+      good: [databaseExample(settingsWithoutPassword)],
+    },
   },
 ]
 

@@ -60,8 +60,8 @@ export const etcdDeploymentRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [etcdExample({ persistence: { volumeClaim: { enabled: false } } })],
-      good: [etcdExample({})],
+      bad: [buildEtcdExample({ persistence: { volumeClaim: { enabled: false } } })],
+      good: [buildEtcdExample({})],
     },
   },
   {
@@ -74,24 +74,24 @@ export const etcdDeploymentRules: readonly Rule[] = [
     check: checkQuotaFitsVolume,
     examples: {
       bad: [
-        etcdExample({ persistence: { volumeClaim: { size: '2Gi' } } }),
-        etcdExample({ extraArgs: ['--quota-backend-bytes=8589934592'] }),
-        etcdExample({ extraArgs: ['--quota-backend-bytes', '-1'] }),
-        etcdExample({ persistence: { volumeClaim: { size: '2560Mi' } } }),
+        buildEtcdExample({ persistence: { volumeClaim: { size: '2Gi' } } }),
+        buildEtcdExample({ extraArgs: ['--quota-backend-bytes=8589934592'] }),
+        buildEtcdExample({ extraArgs: ['--quota-backend-bytes', '-1'] }),
+        buildEtcdExample({ persistence: { volumeClaim: { size: '2560Mi' } } }),
         ...['2560Mi', '2561Mi'].map((volume) =>
-          etcdExample({
+          buildEtcdExample({
             extraArgs: ['--quota-backend-bytes=3000000000'],
             persistence: { volumeClaim: { size: volume } },
           }),
         ),
       ],
       good: [
-        etcdExample({}),
-        etcdExample({
+        buildEtcdExample({}),
+        buildEtcdExample({
           extraArgs: ['--quota-backend-bytes=8589934592'],
           persistence: { volumeClaim: { size: '20Gi' } },
         }),
-        etcdExample({ persistence: { volumeClaim: { size: '2561Mi' } } }),
+        buildEtcdExample({ persistence: { volumeClaim: { size: '2561Mi' } } }),
       ],
     },
   },
@@ -104,8 +104,8 @@ export const etcdDeploymentRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check({ topology, overrides, cluster }) {
       const hasDefaultResources = getAtPath(overrides, resourcesPath) === undefined
-      if (topology.store !== 'deployed-etcd' || cluster.intent === 'development' || !hasDefaultResources)
-        return []
+      const isDevelopmentCluster = cluster.intent === 'development'
+      if (topology.store !== 'deployed-etcd' || isDevelopmentCluster || !hasDefaultResources) return []
       const recommendedResources = {
         requests: { cpu: '200m', memory: '512Mi' },
         limits: { cpu: '1000m', memory: '2Gi' },
@@ -123,10 +123,13 @@ export const etcdDeploymentRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ ...etcdExample({}), cluster: { intent: 'production' } }],
+      bad: [{ ...buildEtcdExample({}), cluster: { intent: 'production' } }],
       good: [
-        etcdExample({}),
-        { ...etcdExample({ resources: { requests: { cpu: '200m' } } }), cluster: { intent: 'production' } },
+        buildEtcdExample({}),
+        {
+          ...buildEtcdExample({ resources: { requests: { cpu: '200m' } } }),
+          cluster: { intent: 'production' },
+        },
       ],
     },
   },
@@ -148,7 +151,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [etcdExample({}, { service: { enabled: false } })], good: [etcdExample({})] },
+    examples: { bad: [buildEtcdExample({}, { service: { enabled: false } })], good: [buildEtcdExample({})] },
   },
   {
     id: 'etcd-statefulset-disabled',
@@ -168,7 +171,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [etcdExample({ enabled: false })], good: [etcdExample({})] },
+    examples: { bad: [buildEtcdExample({ enabled: false })], good: [buildEtcdExample({})] },
   },
 ]
 
@@ -242,8 +245,8 @@ function fitsVolume(quotaBytes: number, volumeBytes: number): boolean {
 
 function describeSmallVolume(values: JsonObject, quotaBytes: number): string {
   const volumeSize = toShortText(getAtPath(values, volumeSizePath))
-  if (quotaBytes === Infinity)
-    return t`A volume of ${volumeSize} is too small for an etcd database without a quota.`
+  const hasNoQuota = quotaBytes === Infinity
+  if (hasNoQuota) return t`A volume of ${volumeSize} is too small for an etcd database without a quota.`
   const quotaGibibytes = Number((quotaBytes / bytesPerGibibyte).toFixed(2))
   return t`A volume of ${volumeSize} is too small for an etcd quota of ${quotaGibibytes} GiB.`
 }
@@ -255,7 +258,8 @@ function listQuotaFixes(
   volumeBytes: number,
 ): readonly Fix[] {
   const fixes: Fix[] = []
-  if (quotaBytes !== Infinity && !runningCluster) {
+  const hasQuota = quotaBytes !== Infinity
+  if (hasQuota && !runningCluster) {
     const largerSize = suggestVolumeSize(quotaBytes)
     fixes.push(fix.toConfirm(t`Use a volume of ${largerSize}`, editValue.set(volumeSizePath, largerSize)))
   }
@@ -302,7 +306,7 @@ function checkDisruptionBudgetExists(context: RuleContext): readonly RawFinding[
  * Builds an example with deployed etcd. `deploySettings` are the settings beside its `statefulSet`, such as
  * `service`.
  */
-function etcdExample(statefulSet: JsonObject, deploySettings: JsonObject = {}): RuleExample {
+function buildEtcdExample(statefulSet: JsonObject, deploySettings: JsonObject = {}): RuleExample {
   return ruleExample.storeAndStatefulSet({
     etcd: { deploy: { enabled: true, statefulSet, ...deploySettings } },
   })

@@ -17,7 +17,7 @@ type HostQuota = NonNullable<HostFacts['quotas']>[number]
  */
 const automaticObjectKeyPattern = /^(?:count\/)?(?:configmaps|serviceaccounts)$/
 
-const sampleNamespace = 'vcluster-my-vcluster'
+const exampleNamespace = 'vcluster-my-vcluster'
 
 export const hostNamespaceRules: readonly Rule[] = [
   {
@@ -30,10 +30,10 @@ export const hostNamespaceRules: readonly Rule[] = [
     check: checkPodSecurityLevel,
     examples: {
       bad: [
-        podSecurityExample('restricted'),
-        { ...podSecurityExample('restricted'), cluster: { platform: 'openshift' } },
+        buildPodSecurityExample('restricted'),
+        { ...buildPodSecurityExample('restricted'), cluster: { platform: 'openshift' } },
       ],
-      good: [podSecurityExample('baseline'), podSecurityExample('privileged'), {}],
+      good: [buildPodSecurityExample('baseline'), buildPodSecurityExample('privileged'), {}],
     },
   },
   {
@@ -62,7 +62,7 @@ export const hostNamespaceRules: readonly Rule[] = [
           host: {
             quotas: [
               {
-                namespace: sampleNamespace,
+                namespace: exampleNamespace,
                 name: 'team',
                 hard: { pods: '1', 'count/serviceaccounts': '2' },
                 used: { 'count/serviceaccounts': '1' },
@@ -132,13 +132,16 @@ function reportAtNamespaceField(message: string): RawFinding {
   return { paths: [], configField: 'release.namespace', message }
 }
 
-function podSecurityExample(level: string): RuleExample {
-  return { ...ruleExample.statefulSet({}), host: { namespaces: [{ name: sampleNamespace, enforce: level }] } }
+function buildPodSecurityExample(level: string): RuleExample {
+  return {
+    ...ruleExample.statefulSet({}),
+    host: { namespaces: [{ name: exampleNamespace, enforce: level }] },
+  }
 }
 
 function buildMemoryQuotaFacts({ hard, used }: { hard: string; used: string }): Partial<HostFacts> {
   const key = 'requests.memory'
   return {
-    quotas: [{ namespace: sampleNamespace, name: 'team', hard: { [key]: hard }, used: { [key]: used } }],
+    quotas: [{ namespace: exampleNamespace, name: 'team', hard: { [key]: hard }, used: { [key]: used } }],
   }
 }

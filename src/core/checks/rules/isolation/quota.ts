@@ -236,8 +236,8 @@ function reportImplicitPolicy(kind: 'LimitRange' | 'ResourceQuota'): RawFinding 
 }
 
 /**
- * Reports the keys with default amounts that run out first, if they run out before all keys in the user's
- * file.
+ * Reports the keys of the quota that still have their default amount and allow the fewest pods. There is no
+ * finding if a key that the user has set allows as few pods or fewer.
  */
 function checkDefaultQuotaCapacity(context: RuleContext): readonly RawFinding[] {
   if (!isPolicyRendered(context, quotaEnabledPath)) return []

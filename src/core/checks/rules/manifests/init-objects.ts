@@ -72,19 +72,19 @@ export const initObjectRejectedRule: Rule = {
   check: checkInitObjects,
   examples: {
     bad: [
-      configMapExample('data:\n  a: 5\n'),
-      manifestsExample(exampleManifest('policy/v1beta1', 'PodDisruptionBudget')),
-      manifestsExample(exampleManifest('apiextensions.k8s.io/v1beta1', 'CustomResourceDefinition')),
-      manifestsExample(exampleManifest('v1', 'Service', 'spec:\n  ports:\n    - port: 70000\n')),
-      flowSchemaExample('v1.32.1'),
+      buildConfigMapExample('data:\n  a: 5\n'),
+      buildManifestsExample(buildManifestText('policy/v1beta1', 'PodDisruptionBudget')),
+      buildManifestsExample(buildManifestText('apiextensions.k8s.io/v1beta1', 'CustomResourceDefinition')),
+      buildManifestsExample(buildManifestText('v1', 'Service', 'spec:\n  ports:\n    - port: 70000\n')),
+      buildFlowSchemaExample('v1.32.1'),
     ],
     good: [
-      configMapExample('data:\n  a: "5"\nunknown: field\n'),
-      configMapExample('immutable: ${LOCKED}\n'),
-      manifestsExample(
+      buildConfigMapExample('data:\n  a: "5"\nunknown: field\n'),
+      buildConfigMapExample('immutable: ${LOCKED}\n'),
+      buildManifestsExample(
         'apiVersion: v1\nkind: List\nitems:\n  - { apiVersion: v1, kind: Secret, metadata: { name: a } }\n',
       ),
-      flowSchemaExample('v1.31.1'),
+      buildFlowSchemaExample('v1.31.1'),
     ],
   },
 }
@@ -160,7 +160,7 @@ function blocksApply(
   { apiVersion, kind, hasPlaceholders }: InitObject,
 ): boolean {
   if (stage === 'decode') return true
-  // Validation includes the name of the object, for which an unknown kind may have other rules.
+  // Validation includes the name of the object. A kind that we do not know may have other rules for names.
   return stage === 'invalid' && !hasPlaceholders && isKnownKind(apiVersion, kind)
 }
 
@@ -169,20 +169,20 @@ function mayAlreadyExist({ runningCluster }: RuleContext, { name, namespace }: I
   return runningCluster !== null || namespace === 'kube-system' || name === 'kubernetes'
 }
 
-function exampleManifest(apiVersion: string, kind: string, body = ''): string {
+function buildManifestText(apiVersion: string, kind: string, body = ''): string {
   return `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n${body}`
 }
 
-function manifestsExample(manifests: string, otherOverrides: JsonObject = {}): RuleExample {
+function buildManifestsExample(manifests: string, otherOverrides: JsonObject = {}): RuleExample {
   return buildInitManifestExample({ manifests }, otherOverrides)
 }
 
-function configMapExample(body: string): RuleExample {
-  return manifestsExample(exampleManifest('v1', 'ConfigMap', body))
+function buildConfigMapExample(body: string): RuleExample {
+  return buildManifestsExample(buildManifestText('v1', 'ConfigMap', body))
 }
 
-function flowSchemaExample(kubeVersion: string): RuleExample {
-  const manifest = exampleManifest('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema')
+function buildFlowSchemaExample(kubeVersion: string): RuleExample {
+  const manifest = buildManifestText('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema')
   const overrides = { controlPlane: { distro: { k8s: { image: { tag: kubeVersion } } } } }
-  return { ...manifestsExample(manifest, overrides), chart: '0.36' }
+  return { ...buildManifestsExample(manifest, overrides), chart: '0.36' }
 }

@@ -35,8 +35,8 @@ export const workloadPriorityClassRules: readonly Rule[] = [
           message: t`The ${podsDisplayName} are not created until the priority class ${className} exists.`,
         })),
     examples: {
-      bad: [priorityClassExample('tenants')],
-      good: [{}, priorityClassExample('system-node-critical')],
+      bad: [buildPriorityClassExample('tenants')],
+      good: [{}, buildPriorityClassExample('system-node-critical')],
     },
   },
   {
@@ -48,7 +48,7 @@ export const workloadPriorityClassRules: readonly Rule[] = [
     check: checkSystemClasses,
     examples: {
       bad: [
-        priorityClassExample('system-cluster-critical'),
+        buildPriorityClassExample('system-cluster-critical'),
         {
           chart: '0.36',
           ...ruleExample.controlPlane({
@@ -58,8 +58,8 @@ export const workloadPriorityClassRules: readonly Rule[] = [
         },
       ],
       good: [
-        priorityClassExample('tenants'),
-        priorityClassExample('system-cluster-critical', { namespace: 'kube-system' }),
+        buildPriorityClassExample('tenants'),
+        buildPriorityClassExample('system-cluster-critical', { namespace: 'kube-system' }),
       ],
     },
   },
@@ -120,6 +120,9 @@ function isSystemClassRejectedByGke({ cluster, host, release, values }: RuleCont
   return !hasQuotaInNamespace && !hasScopedChartQuota
 }
 
-function priorityClassExample(priorityClassName: string, release: RuleExample['release'] = {}): RuleExample {
+function buildPriorityClassExample(
+  priorityClassName: string,
+  release: RuleExample['release'] = {},
+): RuleExample {
   return { ...ruleExample.statefulSet({ scheduling: { priorityClassName } }), release }
 }

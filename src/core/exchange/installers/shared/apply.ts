@@ -29,7 +29,8 @@ export function inspectNamespaces(objects: readonly JsonObject[], namespace: str
   for (const object of objects) {
     const { kind } = object
     const objectNamespace = getAtPath(object, ['metadata', 'namespace'])
-    if (kind === 'Namespace') hasOtherNamespaces = true
+    const isNamespaceObject = kind === 'Namespace'
+    if (isNamespaceObject) hasOtherNamespaces = true
     const hasNamespace = typeof objectNamespace === 'string' || typeof objectNamespace === 'number'
     if (hasNamespace) {
       if (String(objectNamespace) !== namespace) hasOtherNamespaces = true

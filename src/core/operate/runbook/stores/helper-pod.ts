@@ -14,11 +14,12 @@ interface HelperPod {
   readonly name: string
   /** `pod/NAME`, for kubectl. */
   readonly kindAndName: string
-  /** They first delete a pod that a failed run has left behind. */
+  /** The commands that start the pod. The first one deletes a pod that a failed run has left behind. */
   readonly startCommands: readonly PrintedCommand[]
   readonly deleteCommand: PrintedCommand
 }
 
+// The helper pod copies these fields from the pod and the container of the stopped workload.
 const inheritedPodFields = ['serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext']
 const inheritedContainerFields = ['securityContext', 'resources']
 
@@ -35,11 +36,11 @@ export function buildHelperPod(
   const name = `${workload.name}-restore`
   const kindAndName = `pod/${name}`
   const image = chooseHelperImage(context)
-  const overrides = toJsonWordWithVariables({ spec: buildPodSpec(workload, image, mountPath) }, claimName)
+  const podOverrides = toJsonWordWithVariables({ spec: buildPodSpec(workload, image, mountPath) }, claimName)
   const deleteCommand = kubectl(context, 'delete', kindAndName, ['--ignore-not-found'])
   const startCommands = [
     deleteCommand,
-    kubectl(context, 'run', name, ['--image', image], ['--overrides', overrides]),
+    kubectl(context, 'run', name, ['--image', image], ['--overrides', podOverrides]),
     kubectl(context, 'wait', kindAndName, ['--for', 'condition=Ready'], ['--timeout', '5m']),
   ]
   return { name, kindAndName, startCommands, deleteCommand }

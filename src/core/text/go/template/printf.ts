@@ -29,25 +29,32 @@ const namedEscapes = new Map([
 /** Matches the quote, the backslash, and any character that is not printable. */
 const needsEscapePattern = /["\\]|[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu
 
+const maxAsciiCodePoint = 0x7f
+const maxFourDigitCodePoint = 0xffff
+const replacementCharacter = '\ufffd'
+
 /** Go's `%q`: a double-quoted string with Go's escapes. */
 export const quoteGoString = (text: string): string =>
   `"${text.replace(needsEscapePattern, escapeCharacter)}"`
 
 function escapeCharacter(character: string): string {
-  const code = character.codePointAt(0) ?? 0
-  const hex = code.toString(16)
-  if (!isValidCodePoint(code)) return '\ufffd'
+  const codePoint = character.codePointAt(0) ?? 0
+  if (!isValidCodePoint(codePoint)) return replacementCharacter
   const namedEscape = namedEscapes.get(character)
   if (namedEscape !== undefined) return namedEscape
-  if (code < 0x80) return `\\x${hex.padStart(2, '0')}`
-  return code < 0x10000 ? `\\u${hex.padStart(4, '0')}` : `\\U${hex.padStart(8, '0')}`
+  const hex = codePoint.toString(16)
+  if (codePoint <= maxAsciiCodePoint) return `\\x${hex.padStart(2, '0')}`
+  if (codePoint <= maxFourDigitCodePoint) return `\\u${hex.padStart(4, '0')}`
+  return `\\U${hex.padStart(8, '0')}`
 }
 
 /** Go's `Sprint`: adds a space between two values if neither is a string. */
 export function sprint(values: readonly GoValue[]): string {
   let output = ''
-  for (const [i, value] of values.entries()) {
-    if (i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string') output += ' '
+  for (const [index, value] of values.entries()) {
+    const isBetweenNonStrings =
+      index > 0 && typeof value !== 'string' && typeof values[index - 1] !== 'string'
+    if (isBetweenNonStrings) output += ' '
     output += formatGoValue(value)
   }
   return output
@@ -69,6 +76,12 @@ const directivePattern =
 const maxWidth = 1000
 /** JavaScript's `toFixed` accepts no more digits. */
 const maxPrecision = 100
+/** Go prints this many decimals for `%f` and `%e` without a precision. */
+const defaultFloatPrecision = 6
+/** From this number on, JavaScript's `toFixed` prints an exponent, which Go's `%f` does not. */
+const minNumberWithExponent = 1e21
+/** Matches the end of `1.5e+7`, whose exponent has a single digit. */
+const oneDigitExponentPattern = /e(?<sign>[-+])(?<digit>\d)$/
 
 /** Tracks which value the next directive formats. */
 interface ArgumentCursor {
@@ -168,34 +181,39 @@ function formatString(value: string, { verb, precision }: Directive): string | n
   return verb === 'x' ? hex : hex.toUpperCase()
 }
 
-const basesByVerb: Readonly<Record<string, number>> = { v: 10, d: 10, x: 16, X: 16, o: 8, b: 2 }
+const numberBasesByVerb: Readonly<Record<string, number>> = { v: 10, d: 10, x: 16, X: 16, o: 8, b: 2 }
 
 function formatInteger(value: bigint, { verb, precision = 0 }: Directive): string | null {
   if (verb === 'c') return String.fromCodePoint(Number(value))
   if (verb === 'q') return `'${String.fromCodePoint(Number(value))}'`
   if (verb === 'U') return `U+${value.toString(16).toUpperCase().padStart(4, '0')}`
-  const base = basesByVerb[verb]
+  const base = numberBasesByVerb[verb]
   if (base === undefined) return null
-  const digits = (value < 0n ? -value : value).toString(base).padStart(precision, '0')
-  return (value < 0n ? '-' : '') + (verb === 'X' ? digits.toUpperCase() : digits)
+  const isNegative = value < 0n
+  const absoluteValue = isNegative ? -value : value
+  const digits = absoluteValue.toString(base).padStart(precision, '0')
+  const sign = isNegative ? '-' : ''
+  return sign + (verb === 'X' ? digits.toUpperCase() : digits)
 }
 
 function formatFloatDirective(value: number, { verb, precision }: Directive): string | null {
   if (!Number.isFinite(value)) return formatGoFloat(value)
-  if ((verb === 'v' || verb === 'g') && precision === undefined) return formatGoFloat(value)
+  const usesShortestForm = (verb === 'v' || verb === 'g') && precision === undefined
+  if (usesShortestForm) return formatGoFloat(value)
   if (verb === 'f' || verb === 'F') {
-    if (Math.abs(value) >= 1e21) throw createUnsupportedError('format %f of a huge number')
-    return value.toFixed(precision ?? 6)
+    if (Math.abs(value) >= minNumberWithExponent) throw createUnsupportedError('format %f of a huge number')
+    return value.toFixed(precision ?? defaultFloatPrecision)
   }
-  // Go writes the exponent with at least two digits.
-  if (verb === 'e')
-    return value
-      .toExponential(precision ?? 6)
-      .replace(/e([-+])(\d)$/, (_, sign: string, digit: string) => `e${sign}0${digit}`)
+  if (verb === 'e') {
+    const text = value.toExponential(precision ?? defaultFloatPrecision)
+    // Go writes the exponent with at least two digits.
+    return text.replace(oneDigitExponentPattern, 'e$<sign>0$<digit>')
+  }
   if (['v', 'g', 'G'].includes(verb)) throw createUnsupportedError('format %g with a precision')
   return null
 }
 
+/** Puts `+` or a space before a number without a sign, if the flags ask for that. Null is passed through. */
 function addSign(text: string | null, { flags }: Directive): string | null {
   if (text === null || text.startsWith('-') || text.startsWith('+')) return text
   if (flags.includes('+')) return `+${text}`
@@ -203,11 +221,14 @@ function addSign(text: string | null, { flags }: Directive): string | null {
 }
 
 function padToWidth(text: string, { flags, width }: Directive): string {
-  const padding = width - Array.from(text).length
-  if (padding <= 0) return text
-  if (flags.includes('-')) return text + ' '.repeat(padding)
-  if (!flags.includes('0')) return ' '.repeat(padding) + text
-  return /^[-+]/.test(text)
-    ? text.charAt(0) + '0'.repeat(padding) + text.slice(1)
-    : '0'.repeat(padding) + text
+  const paddingLength = width - Array.from(text).length
+  if (paddingLength <= 0) return text
+  const isLeftAligned = flags.includes('-')
+  if (isLeftAligned) return text + ' '.repeat(paddingLength)
+  const padsWithZeros = flags.includes('0')
+  if (!padsWithZeros) return ' '.repeat(paddingLength) + text
+  // The zeros go between the sign and the digits: `-005`.
+  const zeros = '0'.repeat(paddingLength)
+  const hasSign = text.startsWith('-') || text.startsWith('+')
+  return hasSign ? text.charAt(0) + zeros + text.slice(1) : zeros + text
 }
