@@ -45,21 +45,21 @@ const readOnlyCommandPattern = /^kubectl (?:get|describe|logs) /
 const releaseSelectorPattern = /(?<selectorWithoutValue>--selector=(?:release|\S+managed-by))=\$VC/
 
 /**
- * For example, `kubectl logs $VC-0 --tail=50` becomes `kubectl logs --selector=app=vcluster,release=$VC
- * --tail=50`, unless a pod of the control plane is known by name.
+ * Rewrites a template so that it needs no unknown name. For example, `kubectl logs $VC-0 --tail=50` becomes
+ * `kubectl logs --selector=app=vcluster,release=$VC --tail=50`, unless a pod of the control plane is known by
+ * name.
  */
 export function replaceUnknownNamesWithSelectors(template: string, names: PlaceholderValues): string {
   const templateWithSelectors = selectStatefulSetOrDeployment(selectPod(template, names))
   // A command that only reads can do without the release name, because a namespace holds one virtual cluster.
-  if (!hasKnownReleaseName(names) && readOnlyCommandPattern.test(templateWithSelectors)) {
-    return removeReleaseNameFromSelector(templateWithSelectors)
-  }
+  const canOmitReleaseName = !hasKnownReleaseName(names) && readOnlyCommandPattern.test(templateWithSelectors)
+  if (canOmitReleaseName) return removeReleaseNameFromSelector(templateWithSelectors)
   return templateWithSelectors
 }
 
 /**
- * Makes a template about one pod name the faulty pod if that pod fits, or else select all pods of the
- * component.
+ * Rewrites a template about one pod. The result names the faulty pod if the placeholder can stand for it, and
+ * otherwise selects all pods of the component.
  */
 function selectPod(template: string, names: PlaceholderValues): string {
   const podCommand = parsePodCommand(template)
@@ -98,7 +98,8 @@ function canStandForFaultyPod(
 ): boolean {
   if (!hasKnownPodName(names)) return false
   if (podPlaceholder === '$POD') return true
-  // `MEMBER` always is a pod of the control plane or of etcd.
+  // `names.MEMBER` is always the name of a pod of the control plane or of etcd, and `names.POD` that of the
+  // faulty pod.
   const isFaultyPodReplica = names.POD === names.MEMBER
   return isFaultyPodReplica && names.podComponent === component
 }

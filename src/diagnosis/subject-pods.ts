@@ -53,8 +53,9 @@ function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
 }
 
 /**
- * Returns the pod of the control plane or of etcd that the subject is, or whose volume claim it is. If the
- * subject names none, the result is the first pod, such as `team-a-0`.
+ * Returns the name of a pod of the control plane or of etcd: the subject itself, or the pod to which the
+ * subject belongs if it is a volume claim. If the subject leads to no such pod, the result is the first pod,
+ * such as `team-a-0`.
  */
 export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: string): string {
   const { name = '', role } = subject

@@ -25,9 +25,9 @@ export function ClusterSources(): React.JSX.Element {
 function HostClusterRow(): React.JSX.Element {
   const hostFacts = useWizard(({ config }) => config.host)
   const readAtTimestamp = hostFacts?.reading?.at ?? 0
-  const outputAge = useAgeMs(readAtTimestamp)
+  const outputAgeMs = useAgeMs(readAtTimestamp)
   const runningClusters = hostFacts?.virtualClusters
-  const isOutputOld = Boolean(runningClusters) && areHostFactsOld(outputAge)
+  const isOutputOld = Boolean(runningClusters) && areHostFactsOld(outputAgeMs)
   return (
     <PanelRow>
       <Icon name="terminal" />
@@ -35,7 +35,7 @@ function HostClusterRow(): React.JSX.Element {
         <b>{messages.fromHostCluster()}</b>
         <small data-old={isOutputOld}>
           {runningClusters
-            ? `${messages.clusterCount(runningClusters.length)}, ${describeAge(outputAge)}`
+            ? `${messages.clusterCount(runningClusters.length)}, ${describeAge(outputAgeMs)}`
             : messages.pasteOutputHelp()}
         </small>
       </p>

@@ -55,8 +55,8 @@ export default function WhatIf(): React.JSX.Element {
   const canSimulate = hasRealFailure || !isUnableToRun(readiness)
   const simulatedInstallation = useMemo(() => {
     if (!plannedInstallation || !canSimulate) return null
-    // The pods of a running virtual cluster already have their nodes, so the worst placement would usually be
-    // wrong.
+    // A simulation assumes the worst placement of the pods on the nodes. For a real failure, that would
+    // usually be wrong, because the running pods already have their nodes.
     return hasRealFailure ? plannedInstallation : switchToWorstPlacement(plannedInstallation)
   }, [plannedInstallation, canSimulate, hasRealFailure])
   const rows = useMemo(
@@ -91,8 +91,8 @@ export default function WhatIf(): React.JSX.Element {
 
 /** One row of the table may stand for several failures. */
 function findRowOfFailure(rows: readonly FailureTableRow[], failure: Failure): FailureTableRow | undefined {
-  return rows.find(({ equivalentFailures: rowFailures }) =>
-    rowFailures.some((rowFailure) => isSameFailure(rowFailure, failure)),
+  return rows.find(({ equivalentFailures }) =>
+    equivalentFailures.some((rowFailure) => isSameFailure(rowFailure, failure)),
   )
 }
 

@@ -39,11 +39,11 @@ function runWhenIdle(callback: () => void): void {
 
 /** Saves the state of this tab until the signal aborts, and reports once if the browser prevents it. */
 export function startSavingTabState(signal: AbortSignal): void {
-  let wasSaved = true
+  let didPreviousSaveSucceed = true
   const save = (): void => {
     const isSaved = trySaveTabState()
-    if (wasSaved && !isSaved) notify({ tone: 'error', text: describeUnsavedTab() })
-    wasSaved = isSaved
+    if (didPreviousSaveSucceed && !isSaved) notify({ tone: 'error', text: describeUnsavedTab() })
+    didPreviousSaveSucceed = isSaved
   }
   saveAfterEdits(save, signal)
   save()

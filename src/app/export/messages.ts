@@ -13,7 +13,7 @@ export const messages = {
   embedShareLink: () => t`Start each file with a link that opens this configuration`,
   tooLargeForLink: () => t`The configuration is too large for a link.`,
 
-  /** The keys are the values of `DeliveryKind`. */
+  /** The titles of the dialog, by what the user downloads (`DeliveryKind`). */
   dialogTitlesByKind: {
     text: () => t`Save values.yaml`,
     manifests: () => t`Save all manifests`,

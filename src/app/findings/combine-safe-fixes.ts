@@ -44,15 +44,15 @@ export function combineSafeFixes(
 
   // `applyAllSafeFixes` skips each fix that causes a new error. Reporting warnings to it as errors makes it
   // also skip each fix that causes a new warning.
-  const checkStrictly = (config: Config): Pick<DerivedView, 'findings'> => {
+  const checkWithWarningsAsErrors = (config: Config): Pick<DerivedView, 'findings'> => {
     const view = config === initialConfig ? initialView : deriveView(config)
     return { findings: listErrorsAndWarnings(view).map(raiseToError) }
   }
-  const initialKeys = new Set(initialFindings.map(buildKey))
-  const shouldFix = (finding: Finding): boolean => initialKeys.has(buildKey(finding))
+  const initialKeys = new Set(initialFindings.map(buildFindingKey))
+  const shouldFix = (finding: Finding): boolean => initialKeys.has(buildFindingKey(finding))
   const { config: fixedConfig, findings: remainingFindings } = applyAllSafeFixes(
     initialConfig,
-    checkStrictly,
+    checkWithWarningsAsErrors,
     { shouldFix, applyFix },
   )
 
@@ -75,7 +75,7 @@ function raiseToError(finding: Finding): Finding {
 }
 
 /** The key recognises a finding again after the values have changed. */
-function buildKey({ rule, paths }: Finding): string {
+function buildFindingKey({ rule, paths }: Finding): string {
   return JSON.stringify([rule, paths])
 }
 
@@ -83,8 +83,8 @@ function listFixedTitles(
   initialFindings: readonly Finding[],
   remainingFindings: readonly Finding[],
 ): readonly string[] {
-  const remainingKeys = new Set(remainingFindings.map(buildKey))
-  const fixedFindings = initialFindings.filter((finding) => !remainingKeys.has(buildKey(finding)))
+  const remainingKeys = new Set(remainingFindings.map(buildFindingKey))
+  const fixedFindings = initialFindings.filter((finding) => !remainingKeys.has(buildFindingKey(finding)))
   return [...new Set(fixedFindings.map(({ title }) => title))]
 }
 

@@ -24,7 +24,8 @@ export type EditorWorkerQuery = (
 const maxWorkerStarts = 3
 
 /**
- * Returns a function that starts the worker with the first query, and restarts it a few times after failures.
+ * Returns a function that sends queries to the worker. The first query starts the worker, and later ones
+ * restart it a few times after failures.
  */
 export function createEditorWorkerClient(
   connectWorker: WorkerConnector<MessageToEditorWorker, MessageFromEditorWorker>,
@@ -35,6 +36,7 @@ export function createEditorWorkerClient(
       onReply: handleReply,
     },
   )
+  // The catalog that the worker received last, or null if the next query must send one.
   let catalogInWorker: Catalog | null = null
   let startCount = 0
 
@@ -56,8 +58,8 @@ export function createEditorWorkerClient(
     startWorkerIfNeeded()
     if (!worker.isRunning || signal.aborted) return Promise.resolve(null)
     if (catalogInWorker !== catalog) {
-      const userLanguageId = getLanguageId()
-      worker.post({ kind: 'configure', catalog, language: userLanguageId })
+      const interfaceLanguageId = getLanguageId()
+      worker.post({ kind: 'configure', catalog, language: interfaceLanguageId })
       catalogInWorker = catalog
     }
     return worker.sendAndAwaitResult((id) => worker.post({ kind: 'ask', id, question: query }), {

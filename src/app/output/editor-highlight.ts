@@ -18,7 +18,10 @@ export interface EditorHighlight {
   readonly lineRequest: LineRequest | null
   /** The path that is shown below the editor. */
   readonly pathLabel: string
-  /** Says whether the last action removed all of the setting at that path, or a part of it. */
+  /**
+   * Says whether the last action removed all of the setting in `pathLabel`, or a part of it; null if it
+   * removed nothing there.
+   */
   readonly removalExtent: 'all' | 'part' | null
 }
 
@@ -67,8 +70,8 @@ export function buildFocusHighlight(lineOrPath: number | Path): EditorHighlight 
 }
 
 /**
- * The name and the namespace are not settings. They are in the first comments of the file, so there is no
- * path to show.
+ * Highlights the lines that change with the name or namespace of the release. Those lines are the first
+ * comments of the file, and not settings, so there is no path to show.
  */
 export function buildRenamingHighlight({ changedLines }: ValuesDifference): EditorHighlight {
   const lineRequest: LineRequest = { line: changedLines[0] ?? 1, scrollOnlyAlignment: 'middle' }
@@ -112,7 +115,8 @@ function getRemovalExtent(removedPath: Path): 'all' | 'part' {
 
 /**
  * The editor folds generated manifests, so a change in one cannot be seen. If the main change is the only
- * such line, this returns its text, such as ` › replicas: 2`. Otherwise it returns an empty string.
+ * changed line within a fold, this returns the text of that line, such as ` › replicas: 2`. Otherwise it
+ * returns an empty string.
  */
 function formatFoldedLineSuffix(text: string, difference: ValuesDifference): string {
   const { changedLines, linesAboveRemovals, mainChange } = difference
@@ -143,7 +147,7 @@ function findStepLine(stepId: string): number | null {
 /** Returns null if the file does not have the setting. */
 function findSettingLine(path: Path): number | null {
   const location = locateSettingOrParent(path)
-  // The location of a parent has a smaller depth.
+  // If only a parent was found, fewer keys were found than the path has.
   return location?.foundKeyCount === path.length ? location.startLine : null
 }
 

@@ -50,7 +50,10 @@ export function findTreeKeyboardAction(
   }
 }
 
-/** A row without children is neither expanded nor collapsed. */
+/**
+ * `isExpanded` is neither true nor false for a row without children, so such a row does not count as
+ * collapsed.
+ */
 export function isCollapsedSection(row: TreeRow): boolean {
   return row.isExpanded === false
 }

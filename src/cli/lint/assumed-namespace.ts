@@ -49,7 +49,8 @@ export function runRulesHidingAssumedNamespace(
   const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
   if (isMentionedInValues) return results
 
-  // Other namespaces are tried only if the release name is real. They are guessed partly from that name.
+  // The guesses for other namespaces partly rest on the release name, so they are tried only if that name is
+  // known.
   const isNameKnown = assumedNames === 'namespace'
   const findings = isNameKnown
     ? dropNamespaceDependentFindings(results.findings, config, chart, options)
@@ -110,11 +111,11 @@ function dropNamespaceDependentFindings(
     const wasTried = findingKeys !== undefined && rulesToRun.some(({ id }) => id === finding.rule)
     return wasTried && !findingKeys.has(getFindingKey(finding))
   }
-  return candidates
-    .filter(
-      ({ finding, namespaces }) => !namespaces.some((namespace) => disappearsInNamespace(finding, namespace)),
-    )
-    .map(({ finding }) => finding)
+  const keptCandidates = candidates.filter(({ finding, namespaces }) => {
+    const dependsOnNamespace = namespaces.some((namespace) => disappearsInNamespace(finding, namespace))
+    return !dependsOnNamespace
+  })
+  return keptCandidates.map(({ finding }) => finding)
 }
 
 /** Returns the keys of the findings that the release would have in each namespace. */

@@ -211,8 +211,8 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
 }
 
 /**
- * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm what
- * it cannot show, such as a Secret.
+ * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm the
+ * requirements that this output cannot show, such as a Secret.
  */
 function summariseHostRequirements(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const

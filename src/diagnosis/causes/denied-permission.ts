@@ -45,7 +45,7 @@ export function isDeniedPermissionRendered(
       ruleAllows(rule, 'resources', resource),
   )
   if (grantingRules.length === 0) return false
-  // A rule for certain names may not cover the object of the error.
+  // A rule with `resourceNames` applies only to the named objects, which may not include the denied one.
   const isGrantedForAllNames = grantingRules.some((rule) => read.list(rule, ['resourceNames']).length === 0)
   return isGrantedForAllNames ? true : null
 }

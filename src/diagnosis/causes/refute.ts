@@ -46,8 +46,8 @@ function isOutsideAffectedVersions(
   { firstAffectedVersion, fixedInVersions = [] }: Cause,
   chartVersion: string,
 ): boolean {
-  // The list can also have versions of other programs, such as "k3s 1.22.2". Those of the chart start with
-  // "0.".
+  // `fixedInVersions` can also have versions of other programs, such as "k3s 1.22.2". The versions of the
+  // chart start with "0.".
   const fixedIn = fixedInVersions.filter((fixedVersion) => fixedVersion.startsWith('0.'))
   if (fixedIn.length === 0) return false
   const affectedVersions =
@@ -66,8 +66,9 @@ function isRefutedByPermissions({ requiredPermissionState }: Cause, fileFacts: V
 }
 
 /**
- * Many lint rules need more than the values to find their fault, so a missing finding alone proves nothing.
- * It refutes a cause only if the rule of another cause has a finding at the same setting.
+ * Many lint rules need more than the values to find their fault, so a missing finding alone proves nothing. A
+ * cause is refuted only if its own rule has no finding, while the rule of another cause has a finding at the
+ * same setting.
  */
 function isRefutedByLintRules({ lintRuleId }: Cause, violatedRuleIds: readonly string[]): boolean {
   if (lintRuleId === undefined || violatedRuleIds.length === 0) return false

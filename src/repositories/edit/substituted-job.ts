@@ -5,9 +5,10 @@ import { isFaultyS3ScriptLine, type Json, type PathChange } from '../../core/ind
 // variables of all other lines must be put back before the new text goes into the file.
 
 /**
- * Returns the new text of a change, in which unchanged lines have their variables again. Returns null if the
- * text is not such a job, or if a line with one of the user's own variables changes.
- * @param textInFile the value as it is written, which becomes `before` when Flux substitutes the variables
+ * Returns the text `after` the change, in which unchanged lines have their variables again. Returns null if
+ * the text is not the script of such a job, or if a line with one of the user's own variables changes.
+ * @param textInFile the script as it is written. The change's `before` is the same script after Flux has
+ *   substituted the variables.
  */
 export function restoreVariablesInBackupJob(
   textInFile: Json | undefined,
@@ -17,12 +18,12 @@ export function restoreVariablesInBackupJob(
   const writtenLines = textInFile.split('\n')
   const hasFaultyLine = writtenLines.some(isFaultyS3ScriptLine)
   if (!hasFaultyLine) return null
-  const writtenBySubstitutedLine = pairLines(before.split('\n'), writtenLines)
-  if (!writtenBySubstitutedLine) return null
+  const writtenLinesBySubstitutedLine = pairLines(before.split('\n'), writtenLines)
+  if (!writtenLinesBySubstitutedLine) return null
 
   const newLines = after.split('\n')
-  if (losesUserVariable(writtenBySubstitutedLine, new Set(newLines))) return null
-  return newLines.map((line) => writtenBySubstitutedLine.get(line) ?? line).join('\n')
+  if (losesUserVariable(writtenLinesBySubstitutedLine, new Set(newLines))) return null
+  return newLines.map((line) => writtenLinesBySubstitutedLine.get(line) ?? line).join('\n')
 }
 
 /**
@@ -34,23 +35,23 @@ function pairLines(
   writtenLines: readonly string[],
 ): ReadonlyMap<string, string> | null {
   if (substitutedLines.length !== writtenLines.length) return null
-  const writtenBySubstitutedLine = new Map<string, string>()
+  const writtenLinesBySubstitutedLine = new Map<string, string>()
   for (const [index, substitutedLine] of substitutedLines.entries()) {
     const writtenLine = writtenLines[index] ?? substitutedLine
-    const earlierWrittenLine = writtenBySubstitutedLine.get(substitutedLine)
+    const earlierWrittenLine = writtenLinesBySubstitutedLine.get(substitutedLine)
     const isAmbiguous = earlierWrittenLine !== undefined && earlierWrittenLine !== writtenLine
     if (isAmbiguous) return null
-    writtenBySubstitutedLine.set(substitutedLine, writtenLine)
+    writtenLinesBySubstitutedLine.set(substitutedLine, writtenLine)
   }
-  return writtenBySubstitutedLine
+  return writtenLinesBySubstitutedLine
 }
 
 /** Checks whether the change removes or edits a line with a variable, other than the faulty line. */
 function losesUserVariable(
-  writtenBySubstitutedLine: ReadonlyMap<string, string>,
+  writtenLinesBySubstitutedLine: ReadonlyMap<string, string>,
   newLines: ReadonlySet<string>,
 ): boolean {
-  for (const [substitutedLine, writtenLine] of writtenBySubstitutedLine) {
+  for (const [substitutedLine, writtenLine] of writtenLinesBySubstitutedLine) {
     const hasVariable = substitutedLine !== writtenLine
     const isChanged = !newLines.has(substitutedLine)
     if (hasVariable && isChanged && !isFaultyS3ScriptLine(writtenLine)) return true

@@ -22,7 +22,10 @@ import type { RepositoryGap } from './traced-cluster.ts'
 interface GapAssessment {
   /** Whether the gap can hide or change a virtual cluster. */
   readonly isRelevant: boolean
-  /** The files and folders that the gap affects directly. Whatever they refer to belongs to it as well. */
+  /**
+   * The files and folders that the gap affects directly. The files that they refer to belong to the gap as
+   * well.
+   */
   readonly affectedPaths: readonly string[]
 }
 
@@ -34,7 +37,7 @@ const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
 
 const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
 
-/** Stands for the URL in a gap that expects no folder in any repository. */
+/** Replaces the URL of a gap that has no `expectedRepositoryUrl`, so that it matches no repository. */
 const unknownUrl = '?'
 
 /**
@@ -51,7 +54,7 @@ export function findRelevantGaps(
   const index = indexRepositoryReferences(repository, contributingFiles)
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
-    if (isFalseAlarm(gap, index)) continue
+    if (isWronglyMarkedAsVcluster(gap, index)) continue
     const { isRelevant, affectedPaths } = assessGap(gap, index)
     if (isRelevant || isKnownToConcernVcluster(gap, index))
       relevantGaps.push(completeGap(gap, affectedPaths, index))
@@ -60,10 +63,10 @@ export function findRelevantGaps(
 }
 
 /**
- * The code that reported a gap may have marked it as being about vCluster. We overrule that if it also lists
- * the gap's files, and none of them could select vCluster.
+ * The code that reported a gap may have marked it as being about vCluster. That mark is wrong if the gap
+ * lists its files, and none of those files could select the vCluster chart.
  */
-function isFalseAlarm(
+function isWronglyMarkedAsVcluster(
   { isAboutVcluster, usedFiles }: RepositoryGap,
   index: RepositoryReferenceIndex,
 ): boolean {
@@ -183,8 +186,8 @@ function isNamedAfterVcluster(
 }
 
 /**
- * The evaluation only looks into a ConfigMap or Secret when a virtual cluster takes values from it. So if one
- * has a gap, a virtual cluster needs it.
+ * Checks whether the object with the gap may hold values of a virtual cluster. The evaluation only looks into
+ * a ConfigMap or Secret when a virtual cluster takes values from it, so a gap there always matters.
  */
 function mayHoldVclusterValues(
   file: string,
@@ -196,8 +199,8 @@ function mayHoldVclusterValues(
 }
 
 /**
- * Adds all files that belong to a gap. If it expects a folder in this very repository, that folder is really
- * missing, which is not our limitation.
+ * Returns the gap with all files that belong to it. If the gap is a folder that should be in this very
+ * repository, the folder is really missing, so the gap no longer counts as a limitation of ours.
  */
 function completeGap(
   gap: RepositoryGap,

@@ -44,11 +44,11 @@ export function addClustersFromWizardDownloads(
   const usedPaths = new Set(
     [...repository.clusters, ...repository.unreferencedClusters].flatMap(listClusterFilePaths),
   )
-  const valuesPaths = [...textsByPath]
+  const valuesFilePaths = [...textsByPath]
     .filter(([path, text]) => !usedPaths.has(path) && hasSecretSettingsComment(text))
     .map(([path]) => path)
-  const downloadedClusters = valuesPaths.flatMap((valuesPath) =>
-    traceDownload(valuesPath, textsByPath, usedPaths),
+  const downloadedClusters = valuesFilePaths.flatMap((valuesFilePath) =>
+    traceDownload(valuesFilePath, textsByPath, usedPaths),
   )
   const downloadedPaths = new Set(downloadedClusters.flatMap(listClusterFilePaths))
   return {
@@ -60,21 +60,21 @@ export function addClustersFromWizardDownloads(
 }
 
 function hasSecretSettingsComment(text: string): boolean {
-  // Settings that these values contain would be left out of the list.
+  // The function below leaves out the settings that the given values contain, so it gets no values.
   const noValues = {}
   return listPathsLeftInSecretsFile(text, noValues).length > 0
 }
 
 /** Returns the virtual clusters of the download whose values file is at `valuesPath`. */
 function traceDownload(
-  valuesPath: string,
+  valuesFilePath: string,
   textsByPath: ReadonlyMap<string, string>,
   usedPaths: ReadonlySet<string>,
 ): readonly TracedCluster[] {
-  const values = readYamlMap(valuesPath, textsByPath)
+  const values = readYamlMap(valuesFilePath, textsByPath)
   if (!values) return []
 
-  const downloadFolder = getFolderPath(valuesPath)
+  const downloadFolder = getFolderPath(valuesFilePath)
   const clustersFolder = toNormalizedPath(downloadFolder, 'clusters')
   const parameterPaths = [...textsByPath.keys()].filter((path) => getFolderPath(path) === clustersFolder)
   const isFleet = parameterPaths.length > 0
@@ -90,7 +90,7 @@ function traceDownload(
 
   const secretValues = readYamlMap(toNormalizedPath(downloadFolder, secretValuesFile), textsByPath)
   if (!secretValues) return []
-  const valuesText = textsByPath.get(valuesPath) ?? ''
+  const valuesText = textsByPath.get(valuesFilePath) ?? ''
   const cluster = traceSingleCluster(valuesText, values, secretValues)
   return cluster ? [cluster] : []
 }
@@ -119,10 +119,10 @@ function traceSingleCluster(
 ): TracedCluster | null {
   const header = readFileHeader(valuesText)
   if (!header) return null
-  const valuesPath = values.location.file
+  const valuesFilePath = values.location.file
   // The parsed header has no line number, so we take the first line that mentions its version.
   const headerLineIndex = valuesText.split('\n').findIndex((line) => line.includes(` ${header.version}`))
-  const headerLine = { file: valuesPath, line: headerLineIndex + 1 }
+  const headerLine = { file: valuesFilePath, line: headerLineIndex + 1 }
   return {
     tool: 'helm',
     name: createTracedString(header.name, headerLine),
@@ -130,9 +130,9 @@ function traceSingleCluster(
     ...toVersionOrRangeFields(createTracedString(header.version, headerLine)),
     isVersionFromHeader: true,
     values: mergeTraced(values, secretValues),
-    commandValuesFiles: [valuesPath, secretValues.location.file],
+    commandValuesFiles: [valuesFilePath, secretValues.location.file],
     unreadableValues: [],
-    file: valuesPath,
+    file: valuesFilePath,
   }
 }
 

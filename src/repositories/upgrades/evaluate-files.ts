@@ -25,23 +25,23 @@ export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles 
   const textsByName = new Map(files.filter(hasText).map(({ name, text }) => [toNormalizedPath(name), text]))
   const root = findRepositoryRoot(textsByName)
   const rootPrefix = root === '' ? '' : `${root}/`
-  const toPath = (fileName: string): string => toNormalizedPath(fileName).slice(rootPrefix.length)
+  const toRepositoryPath = (fileName: string): string => toNormalizedPath(fileName).slice(rootPrefix.length)
 
   const filesInRoot = files.filter(({ name }) => toNormalizedPath(name).startsWith(rootPrefix))
-  const filesByPath = new Map(filesInRoot.map((file) => [toPath(file.name), file]))
+  const filesByPath = new Map(filesInRoot.map((file) => [toRepositoryPath(file.name), file]))
   const textsByPath = new Map([...textsByName].map(([name, text]) => [name.slice(rootPrefix.length), text]))
   const unreadFilesByPath = new Map(
     filesInRoot
       .filter((file) => !hasText(file))
-      .map((file) => [toPath(file.name), describeUnreadFile(file, toPath)]),
+      .map((file) => [toRepositoryPath(file.name), describeUnreadFile(file, toRepositoryPath)]),
   )
 
-  const withFluxAndArgo = evaluateRepository(textsByPath, unreadFilesByPath)
-  const withScriptsAndModules = addScriptAndModuleClusters(withFluxAndArgo, textsByPath)
+  const repositoryWithFluxAndArgo = evaluateRepository(textsByPath, unreadFilesByPath)
+  const repositoryWithAllInstallers = addScriptAndModuleClusters(repositoryWithFluxAndArgo, textsByPath)
   return {
-    ...addClustersFromWizardDownloads(withScriptsAndModules, textsByPath),
+    ...addClustersFromWizardDownloads(repositoryWithAllInstallers, textsByPath),
     getFile: (filePath) => filesByPath.get(filePath) ?? { name: filePath, text: '', encoding: null },
-    getPath: ({ name }) => toPath(name),
+    getPath: ({ name }) => toRepositoryPath(name),
   }
 }
 
@@ -53,9 +53,9 @@ function hasText({ encoding }: NamedFile): boolean {
 /** Returns the target of a symbolic link, and for any other file the reason why we have not read it. */
 function describeUnreadFile(
   { symlinkTarget, unreadReason = 'other-kind' }: NamedFile,
-  toPath: (fileName: string) => string,
+  toRepositoryPath: (fileName: string) => string,
 ): SkippedPathOrLink {
-  if (symlinkTarget) return { target: toPath(symlinkTarget) }
+  if (symlinkTarget) return { target: toRepositoryPath(symlinkTarget) }
   // If only our own limits keep us from reading the file, a reference to it is no mistake in the repository.
   const isSkippedByOurLimits = isSkippedButPossiblyValid(unreadReason)
   return { reason: describeUnreadReason(unreadReason), isBeyondOurLimits: isSkippedByOurLimits }

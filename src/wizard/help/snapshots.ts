@@ -5,9 +5,9 @@ import { nestHelp } from './help-builders.ts'
 // setting to its title and help. The key `''` stands for the section itself. `nestHelp(path, table)` puts a
 // table below a path.
 
-const buildCredentialHelp = (content: string): HelpTable => ({
+const buildCredentialHelp = (contentDescription: string): HelpTable => ({
   credential: { title: 'Credentials', help: 'The Secret with the credentials for this storage.' },
-  'credential.secretName': { title: 'Secret', help: `Name of the Secret ${content}.` },
+  'credential.secretName': { title: 'Secret', help: `Name of the Secret ${contentDescription}.` },
   'credential.secretNamespace': {
     title: 'Namespace',
     help: 'The namespace in the host cluster that contains the Secret.',

@@ -35,9 +35,9 @@ const hostSoftwareSetUp: SetUp = {
 /**
  * All set-ups. A set-up is a feature that takes several settings, such as a proxy or an audit log.
  *
- * The order matters. In lists that several set-ups share, their items are written in this order. They are
- * also updated in this order after a change: for example, the quota comes after the container limits, because
- * it counts them.
+ * The order matters. If several set-ups write items to the same list, the items follow this order. After a
+ * change, the set-ups are also updated in this order: for example, the quota comes after the container
+ * limits, because it counts those limits.
  */
 export const setUps: readonly SetUp[] = [
   fipsSetUp,

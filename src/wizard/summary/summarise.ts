@@ -43,7 +43,10 @@ interface SummarySection {
   readonly rows: readonly SummaryRow[]
 }
 
-/** The other wizard steps each start with a "step row", which repeats their text from the list of steps. */
+/**
+ * The answers of a wizard step normally follow a "step row", which has the text that the list of steps shows
+ * for that step. These steps have no such row.
+ */
 const stepIdsWithoutStepRow: ReadonlySet<string> = new Set(['start', 'install', 'pods-and-image'])
 
 /** The wizard steps whose rows appear under the heading "Installation". */
@@ -145,7 +148,8 @@ function shouldListEvenIfImplied(
   { isCode, summaryOptions = {} }: SummaryRow,
   listedGroups: ReadonlySet<string>,
 ): boolean {
-  // A code row shows a field. It carries the options of its question, but they apply only to the answer.
+  // A row with `isCode` shows a form field instead of an answer. It carries the options of its question, but
+  // those options apply only to the answer.
   if (isCode) return false
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true
@@ -166,8 +170,8 @@ function toEditedManifestRow(row: SummaryRow): SummaryRow {
  * so that no version of the wizard would write it like this.
  */
 function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingOrManifest[]): boolean {
-  // A set-up is a feature that takes several settings. For each setting, it can tell which manifests are its
-  // own.
+  // A set-up is a feature that takes several settings. For each setting that holds a list, the set-up has a
+  // function that recognises its own items.
   const setUp = setUps.find(({ question }) => question?.questionId === questionId)
   const noOtherValues = {}
   for (const [dottedPath, belongsToSetUp] of Object.entries(setUp?.ownsItemByListPath ?? {})) {

@@ -6,8 +6,8 @@ import { getWizardState, subscribe } from '../state/store.ts'
 // deploy next to the page, and the findings that it accepts with comments in the values file.
 
 /**
- * A cached page must work while its server does not answer, such as without a VPN. A file that comes later is
- * still used.
+ * How long the page waits for the team's rules. A cached page must work while its server does not answer,
+ * such as without a VPN. Rules that arrive later still apply.
  */
 const fetchTimeoutMs = 5000
 
@@ -42,7 +42,7 @@ function watchForAcceptComments(): void {
 
 async function applyTeamRulesFile(): Promise<void> {
   const text = await fetchTeamRulesFile()
-  // The file that the site is built with has only a comment.
+  // Unless a team has replaced it, the file has only a comment.
   const hasRules = nonCommentLinePattern.test(text)
   if (!hasRules) return
   const { applyTeamText } = await importTeamModule()

@@ -11,8 +11,8 @@ const frameTimeoutMs = 60
 const maxTaskMs = 2
 
 /**
- * Lets the browser handle input and rendering. Timers are the second choice, because a chain of them waits 4
- * ms each.
+ * Lets the browser handle input and rendering. A timer is only the fallback, because in a chain of timers
+ * each waits 4 ms.
  */
 export const yieldToEventLoop = (): Promise<void> =>
   globalThis.scheduler?.postTask(() => {}) ?? new Promise((resolve) => setTimeout(resolve, 0))

@@ -17,8 +17,7 @@ export const useTeamFile = create<LoadedTeamFile | null>()(() => null)
 /**
  * Returns a title such as `Platform team rules`. For an invalid file, it names the line of the first problem.
  */
-export function formatTeamTitle(teamFile: LoadedTeamFile): string {
-  const parseResult = teamFile.parseResult
+export function formatTeamTitle({ parseResult }: LoadedTeamFile): string {
   if (!parseResult.ok) return t`Rules not loaded, line ${parseResult.problems[0]?.line ?? 1}`
   const teamName = parseResult.team.title
   return teamName === undefined ? t`Team rules` : t`${teamName} rules`

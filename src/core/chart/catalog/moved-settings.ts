@@ -19,8 +19,8 @@ import {
 
 /**
  * Lists the parts of an old value that can be migrated. All other parts are lost, so an empty list means that
- * nothing carries over. The second argument lets it compare with settings that earlier entries have already
- * moved.
+ * nothing carries over. `originalOverrides` still has the settings that earlier entries of the table have
+ * moved away, for comparison.
  */
 type PartLister = (oldValue: Json, originalOverrides: JsonObject) => readonly MovedSettingPart[]
 
@@ -28,13 +28,13 @@ type PartLister = (oldValue: Json, originalOverrides: JsonObject) => readonly Mo
 export interface MovedSetting {
   readonly oldPath: Path
   readonly removedInMinor: number
-  /** Its new paths, or the settings to use instead; empty if there are none. */
+  /** The new paths of the setting, or the settings to use instead; empty if there are none. */
   readonly successorPaths: readonly Path[]
   /** Without this function, the whole value moves unchanged. */
   readonly listMigratableParts?: PartLister | undefined
-  /** Its old type, if only that changed. */
+  /** The old type of the setting, if only its type changed. */
   readonly oldType?: 'string' | 'object'
-  /** Newer charts behave as if it were on, so something is lost only if it is off. */
+  /** Newer charts behave as if the setting were on, so only users who switched it off lose something. */
   readonly isAlwaysOn?: true
 }
 

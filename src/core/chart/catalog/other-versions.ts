@@ -86,12 +86,14 @@ function findLifetimeNode(path: Path): LifetimeNode | undefined {
  * settings, separated by spaces.
  */
 function buildLifetimeTree(): LifetimeNode {
-  return buildPathTree(
-    Object.entries(pathsByLifetime).flatMap(([lifetimeText, paths]) => {
-      const [first = '', last] = lifetimeText.split('-')
-      return paths.split(' ').map((path) => [path, { first, last: last || null }] as const)
-    }),
-  )
+  const pathsWithLifetimes: [string, Lifetime][] = []
+  for (const [lifetimeText, spaceSeparatedPaths] of Object.entries(pathsByLifetime)) {
+    const [first = '', last] = lifetimeText.split('-')
+    for (const dottedPath of spaceSeparatedPaths.split(' ')) {
+      pathsWithLifetimes.push([dottedPath, { first, last: last || null }])
+    }
+  }
+  return buildPathTree(pathsWithLifetimes)
 }
 
 /** Lists the known settings at any depth inside the user's value. */

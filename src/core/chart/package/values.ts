@@ -12,8 +12,8 @@ import {
 } from './coalesce-values.ts'
 
 // Ports how Helm prepares the values of a chart with subcharts. It matches the subcharts with the
-// dependencies in Chart.yaml, removes the disabled ones, imports values from the others, and adds all
-// defaults.
+// dependencies in Chart.yaml, removes the disabled subcharts, imports values from the enabled ones, and adds
+// all defaults.
 
 /** A chart with only its enabled subcharts, and its effective values. */
 export interface ResolvedChart {

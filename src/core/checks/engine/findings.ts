@@ -18,10 +18,13 @@ import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
 import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
-// and verifies the fixes of the others. A "placeholder" is a value that another tool fills in later, such as
-// `${REPLICAS}`.
+// and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
+// later, such as `${REPLICAS}`.
 
-/** These rules know from facts about the host cluster what some other rules can only guess. */
+/**
+ * These rules use facts about the host cluster. Each lists, in `skipsGuessingRules`, the rules that can only
+ * guess the same thing.
+ */
 const factBasedRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
 
 const backingStoreRuleIds = new Set(
@@ -95,7 +98,7 @@ function buildRunningClusterValues({ cluster, catalog }: RuleInput): RunningClus
 }
 
 function filterApplicableRules(candidateRules: readonly Rule[], input: RuleInput): readonly Rule[] {
-  // A rule that only guesses is needless if a rule that knows can run.
+  // A rule that only guesses is needless if the host facts are there for the rule that replaces it.
   const needlessRuleIds = new Set<string>(
     factBasedRules
       .filter((rule) => hasRequiredHostFacts(rule, input))

@@ -23,8 +23,8 @@ import {
 // rejection is a value that would make it exit.
 
 /**
- * Says under which name a Gateway of the host cluster appears in the virtual cluster. Both sides have the
- * form `namespace/name` or `namespace/*`.
+ * Says under which name a Gateway of the host cluster (the host side) appears in the virtual cluster (the
+ * tenant side). Both sides have the form `namespace/name` or `namespace/*`.
  */
 interface Mapping {
   readonly hostSide: string
@@ -32,14 +32,14 @@ interface Mapping {
 }
 
 /** One side of a mapping, after parsing. */
-interface Reference {
+interface GatewayReference {
   readonly namespace: string
   readonly isWildcard: boolean
 }
 
 /**
  * The valid mappings of whole namespaces, such as `team/*: apps/*`. For each namespace, only the first
- * counts.
+ * mapping counts.
  */
 interface WildcardMappings {
   readonly byHostNamespace: ReadonlyMap<string, Mapping>
@@ -65,7 +65,10 @@ export function checkSyncedGateways(input: StartupInput): readonly StartupReject
   return [...checkMappings(mappings), ...checkAllowedRoutes(input.values, mappings)]
 }
 
-/** Finds mappings to the namespace of the release. Only the vCluster CLI checks that. */
+/**
+ * Rejects the mappings to the namespace of the release. Unlike the other checks, this one is made only by the
+ * vCluster CLI.
+ */
 export function checkGatewaysInOwnNamespace(input: StartupInput): readonly StartupRejection[] {
   const { namespace } = input.release
   if (!isGatewaySyncEnabled(input) || namespace === '') return []
@@ -86,7 +89,7 @@ function readMappings(values: Json): readonly Mapping[] {
 }
 
 /** Parses `team/edge` or `team/*`. Returns null for any other form, and for invalid names. */
-function parseReference(text: string): Reference | null {
+function parseReference(text: string): GatewayReference | null {
   const [namespace = '', name = '', ...rest] = text.split('/')
   const isValid =
     rest.length === 0 && isValidNamespaceName(namespace) && (name === '*' || isValidObjectName(name))

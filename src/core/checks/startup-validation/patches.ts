@@ -28,7 +28,10 @@ const gatewayApiSuffixes = [
   '.referenceGrants',
 ]
 
-/** Endpoint slices and secrets from the host cluster are missing: vCluster does not check them. */
+/**
+ * The list leaves out endpoint slices, and secrets from the host cluster, because vCluster does not check
+ * their patches.
+ */
 const patchableResources: readonly PatchableResource[] = [
   { section: 'toHost.configMaps' },
   { section: 'toHost.secrets' },
@@ -89,6 +92,7 @@ export function checkPatchList(
 ): readonly StartupRejection[] {
   if (chartMinor < firstMinorCheckingPatches) return []
   const patches = read.list(values, listPath)
+  // A patch with the key null is left out of the search for duplicates.
   const duplicateIndexes = findDuplicateIndexes(patches, (patch) =>
     hasExactlyOneOperation(patch) ? readPatchedField(patch) : null,
   )

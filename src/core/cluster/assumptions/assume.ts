@@ -73,8 +73,8 @@ function buildDefaultNamespace(releaseName: string): string {
 }
 
 /**
- * The release name is assumed if it is not confirmed, and is the default or comes from the label selectors in
- * the values.
+ * Checks whether the release name is only assumed: the user has not confirmed it, and it is the default name
+ * or comes from the label selectors in the values.
  */
 export function isReleaseNameAssumed(config: InstallationConfig): boolean {
   if (isConfirmed(config, 'name')) return false
@@ -83,8 +83,8 @@ export function isReleaseNameAssumed(config: InstallationConfig): boolean {
 }
 
 /**
- * Returns the release name and namespace, but leaves out what is only assumed. A command with an assumed one
- * could hit another virtual cluster.
+ * Returns the release name and namespace, but leaves out what is only assumed. A command with an assumed name
+ * or namespace could reach another virtual cluster.
  */
 export function pickStatedReleaseFields(config: InstallationConfig): Partial<NameAndNamespace> {
   const { name, namespace } = config.release
@@ -154,7 +154,7 @@ export function resolveHostlessMode({
   const installerId = runningRelease?.installer?.tool ?? cluster.tool ?? defaultInstallerId
   // These two installers are deployment modes themselves.
   if (installerId === 'standalone' || installerId === 'docker') return installerId
-  // vCluster Platform manages both pods and Standalone machines, so the values decide between these two.
+  // vCluster Platform manages both pods and Standalone machines, so the values decide which of the two it is.
   if (installerId === 'platform') {
     const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
     return isStandalone ? 'standalone' : null
@@ -167,8 +167,8 @@ export function resolveHostlessMode({
 }
 
 /**
- * For a running cluster, the running values decide. Only a cluster on Docker is often created without a file,
- * so the new values can reveal it.
+ * Detects the deployment mode of a running virtual cluster from its running values. A virtual cluster on
+ * Docker is often created without a values file, so the new values can also reveal that mode.
  */
 function detectRunningMode(runningValues: JsonObject, newValues: JsonObject): DeploymentMode | null {
   const runningMode = detectDeploymentModeFromValues(runningValues)

@@ -27,7 +27,7 @@ const defineKindWithSeverity =
   (severity: Severity) =>
   (summary: () => string, ...steps: readonly RemedyStepId[]): EffectKind => ({ severity, summary, steps })
 
-// Each of these takes the summary, and then the IDs of the steps.
+// Each of these functions defines an effect. It takes the summary, and then the IDs of the steps.
 const error = defineKindWithSeverity('error')
 const warning = defineKindWithSeverity('warning')
 const info = defineKindWithSeverity('info')

@@ -51,7 +51,7 @@ function findSettingsWithRemovedObjects(
   )
   // If no text has changed, no YAML needs to be parsed.
   if (changedSettings.length === 0) return []
-  // An object is kept as long as either of the settings has it.
+  // An object that moves between `manifests` and `manifestsTemplate` is kept.
   const keptObjectIds = new Set(manifestSettings.flatMap((setting) => listObjectIds(newRelease, setting)))
   return changedSettings.filter((setting) =>
     listObjectIds(runningRelease, setting).some((id) => !keptObjectIds.has(id)),

@@ -15,7 +15,10 @@ const nameCellPattern = /^(?<unmarkedName>.*?)(?<defaultMark> ?\(default\))?$/
 const releaseLabelPattern = /release=(?<release>[^,]+)/
 /** Matches the used amount and the quota of a resource: `requests.cpu: 1/4`. */
 const quotaEntryPattern = /^(?<resource>[^:]+): (?<used>[^/]*)\/(?<hard>.*)$/
+/** Matches the word in a node's STATUS cell that says whether the node is ready. */
 const nodeReadinessPattern = /^(?:NotReady|Ready|Unknown)$/
+/** Matches the ROLES cell of a control plane node, such as `control-plane,etcd`. */
+const controlPlaneRolePattern = /control-plane|master/
 /** Matches a version with all three numbers, such as `v1.33.2`. */
 const completeVersionPattern = /^v\d+\.\d+\.\d/
 
@@ -104,6 +107,7 @@ function parseReadyCell(row: CellsByColumn): { readonly ready: number; readonly 
   return { ready, total }
 }
 
+/** Returns null if the row lacks the roles or the status that a table of nodes has. */
 function readNode(
   row: CellsByColumn,
   columns: ReadonlySet<string>,
@@ -111,7 +115,8 @@ function readNode(
 ): ParsedHostObject | null {
   if (!columns.has('ROLES')) return null
   const states = (row['STATUS'] ?? '').split(',')
-  if (!states.some((state) => nodeReadinessPattern.test(state))) return null
+  const hasNodeStatus = states.some((state) => nodeReadinessPattern.test(state))
+  if (!hasNodeStatus) return null
   const osImage = row['OS-IMAGE']
   const version = row['VERSION']
   const isZoneKnown = columns.has('ZONE') && !isZoneTruncated(row)
@@ -122,12 +127,12 @@ function readNode(
     zone: isZoneKnown ? (row['ZONE'] ?? null) : undefined,
     ready: states.includes('Ready'),
     isCordoned: states.includes('SchedulingDisabled'),
-    isControlPlane: /control-plane|master/.test(row['ROLES'] ?? ''),
+    isControlPlane: controlPlaneRolePattern.test(row['ROLES'] ?? ''),
     os: osImage && (osImage.startsWith('Windows') ? 'windows' : 'linux'),
     arch: row['ARCH'],
     // The end of a line may be cut off, so only a complete version counts.
     version: version && completeVersionPattern.test(version) ? version : undefined,
-    // A virtual cluster shows such nodes in place of real ones.
+    // A virtual cluster shows fake nodes in place of the real ones.
     isFake: osImage === 'Fake Kubernetes Image' ? true : undefined,
   }
 }
@@ -140,7 +145,8 @@ function isZoneTruncated({ ZONE: zone = '', VERSION: version = '' }: CellsByColu
   const endsWithSeparator = /[-_.]$/.test(zone)
   const isEksOrGke = /-eks-|-gke\./.test(version)
   const endsWithZoneLetter = /\d-?[a-z]$/.test(zone)
-  return endsWithSeparator || (zone !== '' && isEksOrGke && !endsWithZoneLetter)
+  const lacksZoneLetter = zone !== '' && isEksOrGke && !endsWithZoneLetter
+  return endsWithSeparator || lacksZoneLetter
 }
 
 /** Parses cells such as `requests.cpu: 1/4, pods: 9/40`, which give the used amount and the quota. */

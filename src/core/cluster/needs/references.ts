@@ -57,9 +57,13 @@ const urlVariablePattern = /(?:proxy|url|uri)$/i
 const passwordVariablePattern = /(?:password|passwd|pass|pwd)$/i
 
 /** Lists a check for each object and class without which a pod is not created, or does not start. */
-export function listPodReferenceChecks(workload: Workload, input: ReleaseAndRegistry): readonly HostCheck[] {
+export function listPodReferenceChecks(
+  workload: Workload,
+  releaseAndRegistry: ReleaseAndRegistry,
+): readonly HostCheck[] {
   const { podSpec } = workload
-  const namespace = read.string(workload.object, ['metadata', 'namespace']) || input.release.namespace
+  const namespace =
+    read.string(workload.object, ['metadata', 'namespace']) || releaseAndRegistry.release.namespace
   const checks = listClassAndDriverChecks(podSpec)
   const serviceAccount = read.scalarAsString(podSpec, ['serviceAccountName'])
   if (serviceAccount !== '')
@@ -67,17 +71,17 @@ export function listPodReferenceChecks(workload: Workload, input: ReleaseAndRegi
   return [
     ...checks,
     ...listReferencedObjects(workload).map((object) => buildReferencedObjectCheck(object, namespace)),
-    ...listPullSecretChecks(podSpec, input, namespace),
+    ...listPullSecretChecks(podSpec, releaseAndRegistry, namespace),
   ]
 }
 
 /** Lists the checks for the image pull Secrets of a ServiceAccount. Other kinds of objects get none. */
 export function listAccountPullSecretChecks(
   object: JsonObject,
-  input: ReleaseAndRegistry,
+  releaseAndRegistry: ReleaseAndRegistry,
 ): readonly HostCheck[] {
   if (object['kind'] !== 'ServiceAccount') return []
-  return listPullSecretChecks(object, input, input.release.namespace)
+  return listPullSecretChecks(object, releaseAndRegistry, releaseAndRegistry.release.namespace)
 }
 
 function listClassAndDriverChecks(podSpec: JsonObject): HostCheck[] {
@@ -100,7 +104,8 @@ function listReferencedObjects(workload: Workload): readonly ReferencedObject[] 
     for (const { kind, referencePath, nameField } of referenceFields) {
       const reference = read.object(volumeOrVariable, referencePath)
       const name = read.scalarAsString(reference, [nameField])
-      if (name === '' || reference['optional'] === true) continue
+      const isRequired = name !== '' && reference['optional'] !== true
+      if (!isRequired) continue
       const id = `${kind}/${name}`
       const earlierKeys = objectsById.get(id)?.keys ?? []
       const keys = new Set([...earlierKeys, ...listReferencedKeys(reference)])
@@ -148,14 +153,14 @@ function choosePlaceholder(secretName: string, key: string): string {
 
 function listPullSecretChecks(
   podOrAccount: JsonObject,
-  input: ReleaseAndRegistry,
+  releaseAndRegistry: ReleaseAndRegistry,
   namespace: string,
 ): readonly HostCheck[] {
   return read
     .list(podOrAccount, ['imagePullSecrets'])
     .map((secret) => read.scalarAsString(secret, ['name']))
     .filter((name) => name !== '')
-    .map((name) => buildPullSecretCheck(name, input, namespace))
+    .map((name) => buildPullSecretCheck(name, releaseAndRegistry, namespace))
 }
 
 function buildPullSecretCheck(

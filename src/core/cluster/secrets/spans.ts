@@ -33,8 +33,8 @@ export interface RedactedText {
 }
 
 /**
- * Known secrets are indexed by this many first characters. Shorter ones are not searched for, because they
- * also occur in unrelated words.
+ * The search for known secrets looks them up by this many first characters. Shorter secrets are not searched
+ * for, because they also occur in unrelated words.
  */
 const secretPrefixLength = 6
 
@@ -73,8 +73,8 @@ function compareByStartThenLongest(a: SecretSpan, b: SecretSpan): number {
 }
 
 /**
- * Joins some parts of a text, such as comment lines without their `#`, searches the result, and maps the
- * spans back to the whole text.
+ * Joins some parts of a text, such as comment lines without their `#`, and searches the joined text for
+ * secrets. The returned spans have the offsets of the whole text.
  */
 export function findSecretsInJoinedParts(
   text: string,

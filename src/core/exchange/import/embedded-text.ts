@@ -48,14 +48,14 @@ export function findNestedBlock(text: string, path: Path): NestedBlock | null {
   const lines = splitLinesCached(text)
   if (!keyWithoutValuePattern.test(lines[keyLineIndex] ?? '')) return null
 
-  const start = keyLineIndex + 1
-  let end = start
+  const startIndex = keyLineIndex + 1
+  let endIndex = startIndex
   const endsBlock = (line: string): boolean => line.trim() !== '' && measureIndent(line) <= keyIndent
-  while (end < lines.length && !endsBlock(lines[end] ?? '')) end++
+  while (endIndex < lines.length && !endsBlock(lines[endIndex] ?? '')) endIndex++
 
-  const firstContentLine = lines.slice(start, end).find(hasContent)
+  const firstContentLine = lines.slice(startIndex, endIndex).find(hasContent)
   if (firstContentLine === undefined) return null
-  return { allLines: lines, startIndex: start, endIndex: end, indent: measureIndent(firstContentLine) }
+  return { allLines: lines, startIndex, endIndex, indent: measureIndent(firstContentLine) }
 }
 
 /** Removes the blank lines around a part of a text and adds a final newline. */

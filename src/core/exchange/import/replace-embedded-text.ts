@@ -11,8 +11,9 @@ interface FileLine {
 }
 
 /**
- * The difference between two versions of the embedded text. The lines before the start and from each end on
- * are the same in both.
+ * The difference between two versions of the embedded text. The old lines from `startIndex` to just before
+ * `oldEndIndex` become the new lines from `startIndex` to just before `newEndIndex`. All other lines are the
+ * same in both versions.
  */
 interface LineChange {
   readonly oldLines: readonly string[]
@@ -30,6 +31,7 @@ interface Embedding {
 }
 
 const lineBreakPattern = /\r\n?|\n/
+/** Matches one line with its line break, which is empty at the end of the file. */
 const lineWithBreakPattern = /(?<text>[^\r\n]*)(?<lineBreak>\r\n|\r|\n|$)/g
 const yamlDocumentMarker = '---'
 

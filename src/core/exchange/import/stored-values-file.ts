@@ -6,6 +6,8 @@ import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
 // Imports a values file that is stored in a ConfigMap or Secret, under a key such as `values.yaml`.
 
+const valuesFileNames = ['values.yaml', 'vcluster.yaml', 'values.yml', 'values']
+
 /** Returns null unless the object is a ConfigMap or Secret with a values file. */
 export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
   const { object } = objectInDocument
@@ -15,7 +17,7 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
   if (!valuesFile) return null
   const { dataField, fileName } = valuesFile
   const commonFields = {
-    // The import has no kind of its own for these objects, so they get the general one.
+    // The kinds of imported releases include no ConfigMap or Secret, so both count as a plain Helm chart.
     kind: 'helm-chart',
     title: `${objectKind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
     chart: { name: null, version: null, versionSource: '' },
@@ -24,13 +26,14 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
   } as const
 
   const isBase64 = objectKind === 'Secret' && dataField === 'data'
-  if (!isBase64)
+  if (!isBase64) {
     return buildRelease(objectInDocument, {
       ...commonFields,
       layers: { mainValuesSource: { path: [dataField, fileName] } },
     })
+  }
 
-  // The values have no path in the text, so the Secret is recorded as the object that they come from.
+  // Values in Base64 cannot be located in the imported text, so the whole Secret is recorded as their source.
   const decodedText = readDecodedDataKey(object, fileName) ?? ''
   const parsed = readValues(decodedText)
   if (!parsed.ok || Object.keys(parsed.values).length === 0) return null
@@ -40,8 +43,6 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
     valuesSourceObjects: [object],
   })
 }
-
-const valuesFileNames = ['values.yaml', 'vcluster.yaml', 'values.yml', 'values']
 
 function findValuesFile(
   object: JsonObject,

@@ -29,8 +29,8 @@ export interface TerraformValuesList {
   readonly layers: readonly ValuesLayerSource[]
   readonly notes: readonly ImportNote[]
   /**
-   * The heredoc of the last item that is a YAML text. It becomes the release's text of the values, in which
-   * findings are located. Null if there is no such item, or it is a quoted string.
+   * The heredoc of the last item that is a YAML text. Findings point to lines of this heredoc. Null if no
+   * item is a YAML text, or if the last such item is a quoted string.
    */
   readonly lastHeredoc: Heredoc | null
 }
@@ -99,14 +99,15 @@ function parseYamlItem(
 function findFileCallPath(expression: string, file: TerraformFile): string | null {
   const call = fileCallPattern.exec(expression)
   if (!call) return null
-  const { path, variable = '' } = call.groups ?? {}
-  const writtenPath = path ?? `\${${variable}}`
+  const { path: quotedPath, variable: variableName = '' } = call.groups ?? {}
+  // In `file(var.path)`, the variable is treated like the quoted path `"${var.path}"`.
+  const writtenPath = quotedPath ?? `\${${variableName}}`
   return fillTerraformVariables(writtenPath, file.getVariablesAndLocals()).text
 }
 
 /**
- * Creates a note that values are missing, because only Terraform can evaluate the expression at a path of the
- * block.
+ * Creates a note that values are missing, because only Terraform can evaluate an expression. `path` leads to
+ * the expression within the `helm_release` block.
  */
 export function createUnevaluatedValuesNote({
   path,

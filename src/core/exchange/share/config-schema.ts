@@ -30,7 +30,7 @@ const draftLimits: TreeLimits = {
 /** The maximum number of characters in the sender's message (`note`) and values file in a link. */
 export const senderTextLimits = { note: 500, file: 131_072 } as const
 
-/** The URL in the address bar may leave out known settings, and these other parts of a configuration. */
+/** Besides known settings, the URL in the address bar may leave out these parts of a configuration. */
 export const omittablePartNames = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
 
 /**
@@ -59,7 +59,10 @@ const pathSchema = z
 
 const releaseSchema = z.strictObject({ name: nameSchema, namespace: nameSchema, isUpgrade: z.boolean() })
 
-/** An object that creates the installer's object, such as an ApplicationSet. */
+/**
+ * A Kubernetes object that generates the installer's object, as an ApplicationSet generates an Argo CD
+ * Application.
+ */
 const ownerSchema = z.strictObject({ kind: z.enum(ownerKinds), name: nameSchema, namespace: nameSchema })
 
 const installerSchema = z.strictObject({
@@ -114,7 +117,8 @@ const clusterSchema = z.strictObject({
 })
 
 /**
- * Drafts include the user's own installation file; links never do, because their recipients do not own it.
+ * Drafts also include the file that installs the running release. Links never do, because their recipients do
+ * not own that file.
  */
 const draftClusterSchema = z.extend(clusterSchema, {
   previous: z.nullable(

@@ -51,7 +51,8 @@ interface TodoChange {
 }
 
 /**
- * Adding a comment parses the text again, so their number is limited. Findings still name all missing values.
+ * Adding a comment parses the text again, so the number of comments is limited. Findings still name all
+ * missing values.
  */
 const maxTodoComments = 10
 
@@ -67,8 +68,8 @@ export function buildValuesFileText(config: Config, catalog: Catalog, minimalOve
   const isStartingPointFile = text !== '' && text === startingPoint.text
   if (!header && !isStartingPointFile) return newText
   const { chartVersion: version } = getCatalogToInstall(config, catalog)
-  // The header names the starting points that the file comes from. A running release keeps those of its
-  // header.
+  // The `origin` in the header lists the IDs of the starting point and its options. A running release keeps
+  // the origin that its header already has.
   const origin = cluster.previous && header ? header.origin : listStartingPointIds(startingPoint)
   return setFileHeader(newText, { ...cluster, ...release, version, origin })
 }
@@ -234,9 +235,12 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
   for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
     const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
     const newText = newTextsByCommentId.get(getCommentId(path, commentLine))
-    if (newText === null) {
+    const isUnchanged = newText === undefined
+    if (isUnchanged) continue
+    const isObsolete = newText === null
+    if (isObsolete) {
       replacements.push(createLineRemoval(document, comment))
-    } else if (newText !== undefined) {
+    } else {
       const column = comment.start - comment.lineStart
       const lineBreak = document.eol + ' '.repeat(column)
       replacements.push({ ...comment, text: wrapComment(newText, column).join(lineBreak) })

@@ -11,8 +11,6 @@ const selectorPaths = [
   'matchExpressions[].operator',
   'matchExpressions[].values[]',
 ]
-const prefixPaths = (parentPath: string, childPaths: readonly string[]): readonly string[] =>
-  childPaths.map((childPath) => `${parentPath}.${childPath}`)
 
 const podTermPaths = [
   'topologyKey',
@@ -60,3 +58,7 @@ const allVersions: Lifetime = { first: '', last: '' }
 export const kubernetesSchedulingShape: KnownSettingsTree = buildPathTree(
   schedulingPaths.map((pattern) => [pattern, allVersions] as const),
 )
+
+function prefixPaths(parentPath: string, childPaths: readonly string[]): readonly string[] {
+  return childPaths.map((childPath) => `${parentPath}.${childPath}`)
+}

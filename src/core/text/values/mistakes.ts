@@ -23,7 +23,7 @@ export interface YamlMistake {
 
 type MistakePosition = Pick<YamlMistake, 'line' | 'column' | 'endColumn'>
 
-const spacesPerTab = '  '
+const tabReplacement = '  '
 /** Matches the indentation of a line with content, if it contains a tab. */
 const indentWithTabPattern = /^ *\t[ \t]*(?=\S)/
 /** Matches the indentation and the dashes before a key. */
@@ -60,7 +60,7 @@ function findTabIndentation(tree: TolerantTree, errorLineNumber: number): YamlMi
     if (indent === undefined) continue
     const lineNumber = lineIndex + 1
     const range = { startLine: lineNumber, startColumn: 1, endLine: lineNumber, endColumn: indent.length + 1 }
-    edits.push({ range, text: indent.replaceAll('\t', spacesPerTab) })
+    edits.push({ range, text: indent.replaceAll('\t', tabReplacement) })
   }
   const firstRange = edits[0]?.range
   if (!firstRange || firstRange.startLine > errorLineNumber) return null
@@ -78,7 +78,8 @@ function findUnclosedValue(
   { text, lines, unclosedNodes }: TolerantTree,
   errorLineNumber: number,
 ): YamlMistake | null {
-  const node = unclosedNodes.find(({ lineIndex }) => lineIndex < errorLineNumber)
+  const errorLineIndex = errorLineNumber - 1
+  const node = unclosedNodes.find(({ lineIndex }) => lineIndex <= errorLineIndex)
   const line = node && lines[node.lineIndex]
   if (!node || !line) return null
   const column = node.valueStart - line.start + 1
@@ -104,15 +105,15 @@ function findMalformedSetting(tree: TolerantTree, errorLineNumber: number): Yaml
   const contentLines = tree.lines
     .slice(0, errorLineNumber)
     .filter(({ kind }) => kind !== 'blank' && kind !== 'comment' && kind !== 'marker')
-  const checkContentLine = (index: number): YamlMistake | null => {
+  const findMistakeAtIndex = (index: number): YamlMistake | null => {
     const line = contentLines[index]
-    return line ? checkSettingLine(tree, line, contentLines[index - 1]) : null
+    return line ? findMistakeInSettingLine(tree, line, contentLines[index - 1]) : null
   }
   const lastIndex = contentLines.length - 1
-  return checkContentLine(lastIndex) ?? checkContentLine(lastIndex - 1)
+  return findMistakeAtIndex(lastIndex) ?? findMistakeAtIndex(lastIndex - 1)
 }
 
-function checkSettingLine(
+function findMistakeInSettingLine(
   tree: TolerantTree,
   line: TolerantLine,
   previousLine: TolerantLine | undefined,

@@ -36,13 +36,14 @@ const serializerCallPattern = /\bto\w*(?:Yaml|Json)\b/
 /** The functions that ApplicationSets have besides those of the Sprig library. */
 const applicationSetFunctions: GoFunctionTable = {
   normalize: defineGoFunction(['string'], ([name]) => normalizeArgoName(name)),
-  // It has no fixed parameters, and takes any number of arguments of any type.
+  // `slugify` has no fixed parameters, and takes any number of arguments of any type.
   slugify: defineGoFunctionWithRestArgs([], 'any', (_, args) => slugify(args)),
 }
 
 /**
  * Returns a function that renders a string as a Go template. If the output may be YAML with several values,
- * it also gets a `locateLine` that finds the origin of each.
+ * the result also gets a function `locateLine`, which finds the line in the user's files from which a value
+ * comes.
  */
 export function createGoTemplateRenderer(missingKey: MissingKeyMode): TemplateStringRenderer {
   const context = { functions: applicationSetFunctions, missingKey }

@@ -21,7 +21,7 @@ import {
 // Does the last steps of a Kustomize build. It appends a content hash to the names of generated objects, and
 // updates the fields that refer to a renamed object, such as the name of a ConfigMap in a HelmRelease.
 
-/** Kustomize's name hashes have this many characters too. */
+/** Our hashes have as many characters as those of Kustomize. */
 const hashLength = 10
 
 /** Matches the hash at the end of a name such as `values-0123456789`. */
@@ -56,8 +56,8 @@ function isLocalConfig({ object }: Resource): boolean {
 }
 
 /**
- * The characters of our hash differ from those of Kustomize. That is harmless, because nobody refers to the
- * hash by hand.
+ * Appends a hash of its data to the name of a generated object. Our hash differs from that of Kustomize,
+ * which is harmless, because nobody refers to the hash by hand.
  */
 function appendHashIfNeeded(resource: Resource): Resource {
   const { object } = resource

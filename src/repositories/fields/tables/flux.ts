@@ -15,8 +15,10 @@ import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.t
 // - `policy`: it decides removals or rollbacks, so a change is mentioned.
 // - `host`: it selects the host cluster.
 // - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
-//   the second argument of `harmlessIfOneOfElse`, which compares values as text.
+// - `unchecked`: its effect is unknown. This is also the role of a field that is not listed.
+//
+// `harmlessIfOneOfElse(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
+// Any other value gets `otherRole`, which is `unchecked` by default.
 
 const commonMetadata: FieldTable = { annotations: labelAndAnnotationTable, labels: labelAndAnnotationTable }
 
@@ -223,7 +225,8 @@ export const fluxFieldRolesByKind: Readonly<Record<string, FieldTable>> = {
 }
 
 /**
- * An OCIRepository that has the chart, and not the files of a Kustomization. Its tag is the chart version.
+ * The fields of an OCIRepository that holds the chart, instead of the files of a Kustomization. Its tag is
+ * the chart version.
  */
 export const ociChartFieldRoles: FieldTable = createObjectTableFromSpec({
   ...commonSourceFields,

@@ -55,8 +55,9 @@ interface StoreChange {
 }
 
 /**
- * Switches the values to another store. Size, class and retention move with the data to its new volume, and
- * several replicas get a store that survives a failed node; SQLite gets one replica.
+ * Switches the values to another store. The size, storage class and retention policy move with the data to
+ * its new volume. If the control plane has several replicas, a deployed etcd gets three members, and SQLite
+ * reduces the replicas to one.
  */
 export function withBackingStore(oldValues: JsonObject, store: Store, presetInput: PresetInput): JsonObject {
   const oldStore = readStoreId(oldValues)
@@ -112,7 +113,8 @@ function withoutOtherStores(oldValues: JsonObject, oldStore: Store, newStore: St
 }
 
 /**
- * Removes the settings of the old store's claim. If the data leaves it, its `enabled: true` is removed too.
+ * Removes the settings of the old store's claim. If the new store does not use the same claim, the claim's
+ * `enabled: true` is removed too.
  */
 function withoutOldClaim(oldValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
   const claimPath = dataClaimPaths[oldStore]
@@ -173,8 +175,8 @@ function setUpExternalEtcd(oldValues: JsonObject, presetInput: PresetInput): Jso
   for (const [key, certificateItems] of Object.entries(persistence)) {
     const path = `${statefulSetPath}.persistence.${key}`
     const otherItems = asList(getDottedValue(values, path))
-    // Other features append their volumes. Putting ours first gives the same list, whichever was chosen
-    // first.
+    // Other features append their volumes. With the certificate in front, the list is the same whether the
+    // user chose the store or such a feature first.
     values = withDottedValue(values, path, [...certificateItems, ...otherItems])
   }
   return values

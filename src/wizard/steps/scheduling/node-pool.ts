@@ -109,6 +109,7 @@ export const poolTaintLens: Lens = {
   },
   write: (oldTolerations, text) => {
     const taint = parseLabelOrTaint(toNonEmptyTextOr(text, ''))
+    // Without a valid taint, this list is empty, so the old toleration is only removed.
     const poolTolerations = taint ? [buildToleration(taint)] : []
     const tolerations = [...asList(oldTolerations)]
     const oldIndex = tolerations.findIndex(isPoolToleration)

@@ -12,11 +12,14 @@ import type { RowShape } from '../../form/row-shape.ts'
 // Reads and writes the part of a CoreDNS Corefile that forwards DNS zones to the user's servers. In the form,
 // the zones are a map such as `corp.example: 10.0.0.2 10.0.0.3`.
 
-/** Any number of lines that are indented or empty. */
-const blockLinesSource = String.raw`(?:[ \t].*\n|\n)*`
-const forwardPrefixSource = String.raw`[ \t]+forward \. `
-/** The servers end before the options in braces, or at the end of the line. */
-const serversSource = String.raw`[^\n{]*[^\s{]`
+/** Matches any number of lines that are indented or empty. */
+const blockLinesRegexText = String.raw`(?:[ \t].*\n|\n)*`
+/** Matches the start of a line such as `forward . 10.0.0.2`, from its indentation up to the first server. */
+const forwardPrefixRegexText = String.raw`[ \t]+forward \. `
+/**
+ * Matches the servers of a `forward` line. They end before the options in braces, or at the end of the line.
+ */
+const serversRegexText = String.raw`[^\n{]*[^\s{]`
 
 /**
  * Matches the server block of one zone, on the port of vCluster's CoreDNS:
@@ -30,16 +33,16 @@ const serverBlockPattern = new RegExp(
   [
     String.raw`^(?<zone>[\w.-]+):1053 \{\n`,
     // The `?` makes this stop at the first `forward` line.
-    `${blockLinesSource}?`,
-    String.raw`${forwardPrefixSource}(?<servers>${serversSource}).*\n`,
-    blockLinesSource,
+    `${blockLinesRegexText}?`,
+    String.raw`${forwardPrefixRegexText}(?<servers>${serversRegexText}).*\n`,
+    blockLinesRegexText,
     String.raw`\}(?:\n|$)`,
   ].join(''),
   'gm',
 )
 
 /** Matches a line such as `    forward . 10.0.0.2` up to its last server. */
-const forwardLinePattern = new RegExp(`^(?<prefix>${forwardPrefixSource})${serversSource}`, 'm')
+const forwardLinePattern = new RegExp(`^(?<prefix>${forwardPrefixRegexText})${serversRegexText}`, 'm')
 
 /** Matches `cluster.local` and `svc.cluster.local`. */
 const clusterZonePattern = /^(?:svc\.)?cluster\.local$/

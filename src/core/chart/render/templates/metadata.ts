@@ -9,7 +9,10 @@ import { emulateToYaml, emulateToYamlIfSet, emulateUnquotedValue } from './helm-
 
 interface ObjectDetails {
   readonly name: string
-  /** Unlike the name, it is used as it is. The default is the release's namespace. */
+  /**
+   * The default is the release's namespace. A given namespace is used as it is, whereas the name is read as
+   * an unquoted YAML value.
+   */
   readonly namespace?: string
   readonly labels?: Json | undefined
   readonly annotations: JsonObject
@@ -18,8 +21,8 @@ interface ObjectDetails {
 const globalAnnotationsPath = 'controlPlane.advanced.globalMetadata.annotations'
 
 /**
- * Merges the annotations at a values path with the global ones. The chart's templates differ in which of them
- * win a conflict.
+ * Merges an object's own annotations, at a path in the values, with the global annotations. Some templates of
+ * the chart let the global annotations win a conflict, and others the object's own.
  */
 export const mergeAnnotations = {
   preferGlobal: (context: TemplateContext, path: string): JsonObject =>

@@ -20,8 +20,9 @@ import { needsPluginVolume } from './plugins.ts'
 // parentheses are the chart's own Helm helpers. The `emulate…` functions return the value that YAML would
 // read from the text that the chart prints.
 //
-// Whatever can differ between chart versions is called through `context.versionSpecific`. The exports of the
-// same name in this file are the variants of the newest chart.
+// Whatever can differ between chart versions is called through `context.versionSpecific`. For the newest
+// chart, `context.versionSpecific.buildBaseVolumes` is the function `buildBaseVolumes` of this file, and so
+// on.
 
 const persistencePath = 'controlPlane.statefulSet.persistence'
 const logVolumeName = 'vcluster-logs'

@@ -39,7 +39,10 @@ export const dnsForwardingRules: readonly Rule[] = [
     docs: [corefileTemplateSource, 'loft-sh/vcluster issue 1406'],
     check(context) {
       const servers = readFallbackServers(context)
-      if (servers === '' || getAtPath(context.overrides, fallbackDnsPath) !== undefined) return []
+      const isFallbackUsed = servers !== ''
+      if (!isFallbackUsed) return []
+      const isChosenByUser = getAtPath(context.overrides, fallbackDnsPath) !== undefined
+      if (isChosenByUser) return []
       return [
         {
           paths: [fallbackDnsPath],
@@ -114,7 +117,8 @@ function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding
     .split(/\s+/)
     .find((server) => server !== '' && !isValidServer(context, server))
   if (invalidServer === undefined) return []
-  if (mayAcceptHostNames(context) && hostNamePattern.test(invalidServer)) return []
+  const mayBeAcceptedHostName = mayAcceptHostNames(context) && hostNamePattern.test(invalidServer)
+  if (mayBeAcceptedHostName) return []
   const finding = {
     paths: [fallbackDnsPath],
     message: t`CoreDNS exits, because "${invalidServer}" in fallbackDns is not an IP address.`,
@@ -133,7 +137,7 @@ function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding
 
 /**
  * Checks whether CoreDNS accepts this server: an IP address with an optional port, or a file such as
- * resolv.conf. The embedded CoreDNS can read the files of the control plane; otherwise it has only its own.
+ * resolv.conf. The embedded CoreDNS can read the files of the control plane, a separate CoreDNS only its own.
  * Sources: coredns/coredns plugin/pkg/parse/host.go and plugin/forward/setup.go, v1.8.4 to v1.14.2.
  */
 function isValidServer({ values }: RuleContext, server: string): boolean {

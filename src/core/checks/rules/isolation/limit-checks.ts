@@ -33,7 +33,7 @@ interface QuotaRequirement {
 const limitRangePath = splitDottedPath('policies.limitRange')
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
-/** These limits leave room for the usual load. */
+/** The limits that we recommend, by component and resource. They leave room for the usual load. */
 export const recommendedLimits: Partial<
   Record<ContainerWithResources['componentName'], Readonly<Record<string, string>>>
 > = {
@@ -50,22 +50,25 @@ const quotaRequirements: readonly QuotaRequirement[] = [
 ]
 
 /**
- * Checks whether a limit, in cores or bytes, is so low that the control plane may restart. It has been seen
- * to lose its leader lease with 500m CPU, and it uses about 560 MiB when idle.
+ * Checks whether a limit, in cores or bytes, is so low that the control plane may restart. The control plane
+ * has been seen to lose its leader lease with 500m CPU, and it uses about 560 MiB when idle.
  */
 export function starvesControlPlane(resource: string, amount: number): boolean {
   if (resource === 'cpu') return amount < 1
   return resource === 'memory' && amount < bytesPerGibibyte
 }
 
-/** Reports the containers, other than CoreDNS, that request more than the default limit which they get. */
+/**
+ * Reports the containers, other than CoreDNS, that request more than the default limit of the LimitRange, and
+ * have no limit of their own.
+ */
 export function reportDefaultLimitsBelowRequests(context: RuleContext): readonly RawFinding[] {
   return listContainerResources(context)
     .filter(({ container }) => container.componentName !== 'CoreDNS')
-    .flatMap((containerResource) => checkDefaultCoversRequest(context, containerResource))
+    .flatMap((containerResource) => reportDefaultBelowRequest(context, containerResource))
 }
 
-function checkDefaultCoversRequest(
+function reportDefaultBelowRequest(
   context: RuleContext,
   { container, resource }: ContainerResource,
 ): readonly RawFinding[] {
@@ -91,16 +94,15 @@ function checkDefaultCoversRequest(
 export function reportLowDefaultLimits(context: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const container of listContainersWithResources(context)) {
-    for (const [resource, recommendedLimit] of Object.entries(
-      recommendedLimits[container.componentName] ?? {},
-    )) {
-      findings.push(...checkDefaultIsEnough(context, { container, resource }, recommendedLimit))
+    const recommendedLimitsByResource = recommendedLimits[container.componentName] ?? {}
+    for (const [resource, recommendedLimit] of Object.entries(recommendedLimitsByResource)) {
+      findings.push(...reportDefaultBelowRecommendation(context, { container, resource }, recommendedLimit))
     }
   }
   return findings
 }
 
-function checkDefaultIsEnough(
+function reportDefaultBelowRecommendation(
   context: RuleContext,
   { container, resource }: ContainerResource,
   recommendedLimit: string,
@@ -119,11 +121,12 @@ function checkDefaultIsEnough(
       ? t`etcd gets the default limit of ${toShortText(defaultLimit)} ${resource}.`
       : t`The control plane gets the default limit of ${toShortText(defaultLimit)} ${resource}.`,
   }
-  if (!isEtcd && starvesControlPlane(resource, defaultAmount)) finding = { ...finding, severity: 'warning' }
+  const mayRestartControlPlane = !isEtcd && starvesControlPlane(resource, defaultAmount)
+  if (mayRestartControlPlane) finding = { ...finding, severity: 'warning' }
 
   const requestAmount = readResourceAmount(context, container, 'requests', resource).amount ?? 0
-  const doesRequestFitRecommendation = requestAmount <= recommendedAmount
-  if (!doesRequestFitRecommendation) return [finding]
+  // A limit must not be below the request, so the recommended limit is no fix for a higher request.
+  if (requestAmount > recommendedAmount) return [finding]
   const setLimitEdit = editValue.set(limit.path, recommendedLimit)
   return [{ ...finding, fix: fix.safe(t`Set the limit to ${recommendedLimit} ${resource}`, setLimitEdit) }]
 }
@@ -135,11 +138,11 @@ export function reportAmountsRequiredByQuota(context: RuleContext): readonly Raw
     quotaKeys.some((key) => quota[key] !== undefined && quota[key] !== null),
   )
   return listContainersWithResources(context).flatMap((container) =>
-    checkQuotaRequirements(context, container, requirements),
+    reportUnmetQuotaRequirements(context, container, requirements),
   )
 }
 
-function checkQuotaRequirements(
+function reportUnmetQuotaRequirements(
   context: RuleContext,
   container: ContainerWithResources,
   requirements: readonly QuotaRequirement[],

@@ -147,8 +147,9 @@ const rules: readonly Rule[] = [
     why: 'A connection is allowed if any NetworkPolicy allows it. To use both, enforce the isolation with an AdminNetworkPolicy on the host cluster.',
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/sync/to-host/networking/network-policies.mdx'],
     check({ values }) {
-      if (!read.isTrue(values, networkPolicyEnabledPath) || !read.isTrue(values, networkPolicySyncPath))
-        return []
+      const usesBothKindsOfPolicies =
+        read.isTrue(values, networkPolicyEnabledPath) && read.isTrue(values, networkPolicySyncPath)
+      if (!usesBothKindsOfPolicies) return []
       return [
         {
           paths: [networkPolicySyncPath],

@@ -53,10 +53,10 @@ export const storageClassRules: readonly Rule[] = [
     docs: ['kubernetes-sigs/aws-ebs-csi-driver docs/parameters.md'],
     check(context) {
       if (context.cluster.platform !== 'eks') return []
-      return findClassesOfKind(context, 'ssd-burst').map(({ claimClass: setting }) => ({
-        paths: [setting.path],
-        message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(setting)} once its burst credits are used up.`,
-        ...buildReplaceClassFixField(setting, context),
+      return findClassesOfKind(context, 'ssd-burst').map(({ claimClass }) => ({
+        paths: [claimClass.path],
+        message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(claimClass)} once its burst credits are used up.`,
+        ...buildReplaceClassFixField(claimClass, context),
       }))
     },
     examples: {
@@ -99,9 +99,9 @@ export const storageClassRules: readonly Rule[] = [
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-block').map(({ claimClass: setting }) => ({
-        paths: [setting.path],
-        message: t`Measure the fsync latency of ${setting.className} before ${formatClaimOwner(setting)} depends on it.`,
+      findClassesOfKind(context, 'net-block').map(({ claimClass }) => ({
+        paths: [claimClass.path],
+        message: t`Measure the fsync latency of ${claimClass.className} before ${formatClaimOwner(claimClass)} depends on it.`,
       })),
     examples: { bad: [etcdClassExample('longhorn')], good: [etcdClassExample('gp3')] },
   },
@@ -192,7 +192,7 @@ export const storageClassRules: readonly Rule[] = [
       if (canRelyOnDefaultClass(context)) return []
       return listStorageClassSettings(context)
         .filter(({ className }) => className === '')
-        .map((setting) => reportUnsetClass(context, setting))
+        .map((claimClass) => reportUnsetClass(context, claimClass))
     },
     examples: {
       bad: [
@@ -232,10 +232,10 @@ function findHardDiskClasses(context: RuleContext): readonly ResolvedClass[] {
  * is unknown, we take several etcd members as a sign of a cloud, since they make little sense on one
  * computer.
  */
-function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass: setting }: ResolvedClass): boolean {
+function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass }: ResolvedClass): boolean {
   const isProbablyCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
-  const isUnknownStandardClass = kind === null && setting.className === 'standard'
-  return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, setting)
+  const isUnknownStandardClass = kind === null && claimClass.className === 'standard'
+  return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, claimClass)
 }
 
 function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean {
@@ -243,52 +243,55 @@ function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClas
 }
 
 function reportHardDisk(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
-  const { claimClass: setting, isSure: isKindCertain } = resolvedClass
-  const { className } = setting
-  const owner = formatClaimOwner(setting)
+  const { claimClass, isSure: isKindCertain } = resolvedClass
+  const { className } = claimClass
+  const owner = formatClaimOwner(claimClass)
   const message = isKindCertain
     ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.` +
       formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
-  const finding = { paths: [setting.path], message, ...suggestFasterClass(context, setting) }
-  return holdsEtcdData(context, setting)
+  const finding = { paths: [claimClass.path], message, ...suggestFasterClass(context, claimClass) }
+  return holdsEtcdData(context, claimClass)
     ? finding
     : { ...finding, title: t`HDD storage for the control plane` }
 }
 
-/** Returns the field `fix` of a finding, which switches to a class with SSDs, or no field if we know none. */
-function suggestFasterClass(context: RuleContext, setting: StorageClassSetting): Pick<RawFinding, 'fix'> {
+/**
+ * Returns `{ fix }` for a finding, with a fix that switches to a faster class. Returns `{}` if we know no
+ * such class.
+ */
+function suggestFasterClass(context: RuleContext, claimClass: StorageClassSetting): Pick<RawFinding, 'fix'> {
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
-  if (areAvailableClassesKnown) return buildReplaceClassFixField(setting, context)
+  if (areAvailableClassesKnown) return buildReplaceClassFixField(claimClass, context)
 
   // The name of the current class may still tell which cloud it is.
-  const ssdClassName = findSsdAlternative(setting.className)
+  const ssdClassName = findSsdAlternative(claimClass.className)
   if (ssdClassName !== undefined) {
-    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(setting.path, ssdClassName)) }
+    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(claimClass.path, ssdClassName)) }
   }
-  if (platform === 'other') return buildReplaceClassFixField(setting, context)
-  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(setting.path)) }
+  if (platform === 'other') return buildReplaceClassFixField(claimClass, context)
+  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
 }
 
 function reportFileStorage(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
-  const { claimClass: setting, isSure: isKindCertain } = resolvedClass
-  const { className } = setting
-  const owner = formatClaimOwner(setting)
+  const { claimClass, isSure: isKindCertain } = resolvedClass
+  const { className } = claimClass
+  const owner = formatClaimOwner(claimClass)
   const message = isKindCertain
     ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
       formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
-  return { paths: [setting.path], message, ...buildReplaceClassFixField(setting, context) }
+  return { paths: [claimClass.path], message, ...buildReplaceClassFixField(claimClass, context) }
 }
 
-function reportLocalDisk({ claimClass: setting, isSure: isKindCertain }: ResolvedClass): RawFinding {
-  const owner = formatClaimOwner(setting)
+function reportLocalDisk({ claimClass, isSure: isKindCertain }: ResolvedClass): RawFinding {
+  const owner = formatClaimOwner(claimClass)
   const message = isKindCertain
-    ? t`${setting.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
-    : t`${setting.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
-  return { paths: [setting.path], message }
+    ? t`${claimClass.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
+    : t`${claimClass.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
+  return { paths: [claimClass.path], message }
 }
 
 /** Checks whether the platform has a default storage class, or the check of the host cluster covers it. */
@@ -297,13 +300,13 @@ function canRelyOnDefaultClass({ cluster: { platform } }: RuleContext): boolean 
   return getPlatformFacts(platform).defaultStorageClass !== null
 }
 
-function reportUnsetClass(context: RuleContext, setting: StorageClassSetting): RawFinding {
+function reportUnsetClass(context: RuleContext, claimClass: StorageClassSetting): RawFinding {
   const finding = {
-    paths: [setting.path],
-    message: t`Unless the host cluster has a default class, ${formatClaimOwner(setting)} will stay Pending.`,
+    paths: [claimClass.path],
+    message: t`Unless the host cluster has a default class, ${formatClaimOwner(claimClass)} will stay Pending.`,
   }
   if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
-  return { ...finding, ...buildReplaceClassFixField(setting, context) }
+  return { ...finding, ...buildReplaceClassFixField(claimClass, context) }
 }
 
 /** Returns "etcd" or "the control plane". */

@@ -19,10 +19,10 @@ const repositoryPath = [...controlPlaneImagePath, 'repository']
 const tagPath = [...controlPlaneImagePath, 'tag']
 const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
 
-/** The image loft-sh/vcluster has no tags from chart 0.25 on. */
+/** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
 const firstMinorWithoutOldImage = 25
 
-const movingTags = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
+const movingTagNames = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
 /** Matches the Kubernetes versions 1.20 to 1.39, such as `1.33.4` and `v1.33.4`. */
 const kubeVersionPattern = /^v?1\.[23]\d\./
 /** Matches a version that starts with a v, such as `v0.36.1`. */
@@ -75,7 +75,7 @@ export const imageRules: readonly Rule[] = [
       const tag = read.string(values, tagPath)
       // The installed patch release is unknown, so only minor versions are compared.
       if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(catalog.minor)) return []
-      // These are left to the rules `image-tag-v` and `image-tag-moving`.
+      // The rules `image-tag-v` and `image-tag-moving` report these tags.
       if (tag.startsWith('v') || tag === 'latest') return []
       const message = t`The image is ${tag}, but the chart is ${catalog.chartVersion}.`
       return [{ paths: [tagPath], message, fix: fix.safe(t`Use the default tag`, editValue.unset(tagPath)) }]
@@ -113,15 +113,7 @@ export const imageRules: readonly Rule[] = [
     title: 'Replicas may run different versions',
     why: 'A tag such as "latest" moves to newer images, and a restarted pod may pull one.',
     docs: ['https://kubernetes.io/docs/concepts/containers/images/'],
-    check: ({ values }) =>
-      imagePaths
-        .map((path) => [...path, 'tag'])
-        .filter((path) => movingTags.includes(read.string(values, path)))
-        .map((path) => ({
-          paths: [path],
-          message: t`The tag "${read.string(values, path)}" may point to another image tomorrow.`,
-          fix: fix.safe(t`Use the default tag`, editValue.unset(path)),
-        })),
+    check: checkMovingTags,
     examples: { bad: [imageExample({ tag: 'latest' })], good: [{}] },
   },
   {
@@ -271,6 +263,21 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
       fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
     },
   ]
+}
+
+function checkMovingTags({ values }: RuleContext): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const imagePath of imagePaths) {
+    const imageTagPath = [...imagePath, 'tag']
+    const tag = read.string(values, imageTagPath)
+    if (!movingTagNames.includes(tag)) continue
+    findings.push({
+      paths: [imageTagPath],
+      message: t`The tag "${tag}" may point to another image tomorrow.`,
+      fix: fix.safe(t`Use the default tag`, editValue.unset(imageTagPath)),
+    })
+  }
+  return findings
 }
 
 function reportKubeVersionAsTag(tag: string): RawFinding {

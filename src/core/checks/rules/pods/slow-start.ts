@@ -13,7 +13,10 @@ import { toShortText } from '../../engine/wording.ts'
 // Before the control plane starts, an init container copies the programs of Kubernetes into its pod. This
 // rule reports a CPU limit that slows the copy down.
 
-/** This is the chart's default, and the only limit for which we know a measurement. */
+/**
+ * A limit of at most this many cores is slow. It is the chart's default, and the only limit for which we know
+ * a measurement.
+ */
 const slowLimitCores = 0.1
 
 export const slowStartRule: Rule = {
@@ -26,8 +29,8 @@ export const slowStartRule: Rule = {
   docs: ['loft-sh/vcluster chart/templates/_init-containers.tpl@v0.36.1'],
   check: checkInitContainerCpu,
   examples: {
-    bad: [{}, limitExample('50m'), ruleExample.statefulSet({ resources: { limits: { cpu: '500m' } } })],
-    good: [limitExample('101m'), limitExample(null), limitExample(0)],
+    bad: [{}, buildLimitExample('50m'), ruleExample.statefulSet({ resources: { limits: { cpu: '500m' } } })],
+    good: [buildLimitExample('101m'), buildLimitExample(null), buildLimitExample(0)],
   },
 }
 
@@ -74,6 +77,6 @@ function findMainContainerCpuLimit(context: RuleContext): Json | undefined {
   return ownLimit ?? getAtPath(context.values, splitDottedPath('policies.limitRange.default.cpu'))
 }
 
-function limitExample(cpu: Json): RuleExample {
+function buildLimitExample(cpu: Json): RuleExample {
   return { chart: '0.36', ...ruleExample.k8s({ resources: { limits: { cpu } } }) }
 }

@@ -72,8 +72,8 @@ export function tryBuildScaleUpEdits(
 }
 
 /**
- * Returns the edit that adds a PodDisruptionBudget for etcd, unless the values already create one, or another
- * with the same name.
+ * Returns the edit that adds a PodDisruptionBudget for etcd. Returns no edit if the values already create a
+ * budget for etcd, or another budget with the same name.
  */
 export function buildEtcdDisruptionBudgetEdits({ values, release }: RuleContext): readonly Edit[] {
   if (hasDisruptionBudgetForApp(values, etcdAppLabel)) return []

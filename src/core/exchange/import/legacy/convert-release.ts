@@ -21,7 +21,8 @@ export async function convertLegacyRelease(
     ? [hints.requestedLegacyDistro]
     : listPossibleDistros(release.values, release.chart.name)
   const [distro] = possibleDistros
-  if (distro === undefined || possibleDistros.length > 1) return createAmbiguousDistroFailure(possibleDistros)
+  const isDistroAmbiguous = distro === undefined || possibleDistros.length > 1
+  if (isDistroAmbiguous) return createAmbiguousDistroFailure(possibleDistros)
   const targetMinor =
     hints.requestedMinor ?? hints.minorInText ?? findNewestMinorWithDistro(distro, hints.knownSettings)
   const catalog = await loadCatalog(targetMinor)
@@ -38,7 +39,10 @@ export async function convertLegacyRelease(
   }
 }
 
-/** A note about a moved setting is irrelevant if the value equals the chart default at its new path. */
+/**
+ * A note about a moved setting is irrelevant if the overrides lack its new path, which means that its value
+ * equals the chart default.
+ */
 function isNoteRelevant({ to: newPath }: LegacyNote, overrides: JsonObject): boolean {
   return newPath === undefined || getAtPath(overrides, newPath) !== undefined
 }

@@ -165,8 +165,8 @@ function repeatScript(script: Script, names: readonly string[]): Script {
     const commands = isFirstName ? allCommands : nameDependentCommands
     return commands.map((command) => replacePlaceholderReleaseName(command, name))
   })
-  // A script has three parts: the commands `before` a text on standard input, that `input`, and the commands
-  // `after` it. The repeated script is all in the first part.
+  // The repeated commands include any text on standard input, so the other two parts of the script stay
+  // empty.
   return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 

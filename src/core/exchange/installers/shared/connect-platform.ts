@@ -6,6 +6,9 @@ import { buildShellCommand, type PrintedCommand } from '../../../text/shell/comm
 import { read } from '../../../text/values/tree.ts'
 import type { DownloadFormat } from './target.ts'
 
+// Builds the installation step that connects a virtual cluster to vCluster Platform, from which it gets its
+// licence.
+
 /** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
 export interface PlatformConnection {
   readonly title: string
@@ -24,10 +27,10 @@ const readApiKeySetting = (values: JsonObject, key: string): string =>
 
 /**
  * Returns the step that provides the Secret with the platform's access key. After a login, `vcluster create`
- * writes that Secret itself, unless the values name one. With all other tools, it must exist first: a control
- * plane that never had it exits. Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`),
- * create_docker.go and pkg/platform/secret.go at v0.36.1; vcluster-docs
- * troubleshoot/pro-feature-license-error.mdx.
+ * writes that Secret itself, unless the values name one. With all other installers, the Secret must exist
+ * first, because a control plane that never had the Secret exits.
+ * Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`), create_docker.go and
+ * pkg/platform/secret.go at v0.36.1; vcluster-docs troubleshoot/pro-feature-license-error.mdx.
  * @returns null if no feature needs a licence, or if the installer provides the licence itself
  * @checked 2026-12-26
  */
@@ -58,7 +61,7 @@ export function buildPlatformConnection(
     name: secretName || 'vcluster-platform-api-key',
     namespace: secretNamespace || release.namespace,
   }
-  const createSecret = buildShellCommand(
+  const createSecretCommand = buildShellCommand(
     'kubectl create secret generic',
     secret.name,
     ['--from-literal', 'host=PLATFORM_HOST'],
@@ -67,7 +70,7 @@ export function buildPlatformConnection(
   )
   return {
     ...titleAndReason,
-    commands: [createSecret],
+    commands: [createSecretCommand],
     note: t`Replace PLATFORM_HOST with the host name of your Platform, and ACCESS_KEY with an access key from it. Skip this if the Secret exists.`,
     secret,
   }

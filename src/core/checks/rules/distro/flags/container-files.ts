@@ -70,10 +70,12 @@ function findCauseInMount(
     .find(({ name }) => name === volumeName)
   // `subPathExpr` chooses the mounted part of the volume with environment variables, whose values we do not
   // know.
-  if (!volume || 'subPathExpr' in mount) return null
+  const isContentUnknown = !volume || 'subPathExpr' in mount
+  if (isContentUnknown) return null
 
   const pathBelowMount = filePath.slice(readMountPath(mount).length)
   const pathInVolume = (read.string(mount, ['subPath']) + pathBelowMount).replace(/^\//, '')
+  // An empty path is the root of the volume, which may be a folder instead of a file.
   const isVolumeFolder = pathInVolume === '' && folderVolumeTypes.some((type) => type in volume)
   if (isVolumeFolder) return { kind: 'is-volume-folder', volumeName }
   return mayVolumeHaveFile(context, volume, pathInVolume) ? null : { kind: 'not-in-volume', volumeName }
