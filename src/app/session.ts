@@ -37,7 +37,10 @@ import { initialConfig } from './base/state/initial-config.ts'
 interface SessionStart {
   /** The user's own configuration; null if there is none. */
   readonly userConfig: Config | null
-  /** Where `userConfig` was found. It is unset in the cases that need no special handling. */
+  /**
+   * Where `userConfig` was found: in the state that the tab saved, or in the draft that belongs to the link
+   * in the URL. It is unset for any other origin.
+   */
   readonly source?: 'tab-state' | 'draft-of-link'
   readonly undoStack?: readonly Config[]
   /** The invalid text that form fields had before the reload, by field name. */
@@ -60,7 +63,7 @@ export async function startSession(): Promise<() => void> {
   // The two IDs differ in a duplicated browser tab.
   const { tabId, previousTabId } = await identifyTab()
   const start = await chooseSessionStart(previousTabId)
-  await fillStore(start)
+  await initialiseStore(start)
 
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
   const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
@@ -152,7 +155,7 @@ async function keepIfChartAvailable(config: Config | null | undefined): Promise<
   return loadedChart ? config : null
 }
 
-async function fillStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
+async function initialiseStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
   await initialiseVisitorDefaults()
   const resumedWork = userConfig ? { savedAtMs: await findLastSavedTime(userConfig) } : null
   setRestoredConfigInfo(resumedWork)

@@ -26,10 +26,10 @@ export function renderRelease(
   loadedRelease: LoadedRelease,
   { isUpgrade, kubeVersion, arePlaceholdersFilled = true }: RenderingOptions,
 ): (RenderedValues & Pick<ImportedRelease, 'values'>) | null {
-  const { inputFiles: files, chart, release } = loadedRelease
-  const importedRelease = reportAndUnwrapImport(io, files, loadedRelease.importResult)
+  const { inputFiles, chart, release } = loadedRelease
+  const importedRelease = reportAndUnwrapImport(io, inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
-  const { values, locateValue: findSettingSpan } = importedRelease
+  const { values, locateValue } = importedRelease
   const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)
   const result = renderValues(chart, {
     textOrValues: valuesToRender,
@@ -41,8 +41,9 @@ export function renderRelease(
   // For an error inside a template, name the setting that caused it, if we can tell.
   const explanation = explainTemplateError(valuesToRender, result)
   const [causePath] = explanation.paths
-  const rejection =
-    result.kind === 'render' && causePath ? { message: explanation.message, path: causePath } : result
-  io.err(`${describeRejection(files[0]?.name ?? '', rejection, findSettingSpan).join('\n')}\n`)
+  const isTemplateError = result.kind === 'render'
+  const rejection = isTemplateError && causePath ? { message: explanation.message, path: causePath } : result
+  const rejectionLines = describeRejection(inputFiles[0]?.name ?? '', rejection, locateValue)
+  io.err(`${rejectionLines.join('\n')}\n`)
   return null
 }

@@ -29,65 +29,69 @@ const optionalSectionPattern = /^(?:policies\.\w+|controlPlane\.backingStore\.et
  * components.
  */
 export function adaptSettingPath(
-  path: string,
+  dottedPath: string,
   component: VclusterRole,
   hasEmbeddedEtcd: boolean,
   findSettingVersions: SettingVersionsLookup,
 ): string | null {
-  if (component === 'workload' && path.startsWith('controlPlane.'))
-    return workloadSettingPattern.test(path) ? path : null
-  const isStatefulSetSetting = path.startsWith(etcdPrefix) || path.startsWith(controlPlanePrefix)
-  const isServiceSetting = path.startsWith('controlPlane.service.')
-  if (!isStatefulSetSetting && !isServiceSetting) return path
+  if (component === 'workload' && dottedPath.startsWith('controlPlane.'))
+    return workloadSettingPattern.test(dottedPath) ? dottedPath : null
+  const isStatefulSetSetting = dottedPath.startsWith(etcdPrefix) || dottedPath.startsWith(controlPlanePrefix)
+  const isServiceSetting = dottedPath.startsWith('controlPlane.service.')
+  if (!isStatefulSetSetting && !isServiceSetting) return dottedPath
   if (component === 'coredns' || component === 'other') return null
-  if (hasEmbeddedEtcd) return adaptToEmbeddedEtcd(path)
-  return component === 'etcd' ? adaptToDeployedEtcd(path, findSettingVersions) : path
+  if (hasEmbeddedEtcd) return adaptToEmbeddedEtcd(dottedPath)
+  return component === 'etcd' ? adaptToDeployedEtcd(dottedPath, findSettingVersions) : dottedPath
 }
 
 /** Embedded etcd uses the pod and the volume of the control plane. Only its arguments are its own. */
-function adaptToEmbeddedEtcd(path: string): string {
-  if (path === `${etcdPrefix}extraArgs`) return 'controlPlane.backingStore.etcd.embedded.extraArgs'
-  return path.replace(etcdPrefix, controlPlanePrefix)
+function adaptToEmbeddedEtcd(dottedPath: string): string {
+  if (dottedPath === `${etcdPrefix}extraArgs`) return 'controlPlane.backingStore.etcd.embedded.extraArgs'
+  return dottedPath.replace(etcdPrefix, controlPlanePrefix)
 }
 
-function adaptToDeployedEtcd(path: string, findSettingVersions: SettingVersionsLookup): string | null {
-  const isKnownSetting = (dottedPath: string): boolean =>
-    Boolean(findSettingVersions(splitDottedPath(dottedPath)))
-  const etcdPath = path.replace(controlPlanePrefix, etcdPrefix)
-  const isOnlyForControlPlane = !isKnownSetting(etcdPath) && isKnownSetting(path)
+function adaptToDeployedEtcd(dottedPath: string, findSettingVersions: SettingVersionsLookup): string | null {
+  const isKnownSetting = (candidatePath: string): boolean =>
+    Boolean(findSettingVersions(splitDottedPath(candidatePath)))
+  const etcdPath = dottedPath.replace(controlPlanePrefix, etcdPrefix)
+  const isOnlyForControlPlane = !isKnownSetting(etcdPath) && isKnownSetting(dottedPath)
   return isOnlyForControlPlane ? null : etcdPath
 }
 
 /**
  * Checks whether a setting is in a section with `enabled: false`, so that the chart creates no object for it.
  */
-export function isInDisabledSection(path: string, effectiveValues: JsonObject | null): boolean {
-  const section = optionalSectionPattern.exec(path)?.[0]
+export function isInDisabledSection(dottedPath: string, effectiveValues: JsonObject | null): boolean {
+  const section = optionalSectionPattern.exec(dottedPath)?.[0]
   if (section === undefined || effectiveValues === null) return false
   return getAtPath(effectiveValues, splitDottedPath(`${section}.enabled`)) === false
 }
 
 /** If the control plane is at fault, drops the settings of etcd from a list that has settings of both. */
 export function preferControlPlaneSettings(
-  paths: readonly string[],
+  dottedPaths: readonly string[],
   component: VclusterRole,
 ): readonly string[] {
   const shouldDropEtcd =
-    component === 'control-plane' && paths.some((path) => path.startsWith(controlPlanePrefix))
-  return shouldDropEtcd ? paths.filter((path) => !path.startsWith(etcdPrefix)) : paths
+    component === 'control-plane' &&
+    dottedPaths.some((dottedPath) => dottedPath.startsWith(controlPlanePrefix))
+  return shouldDropEtcd ? dottedPaths.filter((dottedPath) => !dottedPath.startsWith(etcdPrefix)) : dottedPaths
 }
 
 /** Adapts the control plane's settings in a text. A text that already names those of etcd stays as it is. */
-export function adaptSettingPathsInText(text: string, adaptPath: (path: string) => string | null): string {
+export function adaptSettingPathsInText(
+  text: string,
+  adaptPath: (dottedPath: string) => string | null,
+): string {
   if (text.includes(etcdPrefix)) return text
-  return text.replaceAll(statefulSetSettingPattern, (path) => adaptPath(path) ?? path)
+  return text.replaceAll(statefulSetSettingPattern, (dottedPath) => adaptPath(dottedPath) ?? dottedPath)
 }
 
 /** Checks whether a text names a setting that does not apply to the component at fault. */
 export function mentionsInapplicableSetting(
   text: string,
-  adaptPath: (path: string) => string | null,
+  adaptPath: (dottedPath: string) => string | null,
 ): boolean {
   const mentionedPaths = text.match(settingPathPattern) ?? []
-  return mentionedPaths.some((path) => adaptPath(path) === null)
+  return mentionedPaths.some((dottedPath) => adaptPath(dottedPath) === null)
 }

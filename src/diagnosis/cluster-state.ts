@@ -54,7 +54,7 @@ export function summariseClusterState(
   const listedGroups = shouldListAllGroups ? groups : groups.filter(isListedByDefault)
   return listedGroups.map((group) => {
     const title = kubeContexts.size > 1 ? formatTitleWithContext(group) : formatTitle(group)
-    return `${title}: ${formatCounts(group)}${formatQuorumRemark(group)}${formatNames(group)}`
+    return `${title}: ${formatCounts(group)}${formatQuorumRemark(group)}${formatNamesInParentheses(group)}`
   })
 }
 
@@ -134,7 +134,7 @@ function formatQuorumRemark({ kind, readyNames, unreadyNames }: Group): string {
  * Names the first objects that are not ready: " (not: a, b)". If all are ready, it names a single object, or
  * a short list of releases or virtual clusters: " (a, b)".
  */
-function formatNames({ kind, readyNames, unreadyNames }: Group): string {
+function formatNamesInParentheses({ kind, readyNames, unreadyNames }: Group): string {
   if (unreadyNames.size > 0) {
     const nameList = [...unreadyNames].slice(0, maxListedUnreadyNames).join(', ')
     return ` ${t`(not: ${nameList})`}`

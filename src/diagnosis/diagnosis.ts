@@ -43,7 +43,7 @@ export interface DiagnosedMessage extends SeenSymptom {
 interface DiagnosisExtras {
   /** What tables in the text show: "Control plane of lab: 1 of 1 ready". */
   readonly state: readonly string[]
-  /** Other symptoms, which follow from the first one or have another cause. */
+  /** Further symptoms in the text, which follow from the main one or have another cause. */
   readonly also: readonly SeenSymptom[]
   /**
    * A warning that the user's values file or options name another cluster than the text; null if they agree.

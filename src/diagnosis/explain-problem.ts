@@ -37,7 +37,9 @@ export interface ProblemExplanation {
 interface SelectedCauses {
   readonly mainCause: LikelyCause
   readonly otherCauses: readonly LikelyCause[]
-  /** The best cause, if nothing speaks for it. `mainCause` then has only the check of this cause. */
+  /**
+   * The best cause, if it is only a guess. `mainCause` is then a stand-in that has only its check command.
+   */
   readonly guessedCause: Cause | null
   readonly isCauseUnknown: boolean
 }
@@ -184,23 +186,23 @@ function replaceCheckIfAlreadyPasted(
   return { ...answer, check: { command: fallbackCommand, expected: null }, notes }
 }
 
-/** Checks whether the check of the main cause is the best command to ask for next. */
+/** Returns true if the check of the main cause is the best command to ask for next. */
 function isMainCheckUseful(
   mainAnswer: CauseAnswer,
   { mainCause, guessedCause }: SelectedCauses,
   investigation: ProblemInvestigation,
 ): boolean {
-  const template = mainCause.cause.checkCommand
+  const commandTemplate = mainCause.cause.checkCommand
   const { command } = mainAnswer.check
   if (guessedCause && assumesVclusterWithoutEvidence(guessedCause, investigation)) return false
-  const isReadOnly = findChangeScopeOfTemplate(template) === 'nothing'
+  const isReadOnly = findChangeScopeOfTemplate(commandTemplate) === 'nothing'
   if (!isReadOnly) return false
   // An `argocd` command needs the name of the Argo CD Application, which is unknown.
-  if (template.startsWith('argocd ')) return false
+  if (commandTemplate.startsWith('argocd ')) return false
   const isOnlyForVirtualCluster = mainAnswer.condition?.includesCheck === true
   if (isOnlyForVirtualCluster) return false
   if (containsCommandOutput(command, investigation.parsedOutput.evidence)) return false
-  if (showsLessThanDescribingRelease(template, investigation)) return false
+  if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
   const isObjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined
   const isKnownNameLeftOut = isObjectNameKnown && unknownNamePattern.test(command)
   return !isKnownNameLeftOut
@@ -220,10 +222,10 @@ function assumesVclusterWithoutEvidence(cause: Cause, { problemDetails }: Proble
  * release then shows more.
  */
 function showsLessThanDescribingRelease(
-  template: string,
+  commandTemplate: string,
   { problemDetails, diagnosedCluster }: ProblemInvestigation,
 ): boolean {
   const { role, isInsideVirtualCluster } = problemDetails.problem.subject
   if (!diagnosedCluster.cluster || isInsideVirtualCluster) return false
-  return rolesInRelease.includes(role) && podStateCommandPattern.test(template)
+  return rolesInRelease.includes(role) && podStateCommandPattern.test(commandTemplate)
 }

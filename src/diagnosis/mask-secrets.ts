@@ -14,7 +14,8 @@ const passwordAssignmentPattern =
 const tokenAssignmentPattern = new RegExp(
   [
     /\b(?<keyPart>(?:secret|token|api[-_ ]?key|credentials?)["']?\s{0,5}[:=]\s{0,5}["']?)/.source,
-    // The value must have a digit or a sign, or be at least 20 characters long.
+    // The value must have a digit or one of `_+/=-` after its leading letters, or be at least 20 characters
+    // long.
     /(?=[a-z]{0,500}[\d_+/=-]|\S{20})/.source,
     /[^\s"',;)]{6,500}/.source,
   ].join(''),
@@ -62,8 +63,8 @@ export function maskEscapedYaml(logLine: string): string {
   if (firstBreakIndex < 0) return logLine
   const stringsBetweenQuotes = logLine.slice(0, maxLogLineLength).split(unescapedQuotePattern)
   const maskedLine = stringsBetweenQuotes.map(maskYamlAtEndOfText).join('"')
-  // Some logs do not escape the quotes within the YAML. The split has then parted keys from their values, so
-  // the whole line is masked as well.
+  // Some logs do not escape the quotes within the YAML. Splitting at quotes then separates keys from their
+  // values, so the line is masked once more as a whole.
   const hasUnescapedQuotesInYaml = unescapedQuotedValuePattern.test(logLine.slice(firstBreakIndex))
   return hasUnescapedQuotesInYaml ? maskYamlAtEndOfText(maskedLine) : maskedLine
 }
@@ -84,8 +85,9 @@ function maskYamlAtEndOfText(text: string): string {
 }
 
 /**
- * Returns the index of the last key before the first escaped line break: of `a` in `bad values a: 1\nb: 2`.
- * It is null without such a line break.
+ * Returns the index at which YAML starts in a text: at the last key before the first escaped line break, or
+ * at that line break if there is no key. In `bad values a: 1\nb: 2`, it starts at `a`. Returns null if the
+ * text has no escaped line break.
  */
 function findYamlStart(text: string): number | null {
   const firstBreakIndex = text.search(escapedLineBreakPattern)

@@ -39,10 +39,10 @@ export default function Changes(): React.JSX.Element {
   const fileChange = useUserFileChangePlan()
   const installerReport = useInstallerReport()
 
-  const settingRows = analysis
+  const rowsWorstFirst = analysis
     ? buildChangeRows(analysis.runningRelease, analysis.newRelease, analysis.effects)
     : []
-  const hasChangedSettings = settingRows.length > 0
+  const hasChangedSettings = rowsWorstFirst.length > 0
   const isAcceptedByHelm = analysis?.newRelease.helmRejections.length === 0
   const shouldShowNewFindings = hasChangedSettings && isAcceptedByHelm
   const loadingNote = <p aria-busy="true">{messages.calculatingChanges()}</p>
@@ -64,7 +64,7 @@ export default function Changes(): React.JSX.Element {
       {analysis ? (
         <WhatChanges
           analysis={analysis}
-          rowsWorstFirst={settingRows}
+          rowsWorstFirst={rowsWorstFirst}
           installerReport={installerReport ?? emptyInstallerReport}
         />
       ) : (

@@ -54,8 +54,9 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
   const groupNote = analysis.hasMissingValues ? '' : formatEffectGroupNote(group, analysis.effects)
   const doesHelmFail = analysis.newRelease.helmRejections.length > 0
 
-  // If Helm fails, the errors replace the refused rows, because they explain why and offer fixes.
-  const errors = group === 'refused' && doesHelmFail ? listFirstErrorPerSetting(findings) : []
+  // If Helm fails, its errors replace the refused rows, because the errors explain why and offer fixes.
+  const shouldShowErrors = group === 'refused' && doesHelmFail
+  const errors = shouldShowErrors ? listFirstErrorPerSetting(findings) : []
   if (errors.length > 0) {
     return (
       <tbody aria-label={groupTitle}>
@@ -158,8 +159,8 @@ interface EffectDescription {
 }
 
 function describeEffect({ row, groupTitle, groupNote, isEffectUnknown }: SettingRowProps): EffectDescription {
-  // If the change takes manual steps, its explanation would repeat the title of the group, so it replaces
-  // that title.
+  // If the change takes manual steps, the explanation of the row is the headline. The title of the group is
+  // left out, because it would say the same.
   const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
   if (needsManualSteps) return { headline: row.explanation, text: groupNote }
   const text = `${row.explanation} ${groupNote}`.trim()

@@ -72,8 +72,10 @@ function haveSameCells(rows: readonly EditableRow[], otherRows: readonly Editabl
  * example as its placeholder.
  */
 function buildInputColumns({ columns }: RowShape, yamlExample: string | undefined) {
-  const firstExampleItem =
-    columns.length === 1 ? yamlExample?.match(firstItemPattern)?.groups?.['item'] : undefined
+  const hasSingleColumn = columns.length === 1
+  const firstExampleItem = hasSingleColumn
+    ? yamlExample?.match(firstItemPattern)?.groups?.['item']
+    : undefined
   return columns.map((column) => {
     const example = column.example ?? firstExampleItem
     return {

@@ -135,6 +135,7 @@ function useFormField<Content>(
   const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
   const path = buildLinkPath(editedSetting)
+  // These two functions are the same as for a field whose control is not on the page.
   const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
 
   /**

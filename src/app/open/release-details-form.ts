@@ -45,7 +45,7 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   })
   const answers = { ...emptyAnswers, ...useWatch({ control }) }
   const enteredVersion = parseChartVersion(answers.version)
-  const isParsedForEnteredVersion = useImportForMinor(parsedImport, enteredVersion?.chartMinor)
+  const isParsedForEnteredVersion = useReparseForMinor(parsedImport, enteredVersion?.chartMinor)
 
   // Validate directly instead of reading the form's errors, because a new text changes the answers and the
   // schema without triggering validation.
@@ -77,10 +77,10 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
 }
 
 /**
- * Has the text parsed again if the user has entered another chart minor. Returns false until the new result
- * has arrived.
+ * If the user has entered another chart minor, starts parsing the imported text again for that minor. Returns
+ * whether the current result is for the entered minor.
  */
-function useImportForMinor(parsedImport: ParsedImport, enteredMinor: string | undefined): boolean {
+function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | undefined): boolean {
   const parsedMinor = parsedImport.chartMinor
   const wantedMinor = enteredMinor ?? parsedMinor
   useEffect(() => {

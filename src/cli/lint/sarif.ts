@@ -16,9 +16,10 @@ const sarifLevelsBySeverity: Readonly<Record<Severity, string>> = {
  */
 export function formatSarif(findings: readonly LocatedFinding[]): string {
   const ruleIds = [...new Set(findings.map(({ finding }) => finding.rule))]
-  const rules = ruleIds.map((id) =>
-    describeSarifRule(id, findings.find(({ finding }) => finding.rule === id)?.finding),
-  )
+  const rules = ruleIds.map((id) => {
+    const firstOfRule = findings.find(({ finding }) => finding.rule === id)
+    return describeSarifRule(id, firstOfRule?.finding)
+  })
   const driver = { name: 'vcluster-wizard', semanticVersion: version, rules }
   const results = findings.map((locatedFinding) =>
     toSarifResult(locatedFinding, ruleIds.indexOf(locatedFinding.finding.rule)),
@@ -63,6 +64,9 @@ function toSarifResult({ finding, span, file }: LocatedFinding, ruleIndex: numbe
   }
 }
 
-/** Relative paths stay relative, with forward slashes and special characters escaped. */
+/**
+ * Converts a file path to a URI with forward slashes and escaped special characters. A relative path stays
+ * relative.
+ */
 const toFileUri = (file: string): string =>
   encodeURI(file.replaceAll('\\', '/')).replaceAll(/[?#]/g, encodeURIComponent)

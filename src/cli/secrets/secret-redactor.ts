@@ -5,7 +5,11 @@ export const minSecretCharacters = 6
 /** Longer secrets are searched in pieces, which limits the work at each position. */
 const maxPieceCharacters = 64
 
-/** Replaces many secrets by a placeholder, in a time that does not depend on their number. */
+/**
+ * Replaces many secrets in a text by a placeholder, in a time that does not depend on their number. Each
+ * secret is stored as pieces of limited length, which are looked up by their first characters at each
+ * position of the text.
+ */
 export class SecretRedactor {
   readonly #piecesByPrefix = new Map<string, Set<string>>()
 
@@ -15,14 +19,16 @@ export class SecretRedactor {
       const piecesWithPrefix = this.#piecesByPrefix.get(prefix) ?? new Set<string>()
       this.#piecesByPrefix.set(prefix, piecesWithPrefix)
       piecesWithPrefix.add(piece)
-      // Messages shorten long values, so each start of the piece with an ellipsis counts, too.
+      // Messages shorten long values, so each beginning of the piece also counts with an ellipsis: `s3cret…`.
       for (let length = minSecretCharacters; length < piece.length; length++) {
         piecesWithPrefix.add(`${piece.slice(0, length)}…`)
       }
     }
   }
 
-  /** Matches that touch or overlap share one placeholder. */
+  /**
+   * Returns the text with a placeholder for each secret. Matches that touch or overlap share one placeholder.
+   */
   redact(text: string): string {
     if (this.#piecesByPrefix.size === 0) return text
     let redactedText = ''
@@ -52,7 +58,10 @@ export class SecretRedactor {
   }
 }
 
-/** The last piece overlaps the one before it, so that it is not too short to be indexed. */
+/**
+ * Cuts a secret into pieces of `maxPieceCharacters`. The last piece overlaps the one before it, so that it is
+ * not too short to be indexed.
+ */
 function splitIntoPieces(secret: string): readonly string[] {
   const lastPieceStart = Math.max(0, secret.length - maxPieceCharacters)
   const pieces: string[] = []

@@ -84,7 +84,8 @@ function findAcceptedLogSource(symptom: Symptom, lineIndex: number, output: Pars
   const hasKubernetesLogFormat = logSource === 'component'
   if (hasKubernetesLogFormat && acceptedSources.includes('control-plane')) return 'control-plane'
 
-  // If neither its format nor a command above it tells, any program may have written the line.
+  // If neither the format of the line nor a command above it reveals the source, any program may have written
+  // it.
   const mayBeFromAnyProgram = logSource === 'unknown' && !section.command
   return mayBeFromAnyProgram || acceptedSources.includes(logSource) ? logSource : null
 }

@@ -20,6 +20,17 @@ export interface ClusterMembership {
   readonly cluster?: VirtualCluster | undefined
 }
 
+/** Matches the `data-` of a volume claim such as `data-web-0`. */
+const claimPrefixPattern = /^data-(?=.*-\d+$)/
+/** Matches the label `app=vcluster` or `app=vcluster-etcd`. */
+const chartAppLabelPattern = /(?<![\w./-])app=(?<appName>vcluster(?:-etcd)?)(?![\w-])/
+/** Matches the start of a name such as `dev-backup-123`. */
+const backupNamePattern = /^(?<clusterName>.+)-backup-/
+/** Matches the label of a chart other than vCluster, such as `helm.sh/chart=redis-1.0.0`. */
+const otherChartLabelPattern = /helm\.sh\/chart=(?!vcluster)/
+/** Matches the hash with which a shortened name ends, such as `-1a2b3c4d5e`. */
+const trailingHashPattern = /-[0-9a-f]{10}$/
+
 /** Finds the virtual cluster and the role of an object, from its name, labels and images. */
 export function findClusterMembership(
   objectName: string,
@@ -28,7 +39,7 @@ export function findClusterMembership(
   clusters: VirtualClusters,
 ): ClusterMembership {
   // A volume claim (`data-web-0`) belongs to its pod (`web-0`).
-  const name = objectName.replace(/^data-(?=.*-\d+$)/, '')
+  const name = objectName.replace(claimPrefixPattern, '')
   const syncedMembership = matchSyncedName(name, namespace, clusters)
   if (syncedMembership) return syncedMembership
 
@@ -54,9 +65,9 @@ function matchSyncedName(
   namespace: string | undefined,
   clusters: VirtualClusters,
 ): ClusterMembership | null {
-  // `isShortenedSyncedName` looks only at the length and the hash.
-  if (isShortenedSyncedName(name) && name.includes('-x-'))
-    return matchShortenedName(name, namespace, clusters)
+  // `isShortenedSyncedName` looks only at the length and the hash, so the separator is checked as well.
+  const isShortened = isShortenedSyncedName(name) && name.includes('-x-')
+  if (isShortened) return matchShortenedName(name, namespace, clusters)
   const { namespace: tenantNamespace, cluster: clusterName } = syncedNamePattern.exec(name)?.groups ?? {}
   if (clusterName === undefined) return null
   return {
@@ -71,7 +82,7 @@ function getSyncedObjectRole(name: string, tenantNamespace: string | undefined):
 
 /** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
 function matchChartLabels(labelsText: string, clusters: VirtualClusters): ClusterMembership | null {
-  const appLabel = /(?<![\w./-])app=(vcluster(?:-etcd)?)(?![\w-])/.exec(labelsText)?.[1]
+  const appLabel = chartAppLabelPattern.exec(labelsText)?.groups?.['appName']
   if (appLabel === undefined) return null
   const cluster = clusters.get(readReleaseLabel(labelsText) ?? '')
   if (!cluster) return null
@@ -84,7 +95,8 @@ function matchBackupName(
   namespace: string | undefined,
   clusters: VirtualClusters,
 ): ClusterMembership | null {
-  const cluster = clusters.get(/^(.+)-backup-/.exec(name)?.[1] ?? '')
+  const clusterName = backupNamePattern.exec(name)?.groups?.['clusterName'] ?? ''
+  const cluster = clusters.get(clusterName)
   if (!cluster || !mayBeInNamespace(cluster, namespace)) return null
   // A virtual cluster can itself be called `dev-backup`.
   if (matchControlPlaneName(name, namespace, clusters)) return null
@@ -93,14 +105,15 @@ function matchBackupName(
 
 /** Recognises an object that has only images of other software, or the label of another chart. */
 function matchOtherSoftware(images: readonly string[], labelsText: string): ClusterMembership | null {
-  const hasSignOfVcluster =
-    images.some((image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image)) ||
-    /\bapp=vcluster/.test(labelsText)
+  const hasVclusterOrEtcdImage = images.some(
+    (image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image),
+  )
+  const hasSignOfVcluster = hasVclusterOrEtcdImage || /\bapp=vcluster/.test(labelsText)
   if (images.length > 0 && !hasSignOfVcluster) {
     const isCoreDns = /\bcoredns\b/.test(images.join(' '))
     return { role: isCoreDns ? 'coredns' : 'other' }
   }
-  const isFromOtherChart = /helm\.sh\/chart=(?!vcluster)/.test(labelsText)
+  const isFromOtherChart = otherChartLabelPattern.test(labelsText)
   return isFromOtherChart ? { role: 'other' } : null
 }
 
@@ -116,7 +129,7 @@ function matchShortenedName(
   namespace: string | undefined,
   clusters: VirtualClusters,
 ): ClusterMembership {
-  const nameWithoutHash = name.replace(/-[0-9a-f]{10}$/, '')
+  const nameWithoutHash = name.replace(trailingHashPattern, '')
   const [, tenantNamespace, clusterPrefix = ''] = nameWithoutHash.split('-x-')
   const comparedClusters = clusters.size > maxComparedClusters ? [] : [...clusters.values()]
   const fittingClusters = comparedClusters.filter(
@@ -151,8 +164,9 @@ function matchControlPlaneName(
 }
 
 /**
- * Adds the cluster that the user's file and options name, if the text is about it. It then replaces a cluster
- * of the same name in another namespace.
+ * Adds the cluster that the user's file and options name to the clusters of the pasted text, if the text
+ * shows that cluster or none at all. The requested cluster then replaces one of the same name in another
+ * namespace.
  */
 export function addRequestedCluster(
   clustersInText: VirtualClusters,

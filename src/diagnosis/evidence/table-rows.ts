@@ -28,20 +28,20 @@ const horizontalRulePattern = /^[-+\s]+$/
 const namespaceHeadings = ['NAME STATUS AGE', 'NAME STATUS AGE LABELS']
 
 /** Matches the name of a Kubernetes object, as a part of the patterns below. */
-const objectName = '[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?'
-const objectNamePattern = new RegExp(`^${objectName}$`)
+const objectNameRegexSource = '[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?'
+const objectNamePattern = new RegExp(`^${objectNameRegexSource}$`)
 
 /** Matches `shop web-0 0/1 Pending 3 (2m ago) …`, where the namespace and the parentheses are optional. */
 const podRowPattern = new RegExp(
-  String.raw`^(?:(?<namespace>${objectName})\s+)?(?<name>${objectName})\s+(?<ready>\d+/\d+)\s+(?<status>[A-Z]\S*)\s+(?:\d+(?: \([^)]*\))?)\s`,
+  String.raw`^(?:(?<namespace>${objectNameRegexSource})\s+)?(?<name>${objectNameRegexSource})\s+(?<ready>\d+/\d+)\s+(?<status>[A-Z]\S*)\s+(?:\d+(?: \([^)]*\))?)\s`,
 )
 /** Matches `node-1 NotReady <none> 5d v1.34.0`. */
 const nodeRowPattern = new RegExp(
-  String.raw`^(?<name>${objectName})\s+(?<status>(?:Not)?Ready\S*)\s+\S+\s+\d+\w*\s+v\d`,
+  String.raw`^(?<name>${objectNameRegexSource})\s+(?<status>(?:Not)?Ready\S*)\s+\S+\s+\d+\w*\s+v\d`,
 )
 /** Matches `data-web-0 Pending`. */
 const claimRowPattern = new RegExp(
-  String.raw`^(?<name>${objectName})\s+(?<status>Pending|Lost|Terminating)\s*$`,
+  String.raw`^(?<name>${objectNameRegexSource})\s+(?<status>Pending|Lost|Terminating)\s*$`,
 )
 
 /** Checks whether a line is the heading of a table, and not a message in capitals. */

@@ -66,11 +66,11 @@ const listEntries = memoizePerObject((file: TextFile): readonly Entry[] => {
   return entries
 })
 
-const indexByLine = memoizePerObject((file: TextFile) =>
+const groupEntriesByLine = memoizePerObject((file: TextFile) =>
   groupItems(listEntries(file), ({ line }) => String(line)),
 )
 
-const indexByLineAndLastKey = memoizePerObject((file: TextFile) =>
+const groupEntriesByLineAndKey = memoizePerObject((file: TextFile) =>
   groupItems(listEntries(file), ({ line, path }) => formatLineAndLastKey(line, path)),
 )
 
@@ -85,7 +85,7 @@ export const listYamlBlocks = memoizePerObject((file: TextFile): readonly Unpars
 
 /** Lists the keys and list items that begin on a line, the outermost first. */
 export function listEntriesOnLine(file: TextFile, line: number): readonly Entry[] {
-  return indexByLine(file).get(String(line)) ?? []
+  return groupEntriesByLine(file).get(String(line)) ?? []
 }
 
 /**
@@ -97,7 +97,7 @@ export function findBlockOfKey(
   line: number,
   pathEnding: Path,
 ): { readonly block: YamlBlock; readonly leadingKeys: Path } | null {
-  const candidates = indexByLineAndLastKey(file).get(formatLineAndLastKey(line, pathEnding)) ?? []
+  const candidates = groupEntriesByLineAndKey(file).get(formatLineAndLastKey(line, pathEnding)) ?? []
   const entry = candidates.find(({ path }) => isSameJson(path.slice(-pathEnding.length), pathEnding))
   return entry ? { block: entry.block, leadingKeys: entry.path.slice(0, -pathEnding.length) } : null
 }
@@ -155,7 +155,8 @@ function parseBlock(unparsedBlock: UnparsedYamlBlock, linesBefore: number): Yaml
  */
 function collectEntries(block: YamlBlock, node: YamlNode, path: Path, entries: Entry[]): void {
   for (const [index, { key, keyNode, start, value }] of node.children.entries()) {
-    const childPath = [...path, keyNode ? key : String(index)]
+    const isMapEntry = Boolean(keyNode)
+    const childPath = [...path, isMapEntry ? key : String(index)]
     entries.push({ block, path: childPath, line: block.offsetToFileLine(start) })
     collectEntries(block, value, childPath, entries)
   }

@@ -86,9 +86,10 @@ function listFileEntries(
 }
 
 /**
- * Unpacks entries until their total size reaches the limit. Files that are too large to import are counted
- * separately: beyond their limit they are only skipped, while too many normal files reject the whole zip
- * file.
+ * Creates an unpacker that stops when the total size of the entries exceeds the limit. It keeps one total for
+ * normal files, and one for files that are too large to import. If the oversized files exceed the limit,
+ * further ones are only skipped. If the normal files do, `hasTooMuchText` is true, and the whole zip file is
+ * rejected.
  */
 function createLimitedUnpacker(archive: ZipArchive) {
   const totalBytes = { normalFiles: 0, oversizedFiles: 0 }
@@ -102,7 +103,7 @@ function createLimitedUnpacker(archive: ZipArchive) {
   return { unpack, hasTooMuchText }
 }
 
-/** The content of a symbolic link is the path of its target. */
+/** Creates the folder entry for a symbolic link, whose content is the path of its target. */
 function createSymlinkEntry(
   name: string,
   content: Uint8Array | UnreadReason,
@@ -124,7 +125,7 @@ function createSymlinkEntry(
   return { name, readerOrUnreadReason: 'link', symlinkTarget: targetPath }
 }
 
-/** The reason of such an entry is only reported if the file turns out to be needed. */
+/** Creates an entry whose `reason` is reported only if the file turns out to be needed. */
 function createEntryThatFailsOnRead(name: string, reason: UnreadReason): FolderEntry {
   return { name, readerOrUnreadReason: async () => reason }
 }

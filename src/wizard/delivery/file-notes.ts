@@ -63,11 +63,11 @@ const byteOrderMark = '\ufeff'
  */
 export function withShareLink(file: DownloadFile, link: string | null): DownloadFile {
   if (link === null || file.language === 'markdown' || file.language === 'text') return file
-  const prefix = file.text.startsWith(byteOrderMark) ? byteOrderMark : ''
+  const leadingByteOrderMark = file.text.startsWith(byteOrderMark) ? byteOrderMark : ''
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-  const body = file.text.slice(prefix.length).replace(linkHeaderPattern, '')
+  const body = file.text.slice(leadingByteOrderMark.length).replace(linkHeaderPattern, '')
   const headerText = t`Made with vCluster Wizard. Open this configuration again:`
-  return { ...file, text: `${prefix}# ${headerText}${lineBreak}# ${link}${lineBreak}${body}` }
+  return { ...file, text: `${leadingByteOrderMark}# ${headerText}${lineBreak}# ${link}${lineBreak}${body}` }
 }
 
 /**

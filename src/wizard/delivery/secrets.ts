@@ -37,7 +37,10 @@ export function findSecrets(config: Config, view: ValuesView): FoundSecrets {
   }
 }
 
-/** Checks whether redacting a values file changes more than its values, which leaves only its comments. */
+/**
+ * Checks whether a comment of a values file has a secret. It writes the same redacted values into the
+ * original and the redacted text, so any difference that remains is in the comments.
+ */
 function hasSecretInComments(valuesYaml: string, redactedConfig: Config): boolean {
   const textWithOriginalComments = writeOverridesIntoText(valuesYaml, redactedConfig.overrides)
   const textWithRedactedComments = writeOverridesIntoText(redactedConfig.text, redactedConfig.overrides)

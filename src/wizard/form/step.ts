@@ -9,7 +9,7 @@ import type { RowShape } from './row-shape.ts'
 //   edit several.
 //
 // Callbacks receive the user's `Config`, the `DerivedView` that is computed from it (such as the effective
-// values), and the `Catalog` of the chart version's settings. The summary is the overview of all answers.
+// values), and the `Catalog` of the chart version's settings. "The summary" is the overview of all answers.
 
 /** The title and help text of a setting, each on one line. */
 export interface SettingHelp {
@@ -177,7 +177,7 @@ export interface SummaryOptions {
   readonly formatStepNote?: (input: FormState) => string
   /**
    * Marks the question that selects the starting point. To find out what the answers imply, the summary
-   * applies all other answers to the values of this one.
+   * applies all other answers to the values of the starting point.
    */
   readonly isStartingPointQuestion?: true
 }
@@ -195,8 +195,8 @@ export interface QuestionEntry {
    */
   readonly paths: readonly string[]
   /**
-   * Dotted paths of other settings that `write` reads. If the user returns to an earlier answer, related
-   * questions that were answered in between are undone first, and answered again afterwards.
+   * Dotted paths of other settings that `applyAnswer` reads. If the user returns to an earlier answer,
+   * related questions that were answered in between are undone first, and answered again afterwards.
    */
   readonly dependsOnPaths?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */
@@ -223,7 +223,7 @@ export interface QuestionEntry {
 
 /**
  * A text input whose value is written to several settings, such as the address of the API. It is declared by
- * a set-up, and is not an entry of a row.
+ * a set-up (a feature that takes several settings), and is not an entry of a row.
  */
 export interface MultiSettingTextInput {
   /** Returns the dotted path of the main setting. */
@@ -311,7 +311,7 @@ export interface ComponentTab {
  */
 export type CustomComponentName =
   | 'chart-version' // the vCluster version, before the other rows
-  | 'own-chart' // opens a chart package, after the folds
+  | 'own-chart' // opens a chart package, after the collapsible sections
   | 'distro' // the distributions, in place of the rows
   | 'access' // the ways to reach the API, in place of the rows
   | 'stores' // table of the backing stores
@@ -319,7 +319,7 @@ export type CustomComponentName =
   | 'nodes' // what to do about missing nodes
   | 'backups' // the rows, followed by a link to the runbook
   | 'cloud-identity' // the host's name of a service account and what the cloud must trust, below the rows
-  | 'synced' // table of all kinds that can be synced, in a fold after the others
+  | 'synced' // table of all kinds that can be synced, as the last collapsible section
   | 'hardening' // all limits at once, above the rows
 
 /** A section of a step, under its own heading. */

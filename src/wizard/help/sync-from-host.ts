@@ -9,7 +9,7 @@ import {
 
 // The help texts for `sync.fromHost`, which copies objects from the host cluster into the virtual cluster.
 // Each table maps the dotted path of a setting to its title and help. The key `''` stands for the section
-// itself, and `[]` for any item of a list, and `*` for any key of a map. `nestHelp(path, table)` puts a table
+// itself, `[]` for any item of a list, and `*` for any key of a map. `nestHelp(path, table)` puts a table
 // below a path.
 
 /** The words for the section of one kind of synced object. */

@@ -42,11 +42,12 @@ interface MergeRequest extends Versions<JsonObject> {
   readonly mayOverwrite?: ConflictResolver
 }
 
-type Merge = Required<MergeRequest>
+/** The merge of all values, with the default conflict resolver filled in. */
+type ValuesMerge = Required<MergeRequest>
 
 /** The merge of one shared list. */
 interface ListMerge {
-  readonly valuesMerge: Merge
+  readonly valuesMerge: ValuesMerge
   /** How the whole list changes from the base to the incoming values. */
   readonly listChange: PathChange
   readonly dottedPath: string
@@ -79,7 +80,7 @@ export function isListSharedWithSetUps(path: Path): boolean {
 }
 
 /** Returns the current values with one incoming change, or without it if it loses a conflict. */
-function mergeSetting(change: PathChange, merge: Merge): JsonObject {
+function mergeSetting(change: PathChange, merge: ValuesMerge): JsonObject {
   const { path, before: baseValue, after: incomingValue } = change
   const { current } = merge
   const hasConflict = !isSameJson(getAtPath(current, path), baseValue)
@@ -89,7 +90,7 @@ function mergeSetting(change: PathChange, merge: Merge): JsonObject {
   return shouldWrite ? withValue(current, path, incomingValue) : current
 }
 
-/** The value undefined removes the setting. */
+/** Returns the values with a new value at a path. If the value is undefined, the setting is removed. */
 function withValue(values: JsonObject, path: Path, value: Json | undefined): JsonObject {
   return applyEditToValues(values, toSetOrUnsetEdit({ path, after: value }))
 }
@@ -103,7 +104,7 @@ function canSetPath(values: JsonObject, path: Path): boolean {
 }
 
 /** Merges a shared list item by item, and returns the new value of its setting. */
-function mergeSharedList(listChange: PathChange, valuesMerge: Merge): Json | undefined {
+function mergeSharedList(listChange: PathChange, valuesMerge: ValuesMerge): Json | undefined {
   const dottedPath = listChange.path.join('.')
   const currentList = getAtPath(valuesMerge.current, listChange.path)
   const currentItems = splitSettingIntoItems(dottedPath, currentList)
@@ -138,9 +139,9 @@ function mergeItem(
 
   const canOverwrite = valuesMerge.mayOverwrite({ ...listChange, before: base, after: incoming }, itemKey)
   const incomingItem = incomingItems.find(hasKey)
-  const owner = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
+  const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
   const combinedManifest =
-    owner && combineManifestChanges(owner, { current, base, incoming }, { canOverwrite })
+    owningSetUp && combineManifestChanges(owningSetUp, { current, base, incoming }, { canOverwrite })
   if (combinedManifest) {
     return replaceItems(currentItems, itemKey, splitSettingIntoItems(dottedPath, combinedManifest))
   }
@@ -152,8 +153,8 @@ function mergeItem(
 }
 
 /**
- * Replaces the current items that have the key of `incomingItem`. If there are none, it goes before the items
- * that follow it in the incoming list, and before those of later set-ups.
+ * Replaces the current items that have the key of `incomingItem`. If there are none, inserts `incomingItem`
+ * before the items that follow it in the incoming list, and before the items of later set-ups.
  */
 function insertIncomingItem(
   currentItems: readonly KeyedItem[],
@@ -171,12 +172,12 @@ function insertIncomingItem(
 }
 
 /**
- * If both sides have changed a manifest, lets its set-up carry the current changes, such as a new backup
- * schedule, over to the incoming manifest. Returns undefined if the item is not such a manifest, or if
- * changes would be lost.
+ * If the current version of a manifest differs from the base, lets its set-up carry the current changes, such
+ * as a new backup schedule, over to the incoming manifest. Returns undefined if the item is not such a
+ * manifest, or if some current changes would be lost.
  *
- * With `canOverwrite`, changes may be lost: the wizard has then just written the current manifest, so they
- * come from a newer release of the wizard and not from the user.
+ * With `canOverwrite`, losing changes is accepted. In that case the wizard has just written the current
+ * manifest, so the changes come from a newer release of the wizard and not from the user.
  */
 function combineManifestChanges(
   { mergeManifestChange }: SetUp,

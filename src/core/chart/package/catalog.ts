@@ -72,7 +72,7 @@ function findProPaths(catalog: Catalog): string[] {
   return markedPaths.map((path) => (path === hostPathMapperPath ? `${hostPathMapperPath}.central` : path))
 }
 
-/** Most charts mark Pro settings; for one section, only the description says so. */
+/** Most settings that need a licence have `pro: true`. For one section, only the description says so. */
 function isMarkedAsPro({ pro, description }: JsonObject): boolean {
   return pro === true || (typeof description === 'string' && description.includes('for Pro clusters'))
 }
@@ -122,15 +122,19 @@ function listChildSchemas(node: ChartSchemaNode): readonly ChildSchema[] {
 }
 
 /**
- * Combines a chart's schema, or one inferred from its defaults, with those of its subcharts. `pointer` is its
- * location in the result, such as `#/properties/vcluster` for a subchart.
+ * Combines a chart's schema, or one inferred from its defaults, with the schemas of its subcharts.
+ * `schemaPointer` is the JSON pointer at which this schema will be in the result, such as
+ * `#/properties/vcluster` for a subchart.
  */
-function buildCombinedSchema(chart: ParsedChart, pointer: string): JsonObject {
-  const chartSchema = relocateReferences(chart.schema ?? inferSchema(chart.values), pointer) as JsonObject
+function buildCombinedSchema(chart: ParsedChart, schemaPointer: string): JsonObject {
+  const chartSchema = relocateReferences(
+    chart.schema ?? inferSchema(chart.values),
+    schemaPointer,
+  ) as JsonObject
   if (chart.subcharts.length === 0) return chartSchema
   const subchartEntries = chart.subcharts.map((subchart) => [
     subchart.name,
-    buildCombinedSchema(subchart, `${pointer}/properties/${subchart.name}`),
+    buildCombinedSchema(subchart, `${schemaPointer}/properties/${subchart.name}`),
   ])
   return {
     ...chartSchema,
@@ -142,13 +146,14 @@ function buildCombinedSchema(chart: ParsedChart, pointer: string): JsonObject {
  * Adjusts each `$ref` to the schema's new location: `#/$defs/Sync` becomes
  * `#/properties/vcluster/$defs/Sync`.
  */
-function relocateReferences(node: Json, pointer: string): Json {
-  if (pointer === rootPointer) return node
-  if (Array.isArray(node)) return (node as readonly Json[]).map((item) => relocateReferences(item, pointer))
+function relocateReferences(node: Json, schemaPointer: string): Json {
+  if (schemaPointer === rootPointer) return node
+  if (Array.isArray(node))
+    return (node as readonly Json[]).map((item) => relocateReferences(item, schemaPointer))
   if (!isObject(node)) return node
   const entries = Object.entries(node).map(([key, value]) => {
     const isReference = key === '$ref' && typeof value === 'string'
-    return [key, isReference ? value.replace(/^#/, pointer) : relocateReferences(value, pointer)]
+    return [key, isReference ? value.replace(/^#/, schemaPointer) : relocateReferences(value, schemaPointer)]
   })
   return Object.fromEntries(entries)
 }

@@ -46,7 +46,7 @@ export function mergeWarningsByCause(findings: readonly Finding[]): readonly Fin
     for (const shownWarning of warnings.filter(({ rule }) => rule === cause.shown)) {
       const hiddenWarning = findWarningToHide(warnings, shownWarning, cause)
       if (!hiddenWarning) continue
-      // The warning that this pair shows may have been hidden above, because another one has the same fix.
+      // `shownWarning` may be hidden already, because another warning has the same fix. It must now be shown.
       hiddenWarnings.delete(shownWarning)
       hiddenWarnings.add(hiddenWarning)
       const { message, fix } = hiddenWarning
@@ -95,6 +95,7 @@ function findWarningsWithRepeatedFix(warnings: readonly Finding[]): readonly Fin
   })
 }
 
+/** Checks whether the first edit of a warning's fix changes the very setting that the warning is about. */
 function isAboutEditedSetting(warning: Finding): boolean {
   return isSameJson(warning.paths[0], getFirstEdit(warning)?.path)
 }

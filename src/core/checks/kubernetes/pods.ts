@@ -135,10 +135,14 @@ function validatePodLevelResources(
       const isTooSmall =
         field === 'limits'
           ? containerAmounts.some((amount) => amount > podAmount)
-          : containerAmounts.reduce((sum, amount) => sum + amount, 0n) > podAmount
+          : sumAmounts(containerAmounts) > podAmount
       if (isTooSmall) amountReporter.reject(t`it is less than what the containers need`)
     }
   }
+}
+
+function sumAmounts(amounts: readonly bigint[]): bigint {
+  return amounts.reduce((sum, amount) => sum + amount, 0n)
 }
 
 /** `serviceAccount` is the old name of `serviceAccountName`, and counts only without it. */

@@ -60,7 +60,7 @@ export function findValuesTextProblems(text: string, chartData: EditorChartData)
   const cleanedPaste = cleanPaste(text, chartData.knownSettings)
   const unrepairableDamage = cleanedPaste.unrepairableDamage
   if (unrepairableDamage) return [buildPasteProblem(text, unrepairableDamage)]
-  // This version of the cleaned text keeps the line numbers of the original.
+  // `cleanedPaste.text` keeps the line numbers of the original text.
   const problems = findProblemsInCleanText(cleanedPaste.text, chartData)
   if (cleanedPaste.repairedDamage.length === 0) return problems
   // The fixes were made for the cleaned text, and would miss their place in the damaged one.

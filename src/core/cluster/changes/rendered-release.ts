@@ -9,6 +9,8 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
+// The type of a rendered release, and the functions that read its values and objects.
+
 /**
  * A release as Helm would install it: the user's values, rendered with a chart version. A change to a running
  * virtual cluster is analysed by comparing two of these, `from` and `to`, which have the same release name
@@ -59,7 +61,7 @@ export const findReleaseObjects = ({ manifests }: RenderedRelease): ReleaseObjec
   service: findRenderedObject(manifests, 'service.yaml'),
 })
 
-/** Replicas of a workload; 0 if there is none. */
+/** Returns the number of replicas of a workload, or 0 if there is no workload. */
 export const countWorkloadReplicas = (workload: Workload | null): number => workload?.replicas ?? 0
 
 /** Any change to the pod template restarts the pods. */
@@ -68,7 +70,7 @@ export const hasPodTemplateChanged = (from: Workload | null, to: Workload | null
 
 const readPodTemplate = ({ object }: Workload): JsonObject => read.object(object, ['spec', 'template'])
 
-/** The workload that contains the store; null if the store is external. */
+/** Returns the workload that contains the backing store, or null if the store is external. */
 export function findStoreWorkload({ manifests, topology: { store } }: RenderedRelease): Workload | null {
   if (store === 'deployed-etcd') return findEtcdWorkload(manifests)
   return isStoreInsideControlPlane(store) ? findControlPlaneWorkload(manifests) : null

@@ -28,8 +28,8 @@ export const enforcementCheckId = `software/${checkName}`
 /** The commands that turn enforcement on, with their caption. */
 type EnablingHelp = Pick<NonNullable<HostCheck['help']>, 'label' | 'text' | 'otherHostVariant'>
 
-const inKubeSystem: ShellOption = ['--namespace', 'kube-system']
-const controllerFlag = 'enable-network-policy-controller'
+const kubeSystemOption: ShellOption = ['--namespace', 'kube-system']
+const controllerSettingKey = 'enable-network-policy-controller'
 
 /**
  * Builds the commands for EKS. `aws eks update-addon` replaces the add-on's configuration and role, so the
@@ -37,35 +37,38 @@ const controllerFlag = 'enable-network-policy-controller'
  * filled in.
  */
 function buildEksHelp(): EnablingHelp {
-  const addOn: readonly ShellOption[] = [
+  const addOnOptions: readonly ShellOption[] = [
     ['--cluster-name', 'CLUSTER'],
     ['--addon-name', 'vpc-cni'],
   ]
-  const create = buildShellCommand(
+  const createConfigMapCommand = buildShellCommand(
     'kubectl create configmap',
     'amazon-vpc-cni',
-    ['--from-literal', `${controllerFlag}=true`],
-    inKubeSystem,
+    ['--from-literal', `${controllerSettingKey}=true`],
+    kubeSystemOption,
   )
-  const patch = buildShellCommand(
+  const patchConfigMapCommand = buildShellCommand(
     'kubectl patch',
     'configmap/amazon-vpc-cni',
-    ['--patch', JSON.stringify({ data: { [controllerFlag]: 'true' } })],
-    inKubeSystem,
+    ['--patch', JSON.stringify({ data: { [controllerSettingKey]: 'true' } })],
+    kubeSystemOption,
   )
   return {
     label: t`Without Auto Mode: replace CLUSTER, and run the first command. VALUES is its configurationValues with "enableNetworkPolicy": "true" added, as JSON in single quotes. ROLE_ARN is its serviceAccountRoleArn; omit that option if it has none.`,
     text: joinCommandLines(
-      buildShellCommand('aws eks describe-addon', ...addOn),
+      buildShellCommand('aws eks describe-addon', ...addOnOptions),
       buildShellCommand(
         'aws eks update-addon',
-        ...addOn,
+        ...addOnOptions,
         ['--resolve-conflicts', 'PRESERVE'],
         ['--service-account-role-arn', 'ROLE_ARN'],
         ['--configuration-values', 'VALUES'],
       ),
     ).text,
-    otherHostVariant: { label: t`With Auto Mode:`, text: `${create.text} ||\n${patch.text}` },
+    otherHostVariant: {
+      label: t`With Auto Mode:`,
+      text: `${createConfigMapCommand.text} ||\n${patchConfigMapCommand.text}`,
+    },
   }
 }
 
@@ -108,8 +111,8 @@ export function buildNetworkPolicyCheck(platform: Platform | null): HostCheck {
 }
 
 function buildEksConfigCheck(): HostCheck {
-  const title = t`Network policies are enabled (${controllerFlag} is "true"), or another network plugin enforces them`
-  return buildKubectlGetCheck(checkName, title, 'configmap/amazon-vpc-cni', inKubeSystem, [
+  const title = t`Network policies are enabled (${controllerSettingKey} is "true"), or another network plugin enforces them`
+  return buildKubectlGetCheck(checkName, title, 'configmap/amazon-vpc-cni', kubeSystemOption, [
     '--output',
     'yaml',
   ])
@@ -131,14 +134,14 @@ const denyIngressPolicyJson = JSON.stringify({
 const toContainerCommand = (script: string) => buildExecCommandForImage('busybox', 'sh', '-c', script)
 
 /**
- * Connects two pods before and after a policy forbids it. They belong to Deployments, because EKS applies no
- * policy to a pod without an owner. The pod prints the verdict, so that a failure of kubectl cannot pass for
- * a blocked connection.
+ * Builds a script in which a client pod connects to a server pod, before and after a policy forbids that. The
+ * pods belong to Deployments, because EKS applies no policy to a pod without an owner. The client prints the
+ * verdict itself, so that a failure of kubectl cannot pass for a blocked connection.
  */
 function buildTestCommands(): string {
   const testNamespace = 'network-policy-test'
   const namespaceOption: ShellOption = ['--namespace', testNamespace]
-  const deploy = (app: string, script: string) =>
+  const buildDeployCommand = (app: string, script: string) =>
     buildShellCommand(
       'kubectl create deployment',
       app,
@@ -148,21 +151,21 @@ function buildTestCommands(): string {
     )
   const execInClient = (script: string) =>
     buildShellCommand('kubectl exec', 'deployment/client', namespaceOption, toContainerCommand(script))
-  const request = 'timeout 5 wget -q --spider http://server:8080/hostname'
+  const requestScript = 'timeout 5 wget -q --spider http://server:8080/hostname'
   return buildFailFastSubshell(
     // If the namespace exists already, this stops the script before the exit trap could delete it.
     buildShellCommand('kubectl create namespace', testNamespace),
     buildExitTrap(buildShellCommand('kubectl delete', `namespace/${testNamespace}`)),
-    deploy('server', 'httpd -f -p 8080 -h /etc'),
-    deploy('client', 'sleep 3600'),
+    buildDeployCommand('server', 'httpd -f -p 8080 -h /etc'),
+    buildDeployCommand('client', 'sleep 3600'),
     buildShellCommand('kubectl expose', 'deployment/server', ['--port', '8080'], namespaceOption),
-    buildRetryLoop(execInClient(request)),
+    buildRetryLoop(execInClient(requestScript)),
     pipeCommands(
       shellCode`echo ${denyIngressPolicyJson}`,
       buildShellCommand('kubectl create', ['--filename', '-'], namespaceOption),
     ),
     shellCode`sleep 30`,
-    execInClient(`${request} && echo OPEN || echo BLOCKED`),
+    execInClient(`${requestScript} && echo OPEN || echo BLOCKED`),
   ).text
 }
 

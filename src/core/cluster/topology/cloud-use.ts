@@ -43,8 +43,9 @@ export function listFixedNodePortsOrZero(values: JsonObject): readonly number[] 
   if (customPorts.length > 0)
     return customPorts.map((port) => read.number(port, ['nodePort']) ?? unsetNodePort)
 
+  // This list has one item for each port: the setting that holds its node port.
   const nodePortKeys = ['httpsNodePort']
-  // Istio adds a port that uses the same setting.
+  // Istio adds a second port, whose node port also comes from `httpsNodePort`.
   if (read.isTrue(values, splitDottedPath('integrations.istio.enabled'))) nodePortKeys.push('httpsNodePort')
   if (hasKubeletPort(values)) nodePortKeys.push('kubeletNodePort')
   return nodePortKeys.map((key) => read.number(values, [...servicePath, key]) ?? unsetNodePort)

@@ -29,8 +29,8 @@ const rejectedSettings: readonly RejectedSetting[] = [
 ]
 
 /**
- * Matches an optional prefix such as `~` or `v`, two numbers without leading zeros, and an optional patch
- * such as `.x` or `.1-rc.2`.
+ * Matches the versions and ranges that lie within one minor version, such as `v0.30.1-rc.2`, `0.30.x` or
+ * `~0.30`.
  */
 const singleMinorVersionPattern =
   /^[~^=v\s]*(?<major>0|[1-9]\d{0,3})\.(?<minor>0|[1-9]\d{0,3})(?:\.(?:[xX*]|\d+(?:[-+].*)?))?$/
@@ -46,10 +46,10 @@ export function listCompatibleMinors(
   knownSettings: KnownSettingsTree,
 ): readonly string[] {
   let minors = chartMinorsNewestStableFirst.filter((minor) => countRejectedSettings(values, minor) === 0)
-  for (const { knownSetting: setting } of walkSettingKeys(values, knownSettings)) {
-    // A key that is unknown to all versions, such as a typo, leaves none.
-    if (!setting) return []
-    const lackingMinors = listMinorsWithoutSetting(setting)
+  for (const { knownSetting } of walkSettingKeys(values, knownSettings)) {
+    // No version accepts a key that is unknown to all of them, such as a typo.
+    if (!knownSetting) return []
+    const lackingMinors = listMinorsWithoutSetting(knownSetting)
     if (lackingMinors.length > 0) minors = minors.filter((minor) => !lackingMinors.includes(minor))
   }
   return minors
@@ -80,9 +80,9 @@ function countUnacceptedKeysByMinor(
   for (const minor of chartMinorsNewestStableFirst) {
     keyCountsByMinor.set(minor, countRejectedSettings(values, minor))
   }
-  for (const { knownSetting: setting } of walkSettingKeys(values, knownSettings)) {
-    if (!setting) continue
-    for (const minor of listMinorsWithoutSetting(setting)) {
+  for (const { knownSetting } of walkSettingKeys(values, knownSettings)) {
+    if (!knownSetting) continue
+    for (const minor of listMinorsWithoutSetting(knownSetting)) {
       keyCountsByMinor.set(minor, (keyCountsByMinor.get(minor) ?? 0) + 1)
     }
   }

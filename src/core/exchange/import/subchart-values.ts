@@ -52,12 +52,13 @@ export function findVclusterSubchartValues(
 }
 
 /**
- * Checks whether keys are those of a whole legacy chart, and not those of its section `vcluster` with one
- * misplaced key.
+ * The values below `vcluster` may be those of a whole legacy subchart, or only the legacy chart's own section
+ * `vcluster`. Returns true for a whole chart: some key is valid only at the top level, and none is valid only
+ * in that section.
  */
 function areLegacyTopLevelKeys(keys: readonly string[]): boolean {
-  const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInSection(key))
-  const hasSectionOnlyKey = keys.some((key) => isValidInSection(key) && !isValidAtTopLevel(key))
+  const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInVclusterSection(key))
+  const hasSectionOnlyKey = keys.some((key) => isValidInVclusterSection(key) && !isValidAtTopLevel(key))
   return hasTopLevelOnlyKey && !hasSectionOnlyKey
 }
 
@@ -65,6 +66,6 @@ function isValidAtTopLevel(key: string): boolean {
   return isLegacySettingPath([key])
 }
 
-function isValidInSection(key: string): boolean {
+function isValidInVclusterSection(key: string): boolean {
   return isLegacySettingPath(['vcluster', key])
 }

@@ -54,7 +54,10 @@ const incompleteFileComment =
 /** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
 const unwrappedIncompleteFileComment = unwrapComments(`\n${incompleteFileComment}`).trim()
 
-/** Adding a to-do comment parses the text again, and a longer list would not help the reader. */
+/**
+ * The limit for the settings that get a to-do comment, or that a warning names. Each comment parses the text
+ * again, and a longer list would not help the reader.
+ */
 const maxNamedSettings = 20
 
 /** Returns the config as it may appear in the address bar, and what is omitted from it. */
@@ -64,20 +67,21 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
     possibleSecrets,
     omittedSettings: newlyOmittedSettings,
   } = separatePossibleSecrets(config)
-  const omittedEarlier = findUnrestoredContent(config)
-  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: omittedEarlier }
+  const earlierOmittedContent = findUnrestoredContent(config)
+  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
 
   const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => toPartName(path)))
   const parts = omittablePartNames.filter(
-    (part) => newlyOmittedParts.has(part) || omittedEarlier?.parts.includes(part),
+    (part) => newlyOmittedParts.has(part) || earlierOmittedContent?.parts.includes(part),
   )
-  const settings = [...newlyOmittedSettings, ...(omittedEarlier?.settings ?? [])]
+  const settings = [...newlyOmittedSettings, ...(earlierOmittedContent?.settings ?? [])]
   return { safeConfig, omittedContent: normalizeOmittedContent({ settings, parts }) }
 }
 
 /**
- * Returns the name under which a URL lists free text at a path in the config. For example, `mutes.some-rule`
- * gives `mutes`. A result that is no `PartName`, such as `overrides`, is not listed.
+ * Takes the path of free text within the config, and returns the name of the part that it belongs to. For
+ * example, `mutes.some-rule` gives `mutes`. The caller ignores a result that is no `PartName`, such as
+ * `overrides`.
  */
 function toPartName([configField, nestedField]: Path): Path[number] | undefined {
   // `cluster.previous` describes the running release.
@@ -99,7 +103,8 @@ export function findUnrestoredContent({
 }: Config): OmittedContent | null {
   const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
   const hasRunningRelease = cluster.previous !== null
-  // The marker is no check. It is stored among the confirmed checks so that it outlasts edits of the file.
+  // The marker is stored among the confirmed checks, although it is not a check, so that it outlasts edits of
+  // the file.
   const areRunningValuesIncomplete =
     hasRunningRelease && confirmedChecks.includes(incompletePreviousValuesMarker)
   if (areRunningValuesIncomplete) return normalizeOmittedContent({ settings, parts: ['running'] })
@@ -136,7 +141,7 @@ export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: 
   return warnings
 }
 
-/** Whether the parts include values for which the URL names no setting. */
+/** Checks whether omitted parts contain values whose settings the URL does not name. */
 function hasUnnamedValues(parts: readonly PartName[]): boolean {
   return parts.includes('unknown') || parts.includes('running')
 }
@@ -151,8 +156,8 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
   if (isOnlyProseOmitted) return config
 
   const { cluster, confirmedChecks } = config
-  // A comment cannot mark a value without a name. So the running values are marked as incomplete instead,
-  // until the user provides them again.
+  // A comment needs the name of a setting. Without one, the running values as a whole are marked as
+  // incomplete, until the user provides them again.
   const shouldMarkRunningValues = cluster.previous !== null && hasUnnamedValues(parts)
   return {
     ...config,

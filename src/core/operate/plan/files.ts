@@ -45,7 +45,7 @@ export function chooseStateFiles(
   return chooseFilesToEdit(input, states)
 }
 
-/** Chooses the files for commands that are passed a values file. States with the same values share one. */
+/** Chooses the files if the commands take a values file. States with the same values share one file. */
 function chooseValuesFiles(
   input: PlanInput,
   states: readonly RenderedRelease[],
@@ -90,21 +90,21 @@ function listUsableUserFiles(
 }
 
 /**
- * Returns the last state, unless its values had to be migrated for the new chart, so that the user's new file
- * does not have them.
+ * Returns the state whose values are in the user's new file, which is the last state. Returns undefined if
+ * the plan had to migrate those values for the new chart, because the file does not have the migrated values.
  */
 function findStateInNewFile(
   { migrationMessages = [] }: PlanInput,
   states: readonly RenderedRelease[],
 ): RenderedRelease | undefined {
   const hasIntermediateStates = states.length > 1
-  const isMigrated = hasIntermediateStates && migrationMessages.length > 0
-  return isMigrated ? undefined : states.at(-1)
+  const areValuesMigrated = hasIntermediateStates && migrationMessages.length > 0
+  return areValuesMigrated ? undefined : states.at(-1)
 }
 
 /**
- * Chooses the files if the user edits their own file for each upgrade, such as a HelmRelease. A created file
- * only shows them the values, if these change.
+ * Chooses the files if the user edits their own file for each upgrade, such as a HelmRelease. If an upgrade
+ * changes the values, the plan also creates a file, which only shows the user the new values.
  */
 function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
   const stateInNewFile = findStateInNewFile(input, states)
@@ -115,7 +115,7 @@ function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[])
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     if (state === stateInNewFile) {
       perUpgrade.push({ file: getNewStateFile(input) })
-    } else if (convertsLegacyFormat || !isSameJson(previousState.overrides, state.overrides)) {
+    } else if (convertsLegacyFormat || haveValuesChanged(previousState, state)) {
       const newFile = planFileForState(input, state)
       filesToCreate.push(newFile)
       perUpgrade.push({ file: getRunningStateFile(input), addedFileName: newFile.name })
@@ -125,6 +125,10 @@ function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[])
     previousState = state
   }
   return { perUpgrade, filesToCreate }
+}
+
+function haveValuesChanged(previousState: RenderedRelease, state: RenderedRelease): boolean {
+  return !isSameJson(previousState.overrides, state.overrides)
 }
 
 /** Describes a new file for a state, such as `values-0.31.yaml` or `helmrelease-0.31.yaml`. */

@@ -129,7 +129,8 @@ function parseRegistryWithPath(text: string): Parsed<string> {
   // A double slash, as in `https://`, gets a more fitting message below.
   const endsWithSingleSlash = text.endsWith('/') && !text.endsWith('//')
   if (endsWithSingleSlash) return createParseFailure(t`Remove the slash at the end.`)
-  // The slashes of a scheme start no path. `parseRegistryHost` reports the scheme.
+  // In a text with a scheme, the slashes do not mean that there is a path. `parseRegistryHost` reports the
+  // scheme.
   const hasPath = text.includes('/') && !text.includes('://')
   return hasPath ? parseHostAndPath(text) : parseRegistryHost(text)
 }

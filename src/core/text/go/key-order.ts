@@ -33,8 +33,8 @@ function compareAtDifference(a: string, b: string, index: number): number {
 
 /** Compares the digits that start at an index. A key without a digit there has a run of length 0. */
 function compareDigitRuns(a: string, b: string, start: number): number {
-  // `x1001` and `x12` differ in `001` and `2`. These zeros are within a number and must count, so Go puts a 1
-  // before both runs, and compares 1001 with 12.
+  // `x1001` and `x12` first differ at `001` and `2`. Those zeros are within a number, and must not be dropped
+  // as leading zeros. So Go puts a 1 before both runs, and compares 1001 with 12.
   const startsWithZero = a.charCodeAt(start) === zeroCode || b.charCodeAt(start) === zeroCode
   const leadingDigit = startsWithZero && followsNonZeroDigit(a, start) ? 1n : 0n
   const runOfA = readDigitRun(a, start, leadingDigit)
@@ -69,7 +69,8 @@ function readDigitRun(key: string, start: number, leadingDigit: bigint): DigitRu
     if (!isDigit(codePoint)) break
     value = BigInt.asIntN(64, value * 10n + BigInt(codePoint - zeroCode))
     digitCount++
-    index += codePoint > maxSingleUnitCodePoint ? 2 : 1
+    const utf16UnitCount = codePoint > maxSingleUnitCodePoint ? 2 : 1
+    index += utf16UnitCount
   }
   return { value, digitCount }
 }

@@ -24,7 +24,7 @@ const maxRepairs = 200
 /** Each repair parses the whole text again, so a long text gets fewer repairs. */
 const maxReparsedCharacters = 5_000_000
 
-/** This is deeper than the parent of any real line. */
+/** More indentation than the parent of any real line has, so that inserting it once is enough. */
 const deepIndentation = ' '.repeat(100)
 
 /** Matches a `]` or `}` that starts a line, with its indentation. */
@@ -107,19 +107,24 @@ function repairIndentation(repairedText: RepairedText, errorOffset: number): Rep
   const lineStart = text.lastIndexOf('\n', errorOffset - 1) + 1
   const lineBeforeError = text.slice(lineStart, errorOffset)
   const hasTab = lineBeforeError.includes('\t')
-  if (hasTab && lineBeforeError.trim() !== '') {
+  const isErrorAfterText = lineBeforeError.trim() !== ''
+  if (hasTab && isErrorAfterText) {
     // Within brackets, tabs separate like spaces, but js-yaml does not count them as indentation.
     const lineWithSpaces = lineBeforeError.replaceAll('\t', ' ')
     return { text: text.slice(0, lineStart) + lineWithSpaces + text.slice(errorOffset), insertions }
   }
   // If the first error is at a closing bracket, all lines that start with one are indented at once. That is
   // harmless for a line within a string, because the value is read from the original text.
-  const bracketLines = insertions.length === 0 ? findClosingBracketLines(text) : []
-  if (bracketLines.some(({ bracketOffset }) => bracketOffset === errorOffset)) {
+  const isFirstInsertion = insertions.length === 0
+  const bracketLines = isFirstInsertion ? findClosingBracketLines(text) : []
+  const isErrorAtClosingBracket = bracketLines.some(({ bracketOffset }) => bracketOffset === errorOffset)
+  if (isErrorAtClosingBracket) {
     const lineStarts = bracketLines.map((line) => line.start)
     return insertSpaces(repairedText, lineStarts, deepIndentation)
   }
-  return insertSpaces(repairedText, [hasTab ? lineStart : errorOffset], deepIndentation)
+  // A tab does not count as indentation, so the spaces must come before it.
+  const insertionOffset = hasTab ? lineStart : errorOffset
+  return insertSpaces(repairedText, [insertionOffset], deepIndentation)
 }
 
 function findClosingBracketLines(text: string): readonly { start: number; bracketOffset: number }[] {
@@ -131,6 +136,7 @@ function findClosingBracketLines(text: string): readonly { start: number; bracke
 
 /** Inserts the spaces at each of the offsets, which must be in ascending order. */
 function insertSpaces(repairedText: RepairedText, offsets: readonly number[], spaces: string): RepairedText {
+  // Each earlier insertion moves to the right by the spaces that are now inserted before it.
   const insertions = repairedText.insertions.map(({ offset, length }) => {
     const newInsertionsBefore = offsets.filter((newOffset) => newOffset <= offset).length
     return { offset: offset + newInsertionsBefore * spaces.length, length }

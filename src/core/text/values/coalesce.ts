@@ -37,15 +37,15 @@ export function computeEffectiveValues(defaults: JsonObject, overrides: JsonObje
  * order of the defaults; other keys follow in the given order.
  */
 export function minimiseOverrides(defaults: JsonObject, overrides: JsonObject): JsonObject {
-  const minimal: Record<string, Json> = {}
+  const minimalOverrides: Record<string, Json> = {}
   for (const [key, defaultValue] of Object.entries(defaults)) {
     if (!Object.hasOwn(overrides, key)) continue
     const override = findNeededOverride(defaultValue, overrides[key] ?? null)
-    if (override !== undefined) setOwnProperty(minimal, key, override)
+    if (override !== undefined) setOwnProperty(minimalOverrides, key, override)
   }
   for (const [key, value] of Object.entries(overrides))
-    if (!Object.hasOwn(defaults, key)) setOwnProperty(minimal, key, value)
-  return minimal
+    if (!Object.hasOwn(defaults, key)) setOwnProperty(minimalOverrides, key, value)
+  return minimalOverrides
 }
 
 /** Returns the override needed to get the value, or undefined if the default already has it. */
@@ -71,25 +71,25 @@ export function mergeValues(base: JsonObject, overlay: JsonObject): JsonObject {
  */
 export function mergeValuesInOrder(overlays: readonly JsonObject[]): JsonObject {
   const merged: Record<string, Json> = {}
-  const ownedMaps = new Set<Json>()
-  for (const overlay of overlays) applyOverlay(merged, overlay, ownedMaps)
+  const copiedMaps = new Set<Json>()
+  for (const overlay of overlays) applyOverlay(merged, overlay, copiedMaps)
   return merged
 }
 
 /**
- * Changes `target`. `ownedMaps` has the copies that we made, which may be changed too. Any other map belongs
- * to an input, and is copied first.
+ * Merges `overlay` into `target`, in place. `copiedMaps` has the maps that this merge has created, which may
+ * be changed in place too. Any other map belongs to an input, and is copied first.
  */
-function applyOverlay(target: Record<string, Json>, overlay: JsonObject, ownedMaps: Set<Json>): void {
+function applyOverlay(target: Record<string, Json>, overlay: JsonObject, copiedMaps: Set<Json>): void {
   for (const [key, value] of Object.entries(overlay)) {
     const existingValue = Object.hasOwn(target, key) ? target[key] : undefined
     if (!isObject(existingValue) || !isObject(value)) {
       setOwnProperty(target, key, value)
       continue
     }
-    const ownedMap = ownedMaps.has(existingValue) ? existingValue : { ...existingValue }
-    ownedMaps.add(ownedMap)
-    applyOverlay(ownedMap, value, ownedMaps)
-    setOwnProperty(target, key, ownedMap)
+    const copiedMap = copiedMaps.has(existingValue) ? existingValue : { ...existingValue }
+    copiedMaps.add(copiedMap)
+    applyOverlay(copiedMap, value, copiedMaps)
+    setOwnProperty(target, key, copiedMap)
   }
 }

@@ -43,7 +43,10 @@ interface Expansion {
   readonly reportProblem: (problem: NotEvaluatedError) => void
 }
 
-/** An ApplicationSet that creates more Applications is not evaluated. */
+/**
+ * The most Applications that one ApplicationSet may create. A generator that exceeds it is reported and
+ * skipped.
+ */
 const maxApplications = 10_000
 
 /**
@@ -120,7 +123,9 @@ function listParameterSets(
   return parameterSets
 }
 
-/** Fills the parameters into the template and into `templatePatch`, and applies the latter to the former. */
+/**
+ * Fills the parameters into the template and into `templatePatch`, and applies that patch to the template.
+ */
 function renderApplication(
   template: TracedMap,
   parameters: TracedMap,
@@ -162,7 +167,8 @@ function parseTemplatePatch(patchText: TracedValue): TracedMap | null {
 /**
  * Adds the API version and kind to a template. The Application gets the file and line of its ApplicationSet.
  */
-function createApplication(template: TracedMap, { location }: TracedMap): TracedMap {
+function createApplication(template: TracedMap, applicationSet: TracedMap): TracedMap {
+  const { location } = applicationSet
   const typeFields = traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, location)
   return { ...mergeTraced(typeFields, template), location }
 }
@@ -179,7 +185,8 @@ function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
   return listApplicationSources(template).every((source) => {
     const releaseName =
       getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
-    return isConstant(source) && (isReferenceOnlySource(source) || isConstant(releaseName))
+    if (!isConstant(source)) return false
+    return isReferenceOnlySource(source) || isConstant(releaseName)
   })
 }
 

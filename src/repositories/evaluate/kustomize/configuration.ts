@@ -111,8 +111,9 @@ export function matchesGroupVersionKind(pattern: TypePattern, objectType: GroupV
 type ScalarUpdate = (scalar: TracedScalar) => TracedScalar
 
 /**
- * Returns the tree with each scalar at a path updated. A path leads through all items of a list, whether or
- * not its key is marked as one, as in `volumes[]`. If nothing changes, the result is the same object.
+ * Returns the tree with each scalar at a path updated. Where the path meets a list, it continues in every
+ * item, so `volumes/name` and `volumes[]/name` mean the same. If nothing changes, the result is the same
+ * object.
  */
 export function updateScalarsAtPath(node: TracedValue, path: Path, update: ScalarUpdate): TracedValue {
   if (node.kind === 'list') return updateListItems(node, path, update)

@@ -48,10 +48,10 @@ const buildPolicyRow = (policySwitch: SwitchEntry, fields: readonly FieldEntry[]
   title: policySwitch.title,
   when: (config, view) => {
     if (syncsWorkloadsToHost(config, view)) return true
-    // A host cluster without synced workloads means private nodes. A policy then affects only the control
-    // plane, so it is shown only while it is on.
-    const usesPrivateNodes = resolveHostlessMode(config) === null
-    return usesPrivateNodes && policySwitch.isActive(config, view)
+    // Workloads are not synced, so a virtual cluster that has a host cluster uses private nodes. A policy
+    // then affects only the control plane, so it is shown only while it is on.
+    const hasHostCluster = resolveHostlessMode(config) === null
+    return hasHostCluster && policySwitch.isActive(config, view)
   },
   entries: [policySwitch],
   followUpEntries: fields.map((field) => ({
@@ -68,8 +68,10 @@ const defineQuotaField = (key: QuotaKey, title: string, format: 'quantity' | 'na
   format,
   lens: buildQuotaAmountLens(key),
   // Hide an amount that was removed with null: an empty field would suggest that the chart default applies.
-  when: (_, { effectiveValues }) =>
-    (asMap(getDottedValue(effectiveValues, quotaAmountsPath))[key] ?? null) !== null,
+  when: (_, { effectiveValues }) => {
+    const amount = asMap(getDottedValue(effectiveValues, quotaAmountsPath))[key]
+    return amount !== undefined && amount !== null
+  },
 })
 
 const bytesPerGi = 2 ** 30
@@ -85,10 +87,11 @@ const quotaRow: FormRow = {
   ]),
   note: (config, view) => {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
-    const ownUsage = computeControlPlaneQuotaUsage({ config, view })
-    const cpu = roundToTenths(ownUsage.get('requests.cpu') ?? 0)
-    const memory = roundToTenths((ownUsage.get('requests.memory') ?? 0) / bytesPerGi)
-    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${ownUsage.get('count/pods') ?? 0} pods of this quota.`
+    const controlPlaneUsage = computeControlPlaneQuotaUsage({ config, view })
+    const cpu = roundToTenths(controlPlaneUsage.get('requests.cpu') ?? 0)
+    const memory = roundToTenths((controlPlaneUsage.get('requests.memory') ?? 0) / bytesPerGi)
+    const podCount = controlPlaneUsage.get('count/pods') ?? 0
+    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${podCount} pods of this quota.`
   },
 }
 
@@ -128,8 +131,8 @@ export const podSecurityQuestion: QuestionEntry = {
   help: '',
   answers: () => [
     { value: noLevelAnswer, title: t`None` },
+    // "Privileged" restricts no more than "None", so `isUserDefined` offers it only if the values use it.
     { value: 'privileged', title: 'Privileged', isUserDefined: true },
-    // `isUserDefined` above offers "Privileged" only if the values use it. It restricts no more than "None".
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
   ],
@@ -244,7 +247,7 @@ const nodePoolRow: FormRow = {
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [
-    // This React component is one switch that sets all the rows below to their strict values.
+    // The custom component of this group is one switch that sets all the rows below to their strict values.
     {
       title: 'Harden shared nodes',
       isTitleHidden: true,

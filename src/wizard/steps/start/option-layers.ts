@@ -18,9 +18,9 @@ import { buildControlPlaneLimits } from '../isolation/control-plane-limits.ts'
 // add to a preset, which is a ready-made configuration. Each is a layer: values and comments that are merged
 // over those of the preset and of earlier layers.
 
-const etcdPath = 'controlPlane.backingStore.etcd.deploy'
+const deployedEtcdPath = 'controlPlane.backingStore.etcd.deploy'
 const hasDeployedEtcd = (values: JsonObject): boolean =>
-  getDottedValue(values, `${etcdPath}.enabled`) === true
+  getDottedValue(values, `${deployedEtcdPath}.enabled`) === true
 
 const imagePullSecrets = [{ name: 'regcred' }]
 

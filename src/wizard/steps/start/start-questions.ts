@@ -115,8 +115,9 @@ export function switchPlatform(config: Config, answer: string, charts: LoadedCha
 }
 
 /**
- * Applies a preset. If it has only one replica, the form disables the switch for spreading over zones. That
- * switch is therefore turned off first, or the user could not remove the required zone spread.
+ * Applies a preset. With a preset of only one replica, the form disables the switch for spreading over zones,
+ * so the user could no longer turn it off. In that case, the switch is turned off before the preset is
+ * applied.
  */
 function selectPreset(config: Config, presetId: string, charts: LoadedCharts): Config {
   const applyPreset = preparePresetChange(config, presetId, charts)

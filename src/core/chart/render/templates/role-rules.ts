@@ -52,14 +52,14 @@ const whenIstioEnabled = whenTruthy('integrations.istio.enabled')
 const whenExternalSecretsEnabled = whenTruthy('integrations.externalSecrets.enabled')
 const whenCertManagerEnabled = whenTruthy('integrations.certManager.enabled')
 
-const syncsRoutesOrTlsPolicies = whenAny(
+const whenRoutesOrTlsPoliciesSynced = whenAny(
   whenGatewayApiSynced,
   whenHttpRoutesSynced,
   whenTlsRoutesSynced,
   whenBackendTlsPoliciesSynced,
 )
-const syncsReferenceGrants = whenAny(
-  whenAll(syncsRoutesOrTlsPolicies, whenTruthy('sync.toHost.namespaces.enabled')),
+const whenReferenceGrantsSynced = whenAny(
+  whenAll(whenRoutesOrTlsPoliciesSynced, whenTruthy('sync.toHost.namespaces.enabled')),
   whenIstioEnabled,
   // This switch can also be `auto`, which does not count here.
   whenExactlyTrue('sync.toHost.gatewayApi.referenceGrants.enabled'),
@@ -215,9 +215,10 @@ function buildWorkloadRules(context: TemplateContext): PolicyRule[] {
 }
 
 function buildReferenceGrantRules(context: TemplateContext): PolicyRule[] {
-  if (syncsReferenceGrants(context)) return [buildGatewayRule('referencegrants')]
+  if (whenReferenceGrantsSynced(context)) return [buildGatewayRule('referencegrants')]
   // In a single namespace, ReferenceGrants are only checked, and never copied to the host cluster.
-  if (syncsRoutesOrTlsPolicies(context)) return [buildGatewayRule('referencegrants', rbacVerbs.getListWatch)]
+  if (whenRoutesOrTlsPoliciesSynced(context))
+    return [buildGatewayRule('referencegrants', rbacVerbs.getListWatch)]
   return []
 }
 

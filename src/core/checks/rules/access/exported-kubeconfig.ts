@@ -171,12 +171,12 @@ function checkAdditionalSecretServers({ values }: RuleContext): readonly RawFind
       paths: [path],
       message: t`The kubeconfig for "${name}" has no server of its own, so it points to localhost.`,
     }
-    if (suggestedServer === null) findings.push(finding)
-    else
-      findings.push({
-        ...finding,
-        fix: fix.toConfirm(t`Use ${suggestedServer}`, editValue.set(path, suggestedServer)),
-      })
+    if (suggestedServer === null) {
+      findings.push(finding)
+    } else {
+      const useServerFix = fix.toConfirm(t`Use ${suggestedServer}`, editValue.set(path, suggestedServer))
+      findings.push({ ...finding, fix: useServerFix })
+    }
   }
   return findings
 }

@@ -185,7 +185,8 @@ function checkListeningPort({ values }: RuleContext): readonly RawFinding[] {
   const ports = findServerBlocks(corefile).flatMap(({ addresses }) =>
     addresses.split(/[\s,]+/).map(parsePort),
   )
-  const hasVariable = corefile.includes('{$') // It may contain the port.
+  // An environment variable, such as `{$PORT}`, may hold the right port.
+  const hasVariable = corefile.includes('{$')
   if (ports.length === 0 || ports.includes(serviceTargetPort) || hasVariable) return []
   const finding = {
     paths: [overwriteConfigPath],

@@ -89,7 +89,7 @@ function isUncountedDeviceKey(key: string): boolean {
 function reportUncountedDevice(quota: JsonObject, key: string): RawFinding {
   const countedKey = `requests.${key.replace(limitsPrefixPattern, '')}`
   return {
-    paths: [toKeyPath(key)],
+    paths: [toQuotaKeyPath(key)],
     message: t`Kubernetes never counts ${key}, only ${countedKey}.`,
     fix:
       countedKey in quota
@@ -111,18 +111,17 @@ function countsUnsyncedKind({ values }: RuleContext, key: string): boolean {
 
 function reportUnsyncedKind(key: string): RawFinding {
   const message = t`${key} limits nothing in the virtual cluster, because this kind is never synced. Limit count/pods instead.`
-  return { paths: [toKeyPath(key)], message, fix: buildRemoveKeyFix(key) }
+  return { paths: [toQuotaKeyPath(key)], message, fix: buildRemoveKeyFix(key) }
 }
 
 /** Reports a key such as `pods: 200` that has no effect, because `count/pods` still has its lower default. */
 export function checkEquivalentQuotaKeys(context: RuleContext): readonly RawFinding[] {
   const quota = readEnabledQuota(context)
-  return equivalentKeys
-    .filter(
-      ({ shortKey, longKey }) =>
-        isHigher(quota[shortKey], quota[longKey]) && hasDefaultQuantity(context, longKey),
-    )
-    .map((keys) => reportLowerEquivalentKey(context, keys))
+  const ineffectivePairs = equivalentKeys.filter(
+    ({ shortKey, longKey }) =>
+      exceedsCap(quota[shortKey], quota[longKey]) && hasDefaultQuantity(context, longKey),
+  )
+  return ineffectivePairs.map((keys) => reportLowerEquivalentKey(context, keys))
 }
 
 function reportLowerEquivalentKey(context: RuleContext, { shortKey, longKey }: EquivalentKeys): RawFinding {
@@ -130,7 +129,7 @@ function reportLowerEquivalentKey(context: RuleContext, { shortKey, longKey }: E
   const higherText = toShortText(quota[shortKey])
   const lowerText = toShortText(quota[longKey])
   const pathsAndFix = {
-    paths: [toKeyPath(shortKey), toKeyPath(longKey)],
+    paths: [toQuotaKeyPath(shortKey), toQuotaKeyPath(longKey)],
     fix: buildRenameKeyFix(quota, { oldKey: shortKey, newKey: longKey }),
   }
   // A user who has repeated the default in the file does not think of it as a default.
@@ -153,7 +152,7 @@ export function checkRequestQuotasAboveLimits(context: RuleContext): readonly Ra
     const requestKeys = [`requests.${resource}`, resource].filter(
       (key) => quota[key] !== undefined && quota[key] !== null,
     )
-    const areAllAboveLimit = requestKeys.every((key) => isHigher(quota[key], quota[limitKey]))
+    const areAllAboveLimit = requestKeys.every((key) => exceedsCap(quota[key], quota[limitKey]))
     const changedRequestKey = requestKeys.find((key) => !hasDefaultQuantity(context, key))
     if (areAllAboveLimit && changedRequestKey !== undefined) {
       findings.push(reportCappedRequests(context, changedRequestKey, limitKey))
@@ -166,9 +165,9 @@ function reportCappedRequests(context: RuleContext, requestKey: string, limitKey
   const quota = readEnabledQuota(context)
   const requestText = toShortText(quota[requestKey])
   const limitText = toShortText(quota[limitKey])
-  const raiseLimitEdit = editValue.set(toKeyPath(limitKey), quota[requestKey] ?? null)
+  const raiseLimitEdit = editValue.set(toQuotaKeyPath(limitKey), quota[requestKey] ?? null)
   const pathsAndFix = {
-    paths: [toKeyPath(requestKey), toKeyPath(limitKey)],
+    paths: [toQuotaKeyPath(requestKey), toQuotaKeyPath(limitKey)],
     fix: fix.toConfirm(t`Set ${limitKey} to ${requestText}`, raiseLimitEdit),
   }
   if (hasDefaultQuantity(context, limitKey)) {
@@ -188,14 +187,14 @@ export function readEnabledQuota(context: RuleContext): JsonObject {
 }
 
 function hasDefaultQuantity(context: RuleContext, key: string): boolean {
-  return readEnabledQuota(context)[key] === getAtPath(context.catalog.defaults, toKeyPath(key))
+  return readEnabledQuota(context)[key] === getAtPath(context.catalog.defaults, toQuotaKeyPath(key))
 }
 
 /**
  * Checks whether a quantity exceeds a cap. A missing or invalid quantity counts as 0, and nothing exceeds a
  * missing or invalid cap.
  */
-function isHigher(quantity: Json | undefined, cap: Json | undefined): boolean {
+function exceedsCap(quantity: Json | undefined, cap: Json | undefined): boolean {
   const capAmount = quantityToNumber(cap)
   if (capAmount === null) return false
   return (quantityToNumber(quantity) ?? 0) > capAmount
@@ -204,16 +203,16 @@ function isHigher(quantity: Json | undefined, cap: Json | undefined): boolean {
 function buildRenameKeyFix(quota: JsonObject, { oldKey, newKey }: { oldKey: string; newKey: string }): Fix {
   return fix.toConfirm(
     t`Use ${newKey}`,
-    editValue.unset(toKeyPath(oldKey)),
-    editValue.set(toKeyPath(newKey), quota[oldKey] ?? null),
+    editValue.unset(toQuotaKeyPath(oldKey)),
+    editValue.set(toQuotaKeyPath(newKey), quota[oldKey] ?? null),
   )
 }
 
 function buildRemoveKeyFix(key: string): Fix {
-  return fix.toConfirm(t`Remove it`, editValue.unset(toKeyPath(key)))
+  return fix.toConfirm(t`Remove it`, editValue.unset(toQuotaKeyPath(key)))
 }
 
-function toKeyPath(key: string): Path {
+function toQuotaKeyPath(key: string): Path {
   return [...quotaPath, key]
 }
 

@@ -125,7 +125,8 @@ export const initManifestRules: readonly Rule[] = [
 
 /** Reports the first document of a setting that the control plane cannot read. */
 function checkManifestsText(values: JsonObject, path: Path): readonly RawFinding[] {
-  // Each manifest refers to the very array in `initManifestPaths` that it was read from.
+  // Comparing the arrays by identity works, because the `path` of a manifest is an array from
+  // `initManifestPaths`.
   const manifests = listInitManifests(values).filter((manifest) => manifest.path === path)
   const invalidManifest = manifests.find(({ errorMessage }) => errorMessage !== null)
   if (!invalidManifest?.errorMessage) return []
@@ -169,7 +170,8 @@ function checkUnrenderedActions(context: RuleContext, manifestsPath: Path): read
 function buildMoveToTemplateFix(context: RuleContext, manifestsPath: Path, text: string): Fix {
   const sectionPath = manifestsPath.slice(0, -1)
   const templatePath = [...sectionPath, 'manifestsTemplate']
-  // `values` would lack a template that is a placeholder, so the user's own text is preferred.
+  // If the template is a placeholder for another tool, `values` lacks it, so the overrides as written come
+  // first.
   const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
   const newTemplate = existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text
   const edits = [editValue.unset(manifestsPath), editValue.set(templatePath, newTemplate)]
@@ -183,7 +185,10 @@ function isRenderedByAnotherTool(
 ): boolean {
   const usesVclusterPlatformValues = text.includes('.Values.loft.')
   if (usesVclusterPlatformValues) return true
-  return placeholderPaths.some((path) => read.string(overridesAsWritten, path).includes('{{'))
+  const hasTemplatePlaceholder = placeholderPaths.some((path) =>
+    read.string(overridesAsWritten, path).includes('{{'),
+  )
+  return hasTemplatePlaceholder
 }
 
 function manifestsExample(manifests: string): RuleExample {

@@ -127,7 +127,7 @@ export const dataVolumeRules: readonly Rule[] = [
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSetSource],
     check({ topology, values }) {
-      // The last rule of this file reports the same for embedded etcd.
+      // The rule `embedded-shared-datavolume` reports the same for embedded etcd.
       if (!isVolumeSharedByReplicas(topology) || topology.store === 'embedded-etcd') return []
       return [
         {
@@ -284,6 +284,7 @@ function checkMisspeltClaimKeys(context: RuleContext): readonly RawFinding[] {
   for (const [index, volume] of readDataVolumes(context).entries()) {
     if (!isObject(volume) || !Object.hasOwn(volume, 'persistenceVolumeClaim')) continue
     const { persistenceVolumeClaim: misspeltClaim = null, ...otherFields } = volume
+    // If the volume has both spellings, the value of the correct key is kept.
     const persistentVolumeClaim = otherFields['persistentVolumeClaim'] ?? misspeltClaim
     const itemPath = [...valuePaths.dataVolume, String(index)]
     const edit = editList.replace(context, itemPath, { ...otherFields, persistentVolumeClaim })

@@ -28,17 +28,20 @@ const ianaAbbreviations = [
  * `Europe/Berlin` is valid, but `europe/berlin` is not.
  */
 export function isValidSnapshotTimeZone(timeZone: string): boolean {
-  // The Platform also accepts an offset after #.
-  if (timeZone === '' || timeZone === 'Local' || timeZone.includes('#')) return true
+  // Go accepts an empty name and `Local`. The Platform also accepts an offset after #.
+  const isSpecialName = timeZone === '' || timeZone === 'Local'
+  if (isSpecialName || timeZone.includes('#')) return true
   if (threeCapitalsPattern.test(timeZone)) return ianaAbbreviations.includes(timeZone)
 
-  // This also excludes offsets such as +01:00, which only JavaScript accepts.
+  // Each part of a real name starts with a capital. That also excludes offsets such as +01:00, which only
+  // JavaScript accepts.
   const doPartsStartWithCapital = timeZone.split('/').every((part) => /^[A-Z]/.test(part))
   if (!doPartsStartWithCapital) return false
 
   const canonicalName = findCanonicalName(timeZone)
   if (canonicalName === null) return false
-  // An alias such as US/Pacific has a different canonical name, so we cannot check its remaining letters.
+  // An alias such as US/Pacific has a different canonical name, so we cannot check the case of its other
+  // letters.
   const isAlias = canonicalName.toLowerCase() !== timeZone.toLowerCase()
   return isAlias || canonicalName === timeZone
 }

@@ -47,7 +47,8 @@ export function isLegacySettingPath(path: Path): boolean {
 }
 
 /**
- * Checks whether a chart is from before 0.20. Without a version, only a name with a distribution shows it.
+ * Checks whether a chart is from before 0.20. If the version is unknown, the chart counts as legacy only if
+ * its name has a distribution, such as `vcluster-k8s`.
  */
 export function isLegacyChart({ name, version }: Pick<FoundRelease['chart'], 'name' | 'version'>): boolean {
   const hasVersionNumber = version !== null && /\d/.test(version)

@@ -66,5 +66,7 @@ function listPortsWithAssignedNodePort(values: JsonObject): readonly string[] {
   const service = read.object(values, ['controlPlane', 'service'])
   const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.string(service, ['spec', 'type']))
   if (!hasNodePorts) return []
-  return ['https', 'kubelet'].filter((portName) => !read.number(service, [`${portName}NodePort`]))
+  const hasFixedNodePort = (portName: string): boolean =>
+    Boolean(read.number(service, [`${portName}NodePort`]))
+  return ['https', 'kubelet'].filter((portName) => !hasFixedNodePort(portName))
 }

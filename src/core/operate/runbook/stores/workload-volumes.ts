@@ -45,6 +45,7 @@ const allowRebindPatch: Json = [
 
 /** After a restore, the user puts the name of a retained volume into this shell variable. */
 const chosenVolume = wordWithShellVariables('$VOLUME')
+/** Prints an assignment to `VOLUME` whose value is the placeholder VOLUME, which the user replaces. */
 const chosenVolumeDeclaration = declarePlaceholderVariable('VOLUME', 'VOLUME')
 
 /**
@@ -57,16 +58,16 @@ export function buildRetainVolumesCommands(context: RunbookContext): readonly Pr
   // vCluster keeps its Lease in the namespace into which it syncs workloads.
   const workloadNamespace = getSecretAndLeaseNames(context).leaseNamespace
   const syncedClaimSelector = buildManagedBySelector(context.config.release.name)
-  const commands = buildRetainLoop(context, syncedClaimSelector, ['--namespace', workloadNamespace])
+  const commands = buildRetainVolumesLoop(context, syncedClaimSelector, ['--namespace', workloadNamespace])
 
   const hasMoreNamespaces =
     syncsNamespaces(context) ||
     isEffectiveSettingTrue(context, ['experimental', 'multiNamespaceMode', 'enabled'])
-  return hasMoreNamespaces ? [...commands, ...buildNamespacesRetainLoop(context)] : commands
+  return hasMoreNamespaces ? [...commands, ...buildManagedNamespacesLoop(context)] : commands
 }
 
 /** Builds commands that retain the volumes in each host namespace that vCluster manages. */
-function buildNamespacesRetainLoop(context: RunbookContext): readonly PrintedCommand[] {
+function buildManagedNamespacesLoop(context: RunbookContext): readonly PrintedCommand[] {
   const listNamespacesCommand = kubectlWithoutNamespace(
     context,
     'get',
@@ -74,7 +75,7 @@ function buildNamespacesRetainLoop(context: RunbookContext): readonly PrintedCom
     buildManagedBySelector(getClusterWideName(context)),
     buildJsonPathOption('.items[*].metadata.name'),
   )
-  const loopBody = buildRetainLoop(context, ['--namespace', wordWithShellVariables('$namespace')])
+  const loopBody = buildRetainVolumesLoop(context, ['--namespace', wordWithShellVariables('$namespace')])
   return [
     assignShellVariable('namespaces', listNamespacesCommand),
     buildLoopOverVariable('namespace', 'namespaces', ...loopBody),
@@ -85,7 +86,7 @@ function buildNamespacesRetainLoop(context: RunbookContext): readonly PrintedCom
  * Builds commands that retain and label the volume of each bound claim that `claimFilters` select. Volumes
  * that have Retain already get no label.
  */
-function buildRetainLoop(
+function buildRetainVolumesLoop(
   context: RunbookContext,
   ...claimFilters: readonly ShellOption[]
 ): readonly PrintedCommand[] {

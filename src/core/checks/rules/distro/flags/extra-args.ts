@@ -33,7 +33,7 @@ export interface ComponentFlag {
 export const maxFlagFindings = 20
 
 /** Each of these settings starts the scheduler. Source: loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1. */
-const schedulerSwitches = [
+const schedulerSwitchPaths = [
   'controlPlane.distro.k8s.scheduler.enabled',
   'controlPlane.advanced.virtualScheduler.enabled',
   'controlPlane.standalone.enabled',
@@ -57,17 +57,18 @@ export function readComponentFlags(
   if (!isComponentEnabled(values, component) || mayStartOtherProgram(values, component)) return []
 
   const flags: ComponentFlag[] = []
-  for (const { joinedArgument: text, index } of joinFlagsWithValues(items)) {
-    if (typeof text !== 'string') continue
-    const name = flagNamePattern.exec(text)?.groups?.['name']
-    if (name === undefined) continue
-    flags.push({ component, path: [...listPath, String(index)], name: name.replaceAll('_', '-'), text })
+  for (const { joinedArgument, index } of joinFlagsWithValues(items)) {
+    if (typeof joinedArgument !== 'string') continue
+    const writtenName = flagNamePattern.exec(joinedArgument)?.groups?.['name']
+    if (writtenName === undefined) continue
+    const name = writtenName.replaceAll('_', '-')
+    flags.push({ component, path: [...listPath, String(index)], name, text: joinedArgument })
   }
   return flags
 }
 
 function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
-  if (component === 'scheduler') return schedulerSwitches.some((path) => read.isTrue(values, path))
+  if (component === 'scheduler') return schedulerSwitchPaths.some((path) => read.isTrue(values, path))
   // The API server and the controller manager run unless they are switched off.
   return read.switchAsString(values, [...valuePaths.k8sDistro, component, 'enabled']) !== 'false'
 }

@@ -30,7 +30,10 @@ import { urlAndHtmlFunctions } from './web.ts'
 
 // Collects all functions that Helm's templates can call, and defines those for comparisons and logic.
 
-/** Go compares by basic kind, and never a float with an integer. The kind of nil is `invalid`. */
+/**
+ * Returns the kind by which Go decides whether two values can be compared: `int`, `float64`, `string` and so
+ * on, `invalid` for nil, or `other` for a list, map or object.
+ */
 function getBasicKind(value: GoValue): string {
   if (value instanceof GoInt) return 'int'
   return isGoList(value) || isGoMap(value) || value instanceof GoObject ? 'other' : getGoKind(value)
@@ -71,7 +74,10 @@ const defineComparison = (acceptsOrder: (order: number) => boolean): GoFunction 
  */
 const andOrPlaceholder = defineGoFunctionWithRestArgs(['any'], 'any', ([first]) => first)
 
-/** The functions for conditions, defaults and types. */
+/**
+ * The functions for conditions, defaults and types. Each definition lists the types of the parameters, then
+ * the type of any further arguments, and then the implementation.
+ */
 const logicFunctions: GoFunctionTable = {
   and: andOrPlaceholder,
   or: andOrPlaceholder,
