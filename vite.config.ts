@@ -92,8 +92,8 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         // The first load lists the names of many files, and hashes do not compress.
-        chunkFileNames: 'assets/[name]-[hash:6].js',
-        assetFileNames: 'assets/[name]-[hash:6][extname]',
+        chunkFileNames: 'assets/[name]-[hash:7].js',
+        assetFileNames: 'assets/[name]-[hash:7][extname]',
         postBanner: compileHint,
         codeSplitting: {
           groups: [

@@ -27,11 +27,11 @@ interface PartsRowProps {
   readonly columns: readonly PartsColumn[]
   readonly title: React.ReactNode
   /** A subtitle. */
-  readonly note?: React.ReactNode
+  readonly subtitle?: React.ReactNode
   /** The content of each cell, by the ID of its column. */
   readonly cells: Readonly<Record<string, React.ReactNode>>
   /** Full-width content below the row, such as errors and findings. */
-  readonly below?: React.ReactNode
+  readonly contentBelow?: React.ReactNode
   /** Receives the element below the row, into which the cells can render through a React portal. */
   readonly portalTargetRef?: React.Ref<HTMLTableCellElement>
   /** Whether the row is the selected option. */
@@ -66,13 +66,13 @@ export function PartsTable({
 
 /** The row of one part, with optional content below it. */
 export function PartsRow(props: PartsRowProps): React.JSX.Element {
-  const { id, columns, title, note, cells, below, portalTargetRef, isChosen } = props
+  const { id, columns, title, subtitle, cells, contentBelow, portalTargetRef, isChosen } = props
   return (
     <tbody data-part={id} className={isChosen ? styles['chosen'] : undefined}>
       <tr>
         <th scope="row">
           {title}
-          {note && <small>{note}</small>}
+          {subtitle && <small>{subtitle}</small>}
         </th>
         {columns.map((column) => (
           <td key={column.id}>
@@ -83,10 +83,10 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
           </td>
         ))}
       </tr>
-      {(below || portalTargetRef) && (
+      {(contentBelow || portalTargetRef) && (
         <tr className={styles['below']}>
           <td ref={portalTargetRef} colSpan={columns.length + 1}>
-            {below}
+            {contentBelow}
           </td>
         </tr>
       )}

@@ -123,7 +123,7 @@ function ChangedRowsTable({ from, to, changes }: SummaryComparison): React.JSX.E
                 {after.title}
               </Button>
             }
-            note={isSecondaryTextShared ? after.secondaryText : null}
+            subtitle={isSecondaryTextShared ? after.secondaryText : null}
             cells={{ before: renderCell(before), after: renderCell(after) }}
           />
         )

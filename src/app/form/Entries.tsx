@@ -4,7 +4,7 @@ import type { StepEntry } from '../../wizard/form/step.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import { QuestionField } from './QuestionField.tsx'
-import { translateEntry } from './entry-texts.ts'
+import { translateFormField } from './entry-texts.ts'
 import { FieldRow } from './FieldRow.tsx'
 import { listShownEntryIndexes } from './shown.ts'
 import { FieldLayoutContext } from './field-layout.ts'
@@ -52,5 +52,5 @@ function EntryField({ entry, note }: EntryFieldProps): React.JSX.Element {
 
 function renderEntry(entry: StepEntry): React.JSX.Element {
   const isQuestion = 'questionId' in entry
-  return isQuestion ? <QuestionField question={entry} /> : <FieldRow entry={translateEntry(entry)} />
+  return isQuestion ? <QuestionField question={entry} /> : <FieldRow entry={translateFormField(entry)} />
 }

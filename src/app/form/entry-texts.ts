@@ -16,7 +16,7 @@ const standardLabelsByOption: Readonly<Record<string, () => string>> = {
 }
 
 /** Returns a copy of a field whose title, help text and unit are translated. */
-export function translateEntry(field: FieldEntry): FieldEntry {
+export function translateFormField(field: FieldEntry): FieldEntry {
   const translatedField = { ...field, title: translate(field.title), help: translate(field.help) }
   if (!field.unit) return translatedField
   return { ...translatedField, unit: translate(field.unit) }

@@ -141,7 +141,7 @@ function InstallQuestions({ targetId }: FormatProps): React.JSX.Element {
   return (
     <Panel className={styles['choices']}>
       <SummaryFold />
-      {hasHostCluster && <TargetChoice targetId={targetId} isFleet={isFleet} />}
+      {hasHostCluster && <TargetChoice formatId={targetId} isFleet={isFleet} />}
       {fleetSupport && <ClusterCountChoice />}
       {isFleet && fleetSupport?.needsRepositoryUrl && <FleetRepositoryField />}
       <BackupOffer />

@@ -2,7 +2,7 @@ import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { Panel, PanelRow } from '../../ui/Panel.tsx'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
-import { useStepsVisibleFromView } from '../base/state/deployment-mode.ts'
+import { useVisibleSteps } from '../base/state/deployment-mode.ts'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
@@ -12,7 +12,7 @@ import { messages } from './messages.ts'
 /** Links to the optional steps of the wizard, each with a summary of its current settings. */
 function OptionalStepLinks(): React.JSX.Element {
   const currentStepId = 'install'
-  const steps = useStepsVisibleFromView(currentStepId).filter(({ isOptional }) => isOptional)
+  const steps = useVisibleSteps(currentStepId).filter(({ isOptional }) => isOptional)
   const summariesByStepId = useDeepEqualSelector(({ view, config }) =>
     Object.fromEntries(steps.map(({ id }) => [id, summariseStep(id, view, config)])),
   )

@@ -21,7 +21,7 @@ import { messages } from './messages.ts'
 // manifests. The export options store the format as `target`.
 
 interface TargetChoiceProps {
-  readonly targetId: DownloadFormatId
+  readonly formatId: DownloadFormatId
   /** Whether the configuration installs several virtual clusters. */
   readonly isFleet: boolean
 }
@@ -40,7 +40,7 @@ const moreFormatIds = downloadFormatIds.filter(
 const moreButtonValue = 'more'
 const initialMoreFormatId = 'manifests'
 
-export function TargetChoice({ targetId: formatId, isFleet }: TargetChoiceProps): React.JSX.Element {
+export function TargetChoice({ formatId, isFleet }: TargetChoiceProps): React.JSX.Element {
   const selectId = useId()
   const isMoreSelected = moreFormatIds.includes(formatId)
   const buttonOptions = buttonFormatIds.map(toOption)

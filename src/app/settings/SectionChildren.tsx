@@ -9,7 +9,7 @@ import { countFindings } from '../base/components/FindingCard.tsx'
 import { formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { lookUpSetting } from '../base/text/look-up-setting.ts'
 import { useWizard } from '../base/state/store.ts'
-import { translateEntry } from '../form/entry-texts.ts'
+import { translateFormField } from '../form/entry-texts.ts'
 import { FieldRow } from '../form/FieldRow.tsx'
 import styles from './Entries.module.css'
 import { settingDetailMessages } from './messages.ts'
@@ -85,7 +85,7 @@ export function SettingFormField({ setting }: { readonly setting: ChartSetting }
   const field = useMemo(() => {
     if (!wizardField) return buildFallbackField(setting)
     // Outside its step, a field has room for the long help.
-    return { ...translateEntry(wizardField), help: findHelpText(setting.path) ?? '' }
+    return { ...translateFormField(wizardField), help: findHelpText(setting.path) ?? '' }
   }, [wizardField, setting])
   return <FieldRow entry={field} setting={setting} />
 }

@@ -7,7 +7,7 @@ import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard } from '../base/state/store.ts'
-import { useStepsVisibleFromView, useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { useVisibleSteps, useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
@@ -75,7 +75,7 @@ export function useTitledSteps(currentViewId: string): readonly NavEntry[] {
   const replacedTitlesById: Readonly<Record<string, string>> = hasRunningRelease
     ? { start: messages.changesStepTitle(), install: messages.applyStepTitle() }
     : {}
-  return useStepsVisibleFromView(currentViewId).map((step) => ({
+  return useVisibleSteps(currentViewId).map((step) => ({
     ...step,
     title: replacedTitlesById[step.id] ?? translate(step.title),
   }))

@@ -12,7 +12,11 @@ import { isStartingPointEdited } from '../../wizard/steps/start/regenerate-prese
 import { readSelectedPresetAnswer } from '../../wizard/steps/start/preset-guarantees.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { summariseStepChanges } from '../base/state/running-values.ts'
-import { findCausedFindings, listStepsShowing, findStepForFinding } from '../base/routing/step-of-finding.ts'
+import {
+  listFindingsCausedOnOtherSteps,
+  listStepsShowingFinding,
+  findStepForFinding,
+} from '../base/routing/step-of-finding.ts'
 import { isAnswerInEffect, type RecentAnswer } from '../base/state/recent-answers.ts'
 import type { WizardState } from '../base/state/store.ts'
 
@@ -65,14 +69,14 @@ export function listSeveritiesCausedByAnswers(
 ): readonly Finding['severity'][] {
   return answers
     .filter((answer) => isAnswerInEffect(answer, state))
-    .flatMap((answer) => findCausedFindings(answer, stepId, state))
+    .flatMap((answer) => listFindingsCausedOnOtherSteps(answer, stepId, state))
     .map(({ severity }) => severity)
 }
 
 function listStepIdPerFinding(severity: Finding['severity'], state: WizardState): readonly string[] {
   return listActionableFindings(state.view)
     .filter((finding) => finding.severity === severity)
-    .flatMap((finding) => ['findings', ...listStepsShowing(finding, state)])
+    .flatMap((finding) => ['findings', ...listStepsShowingFinding(finding, state)])
 }
 
 function summariseAllSteps(state: WizardState): Readonly<Record<string, string>> {

@@ -88,7 +88,7 @@ function useOutputRequest(): OutputRequest {
   if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
 
   // The user chose a symptom instead of pasting a text.
-  const { release, values } = buildDiagnosisInput(text, { choice: chosenSymptomId, enteredNames })
+  const { release, values } = buildDiagnosisInput(text, { symptomId: chosenSymptomId, enteredNames })
   const symptoms = listSymptomChoices(release, detectDeploymentModeFromValues(values ?? {}))
   const symptom = symptoms.find(({ id }) => id === chosenSymptomId)
   return { symptomTitle: symptom?.title, command: symptom?.command ?? null }

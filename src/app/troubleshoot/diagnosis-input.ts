@@ -17,15 +17,12 @@ export type EnteredNames = Readonly<Partial<Record<'name' | 'namespace', string>
 
 interface UserHints {
   /** The ID of the symptom that the user chose. */
-  readonly choice: string | null
+  readonly symptomId: string | null
   readonly enteredNames: EnteredNames
 }
 
 /** Facts that the page only assumes are left out, because the text may be about another cluster. */
-export function buildDiagnosisInput(
-  text: string,
-  { choice: symptomId, enteredNames }: UserHints,
-): DiagnosisInput {
+export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: UserHints): DiagnosisInput {
   const { config, view, areRulesLoaded } = getWizardState()
   const { previous: runningRelease } = config.cluster
   const hasValuesFile = hasOpenValuesFile()

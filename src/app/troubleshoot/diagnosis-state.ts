@@ -250,7 +250,7 @@ async function diagnose(
   text: string,
   { symptomId }: { readonly symptomId: string | null },
 ): Promise<DiagnosisResult | null> {
-  const input = buildDiagnosisInput(text, { choice: symptomId, enteredNames: getState().enteredNames })
+  const input = buildDiagnosisInput(text, { symptomId, enteredNames: getState().enteredNames })
   const diagnosis = await diagnosisClient.diagnose(input)
   return diagnosis && toResult(diagnosis)
 }

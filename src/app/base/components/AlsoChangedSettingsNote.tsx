@@ -19,5 +19,5 @@ export function AlsoChangedSettingsNote({
 }: AlsoChangedSettingsNoteProps): React.JSX.Element | null {
   const controlIds = [controlId].flat()
   const recentAnswer = useRecentAnswer(controlIds)
-  return recentAnswer && <ChangedSettingsList answer={recentAnswer} step={stepId} />
+  return recentAnswer && <ChangedSettingsList answer={recentAnswer} stepId={stepId} />
 }

@@ -62,16 +62,16 @@ interface SearchQuery {
   readonly text: string
   readonly selectedIndex: number
   /** The route to return to with Escape; empty if no search has begun. */
-  readonly returnView: string
+  readonly returnRoute: string
 }
 
-const emptyQuery: SearchQuery = { text: '', selectedIndex: 0, returnView: '' }
+const emptyQuery: SearchQuery = { text: '', selectedIndex: 0, returnRoute: '' }
 
 export const useSearchQuery = create<SearchQuery>()(() => emptyQuery)
 
 /** Searches settings and shows the results in place of the current view. An empty text lists all settings. */
 export function showSearchResults(text: string): void {
-  useSearchQuery.setState({ text, selectedIndex: 0, returnView: chooseReturnRoute() })
+  useSearchQuery.setState({ text, selectedIndex: 0, returnRoute: chooseReturnRoute() })
   // When the URL fragment changes, the browser moves the focus to an element with that ID, if there is one.
   // The focus is put back, so that the user can go on typing.
   const focusedElement = document.activeElement
@@ -83,12 +83,12 @@ export function showSearchResults(text: string): void {
 function chooseReturnRoute(): string {
   const previousQuery = useSearchQuery.getState()
   const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
-  if (isSearchUnderWay) return previousQuery.returnView
+  if (isSearchUnderWay) return previousQuery.returnRoute
   return readCurrentRoute() || 'start'
 }
 
-function isShowingResults({ returnView }: SearchQuery): boolean {
-  return returnView !== '' && readCurrentRoute() === 'settings'
+function isShowingResults({ returnRoute }: SearchQuery): boolean {
+  return returnRoute !== '' && readCurrentRoute() === 'settings'
 }
 
 /** Selects the next (1) or previous (-1) search result, and wraps around at both ends. */
@@ -103,5 +103,5 @@ export const clearSearch = (): void => useSearchQuery.setState(emptyQuery)
 export function clearSearchAndGoBack(): void {
   const query = useSearchQuery.getState()
   clearSearch()
-  if (isShowingResults(query)) navigate(query.returnView)
+  if (isShowingResults(query)) navigate(query.returnRoute)
 }

@@ -43,7 +43,7 @@ export function findVisibleFieldLocations(finding: Finding, state: FormState): r
 }
 
 /** Returns the IDs of the steps that show a finding: its own step, and every step with one of its fields. */
-export function listStepsShowing(finding: Finding, state: FormState): readonly string[] {
+export function listStepsShowingFinding(finding: Finding, state: FormState): readonly string[] {
   const fieldStepIds = findVisibleFieldLocations(finding, state).map(({ stepId }) => stepId)
   return [...new Set([findStepForFinding(finding, state), ...fieldStepIds])]
 }
@@ -51,7 +51,7 @@ export function listStepsShowing(finding: Finding, state: FormState): readonly s
 /**
  * Lists the errors and warnings that an answer on a step has caused, and that only other steps would show.
  */
-export function findCausedFindings(
+export function listFindingsCausedOnOtherSteps(
   { stateBefore, stateAfter }: RecentAnswer,
   stepId: string,
   state: FormState,
@@ -63,7 +63,7 @@ export function findCausedFindings(
     if (!isProblemWithValues) return false
     const isCausedByAnswer =
       hasFindingOfRule(stateAfter, finding.rule) && !hasFindingOfRule(stateBefore, finding.rule)
-    return isCausedByAnswer && !listStepsShowing(finding, state).includes(stepId)
+    return isCausedByAnswer && !listStepsShowingFinding(finding, state).includes(stepId)
   })
 }
 

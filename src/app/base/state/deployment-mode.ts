@@ -16,7 +16,7 @@ export const useDeploymentMode = (): DeploymentMode | null =>
  * Returns the steps of the form that apply in this mode. The current step is always included, because a
  * finding can lead to any field.
  */
-export function useStepsVisibleFromView(currentStepId: string): typeof wizardStepOutlines {
+export function useVisibleSteps(currentStepId: string): typeof wizardStepOutlines {
   const hasHostCluster = useDeploymentMode() === null
   if (hasHostCluster) return wizardStepOutlines
   return wizardStepOutlines.filter(({ id, needsHostCluster }) => !needsHostCluster || id === currentStepId)

@@ -32,7 +32,7 @@ const officialImagePattern = /^(?:registry\.k8s\.io|kube-[a-z-]+)$/
 /**
  * In 0.24, `experimental.sleepMode` became `sleepMode`, and the wake-up schedule moved out of `autoSleep`.
  */
-export function listPartsForSleepMode(): readonly MovedSettingPart[] {
+export function listExperimentalSleepModeParts(): readonly MovedSettingPart[] {
   return [
     moveKey('enabled', 'sleepMode.enabled'),
     moveKey('timeZone', 'sleepMode.timeZone'),
@@ -47,7 +47,7 @@ export function listPartsForSleepMode(): readonly MovedSettingPart[] {
  * In 0.32, `sleepMode` became `sleep.auto`, which has no `enabled`. So an old section can only be migrated if
  * it is enabled, and has another key to carry over.
  */
-export function listPartsForSleepAuto(sleepMode: Json): readonly MovedSettingPart[] {
+export function listSleepModeParts(sleepMode: Json): readonly MovedSettingPart[] {
   const isEnabled = read.isTrue(sleepMode, ['enabled'])
   const hasKeysBesidesEnabled = Object.keys(asMap(sleepMode)).length > 1
   if (!isEnabled || !hasKeysBesidesEnabled) return []

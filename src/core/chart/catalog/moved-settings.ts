@@ -7,8 +7,8 @@ import {
   listComponentImageParts,
   listComponentPullPolicyParts,
   listExternalPlatformParts,
-  listPartsForSleepAuto,
-  listPartsForSleepMode,
+  listSleepModeParts,
+  listExperimentalSleepModeParts,
   listSnapshotRulesParts,
   type MovedSettingPart,
   type OldValueConverter,
@@ -66,9 +66,9 @@ export const movedSettings: readonly MovedSetting[] = [
   }),
   defineTypeChange(30, 'privateNodes.autoNodes', { oldType: 'object', convert: groupNodePoolsByProvider }),
 
-  defineMove(24, 'experimental.sleepMode', ['sleepMode'], listPartsForSleepMode),
-  defineMove(24, 'experimental.sleepMode', ['sleep.auto'], listPartsForSleepAuto),
-  defineMove(32, 'sleepMode', ['sleep.auto'], listPartsForSleepAuto),
+  defineMove(24, 'experimental.sleepMode', ['sleepMode'], listExperimentalSleepModeParts),
+  defineMove(24, 'experimental.sleepMode', ['sleep.auto'], listSleepModeParts),
+  defineMove(32, 'sleepMode', ['sleep.auto'], listSleepModeParts),
   defineMove(
     32,
     'external.platform',

@@ -70,7 +70,7 @@ function compareTemplateFile(
   // `partners` has, for each real item, the index of its item in the trial. Two single objects always match.
   const hasOneObjectEach = realItems.length === 1 && trialItems.length === 1
   const pairing: ItemPairing = hasOneObjectEach
-    ? { partners: [0], ambiguousIndexes: new Set() }
+    ? { partnerIndexes: [0], ambiguousIndexes: new Set() }
     : pairItems(realItems, trialItems)
   return realManifests.flatMap(({ manifestIndex }, indexInFile) => [
     ...compareItem({ realItems, trialItems, pairing }, indexInFile, [String(manifestIndex)]),
@@ -85,7 +85,7 @@ function compareItem(
 ): Iterable<TrialDifference> {
   const realItem = realItems[index] as Json
   if (pairing.ambiguousIndexes.has(index)) return [{ path: itemPath, kind: 'ambiguous', realValue: realItem }]
-  const partnerIndex = pairing.partners[index]
+  const partnerIndex = pairing.partnerIndexes[index]
   const trialItem = partnerIndex === undefined ? undefined : trialItems[partnerIndex]
   return compareValues(realItem, trialItem, itemPath)
 }
@@ -118,7 +118,7 @@ function* compareLists(realItems: JsonArray, trialItems: JsonArray, path: Path):
   for (const index of realItems.keys()) {
     yield* compareItem({ realItems, trialItems, pairing }, index, [...path, String(index)])
   }
-  const pairedIndexes = new Set(pairing.partners)
+  const pairedIndexes = new Set(pairing.partnerIndexes)
   const addedItems = trialItems.filter((_, index) => !pairedIndexes.has(index))
   if (addedItems.length > 0) yield { path, kind: 'added', trialValue: addedItems }
 }

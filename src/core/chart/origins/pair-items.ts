@@ -7,7 +7,7 @@ import { read } from '../../text/values/tree.ts'
 
 export interface ItemPairing {
   /** For each item of the old list, its index in the new list; undefined if it has no partner. */
-  readonly partners: readonly (number | undefined)[]
+  readonly partnerIndexes: readonly (number | undefined)[]
   /**
    * The indexes of equal old items of which some are gone, if it is unclear which. From `[a, a]` to `[a]`,
    * both indexes are ambiguous.
@@ -41,7 +41,7 @@ export function pairItems(oldList: JsonArray, newList: JsonArray): ItemPairing {
   pairEqualItems(allItems, ambiguousIndexes)
   pairByKindAndName(allItems)
   pairLeftovers(allItems)
-  return { partners: allItems.oldItems.map(({ partnerIndex }) => partnerIndex), ambiguousIndexes }
+  return { partnerIndexes: allItems.oldItems.map(({ partnerIndex }) => partnerIndex), ambiguousIndexes }
 }
 
 function toItems(list: JsonArray): readonly Item[] {

@@ -153,14 +153,19 @@ function scalesOrDisables(edit: Edit, { values }: RuleContext): boolean {
 
 /** Checks whether a fix newly writes the release name into the values, although that name is only assumed. */
 function writesAssumedName(addition: UnmatchedValue, { removals }: FixDiff, context: RuleContext): boolean {
-  if (!isNameUnknown(context)) return false
+  if (!isReleaseNameOnlyDefault(context)) return false
   const containsName = ({ value }: UnmatchedValue): boolean =>
     JSON.stringify(value).includes(context.release.name)
   return containsName(addition) && !removals.some(containsName)
 }
 
 /** Checks whether the release name is only the default, so that a fix must not write it into the values. */
-export function isNameUnknown({ assumedInputs, isInWebPage, release, runningCluster }: RuleContext): boolean {
+export function isReleaseNameOnlyDefault({
+  assumedInputs,
+  isInWebPage,
+  release,
+  runningCluster,
+}: RuleContext): boolean {
   const isDefaultName =
     assumedInputs?.includes('name') === true && release.name === defaultConfig.release.name
   // A new virtual cluster in the web page will be installed under the name that the page shows.

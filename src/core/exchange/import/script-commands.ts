@@ -26,9 +26,9 @@ interface Script {
   readonly text: string
   readonly isYaml: boolean
   readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
-  readonly allContents: readonly InlineFileContent[]
+  readonly inlineFiles: readonly InlineFileContent[]
   /** The inline files that certainly are values for vCluster. */
-  readonly valuesContents: readonly InlineFileContent[]
+  readonly inlineValuesFiles: readonly InlineFileContent[]
   /** The code blocks that a command may mean when it names a values file. */
   readonly valuesBlocks: readonly InlineFileContent[]
 }
@@ -38,7 +38,7 @@ interface CommandWithRelease {
   readonly release: CommandRelease
 }
 
-interface EvaluatedScript extends Pick<Script, 'valuesContents'> {
+interface EvaluatedScript extends Pick<Script, 'inlineValuesFiles'> {
   readonly ok: true
   readonly installations: readonly CommandWithRelease[]
   /** Whether the commands only appear between backticks in sentences, where a shell would not run them. */
@@ -71,7 +71,7 @@ export function evaluateInstallCommands(
   return {
     ok: true,
     installations: result.installations,
-    valuesContents: script.valuesContents,
+    inlineValuesFiles: script.inlineValuesFiles,
     areCommandsOnlyQuoted,
   }
 }
@@ -97,7 +97,14 @@ function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Scri
   }
   const certainValuesBlocks = valuesContents.filter((inlineFile) => inlineFile.isCodeBlock)
   const valuesBlocks = certainValuesBlocks.length > 0 ? certainValuesBlocks : possibleValuesBlocks
-  return { text, isYaml, getLineVariables, allContents, valuesContents, valuesBlocks }
+  return {
+    text,
+    isYaml,
+    getLineVariables,
+    inlineFiles: allContents,
+    inlineValuesFiles: valuesContents,
+    valuesBlocks,
+  }
 }
 
 /**
@@ -108,17 +115,17 @@ function findRunOrQuotedCommands(script: Script): {
   readonly commands: readonly FoundCommand[]
   readonly areCommandsOnlyQuoted: boolean
 } {
-  const { text, isYaml, allContents, valuesContents } = script
+  const { text, isYaml, inlineFiles, inlineValuesFiles } = script
   const findCommands = createCommandFinder(script)
   const isOtherLanguage = isYaml || detectOtherLanguage(text) !== null
   const commands = findCommands(text, { isHashAlwaysComment: isOtherLanguage })
-  const mayBeGuide = !isYaml || allContents.some((inlineFile) => inlineFile.isCodeBlock)
+  const mayBeGuide = !isYaml || inlineFiles.some((inlineFile) => inlineFile.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
 
   const quotedCommands = findCommands(extractInlineCode(text), { isHashAlwaysComment: true })
   // In a guide that shows values, a command without a values file is only a mention.
   const relevantCommands = quotedCommands.filter(
-    (command) => valuesContents.length === 0 || command.valuesFileNames.length > 0,
+    (command) => inlineValuesFiles.length === 0 || command.valuesFileNames.length > 0,
   )
   return { commands: relevantCommands, areCommandsOnlyQuoted: true }
 }
@@ -127,8 +134,8 @@ function findRunOrQuotedCommands(script: Script): {
  * Creates a function that finds the install commands in the script, or in an extract with the same line
  * numbers. It skips help texts.
  */
-function createCommandFinder({ text, allContents, getLineVariables }: Script) {
-  const helpTextLines = collectLineIndexes(allContents.filter((inlineFile) => inlineFile.isOnlyPrinted))
+function createCommandFinder({ text, inlineFiles, getLineVariables }: Script) {
+  const helpTextLines = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
   const cliVersion = findDownloadedCliVersion(text, getLineVariables)
   return (
     searchedText: string,
@@ -188,7 +195,7 @@ function buildInstallations(
   if (commands.length === 0) return { ok: true, installations: [] }
   const context: Parameters<typeof buildCommandRelease>[1] = {
     document: { text: script.text, linesBefore: 0 },
-    files: script.allContents,
+    files: script.inlineFiles,
     valuesBlocks: script.valuesBlocks,
     edits: findFileEdits(script.text, script.getLineVariables),
     isYaml: script.isYaml,

@@ -37,9 +37,9 @@ export function readPastedScriptOrGuide(
     detectContentFormat(content, knownSettings)
   const script = evaluateInstallCommands(text, { isYaml, detectFormat })
   if (!script.ok) return script
-  const { installations, valuesContents } = script
+  const { installations, inlineValuesFiles } = script
   if (installations.length === 0)
-    return { ok: true, releases: convertContentsToReleases(valuesContents, text) }
+    return { ok: true, releases: convertContentsToReleases(inlineValuesFiles, text) }
 
   const allReleases = installations.map(({ release }) => release)
   const releases = dropVariantsWithoutValues(allReleases)
@@ -47,7 +47,7 @@ export function readPastedScriptOrGuide(
   const firstFailure = releases[0]?.externalValuesFailure
   if (areAllValuesExternal && firstFailure) return firstFailure
 
-  const unusedValuesNotes = listUnusedValuesNotes(valuesContents, allReleases)
+  const unusedValuesNotes = listUnusedValuesNotes(inlineValuesFiles, allReleases)
   return {
     ok: true,
     releases: releases.map((release) => ({ ...release, notes: [...release.notes, ...unusedValuesNotes] })),

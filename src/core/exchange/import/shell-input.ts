@@ -20,7 +20,7 @@ const soleVariablePattern = /^"?\$\{?\w+\}?"?$/
  * is returned. A variable with several lines holds the text itself, so the source is the variable:
  * `${INPUT}`.
  */
-export function resolveInputName(word: string, findVariable: ShellVariableLookup): string {
+export function resolveInputSource(word: string, findVariable: ShellVariableLookup): string {
   const expandedWord = unquoteShellWord(word, findVariable)
   const isFileName = !expandedWord.includes('\n')
   if (isFileName) return expandedWord
@@ -40,7 +40,7 @@ export function findPrintedSource(command: string, findVariable: ShellVariableLo
   const [program = '', ...argumentWords] = words.filter((word) => !dashOrPromptPattern.test(word))
   const lastArgument = argumentWords.at(-1) ?? ''
   if (printProgramPattern.test(program)) {
-    return soleVariablePattern.test(lastArgument) ? resolveInputName(lastArgument, findVariable) : null
+    return soleVariablePattern.test(lastArgument) ? resolveInputSource(lastArgument, findVariable) : null
   }
   if (stdinWord !== null) return unquoteShellWord(stdinWord, findVariable)
   const isCatOfOneFile = program === 'cat' && argumentWords.length === 1

@@ -1,7 +1,7 @@
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import { rewriteYamlCommandsAsShell } from './command-lines.ts'
 import { parseCommandPrefix, type CommandPrefix } from './command-start.ts'
-import { findPrintedSource, resolveInputName } from './shell-input.ts'
+import { findPrintedSource, resolveInputSource } from './shell-input.ts'
 import {
   expandShellArguments,
   type RawWords,
@@ -173,7 +173,7 @@ function buildCommand(
     stdinSource:
       stdinWord === null
         ? findPipedSource(shellText, call, findVariable)
-        : resolveInputName(stdinWord, findVariable),
+        : resolveInputSource(stdinWord, findVariable),
     firstLineIndex: call.lineIndex,
     lastLineIndex: findLineIndex(lineStarts, end),
     lineAfterMissingBackslash:

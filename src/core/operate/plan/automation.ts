@@ -5,7 +5,7 @@ import { matchesProgramCall } from '../../text/shell/command.ts'
 import {
   listProgramCalls,
   type RunbookBlock,
-  convertToolStepsToBlocks,
+  convertInstallerStepsToBlocks,
   runbookBlock,
 } from '../runbook/write.ts'
 import { getRunningStateFile, getNewStateFile } from './files.ts'
@@ -49,7 +49,7 @@ function buildVerifyOnlySteps(
   installer: ReturnType<typeof getInstallerForCommands>,
 ): PauseAndResumeSteps | null {
   if (!controls.buildVerifyOffStep) return null
-  const blocks = convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
+  const blocks = convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   return {
     pauseStep: { id: 'automation-check', title: t`Check that Argo CD is paused`, blocks },
     resumeStep: null,
@@ -78,7 +78,7 @@ function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanSte
   const blocks: RunbookBlock[] = []
   const canBeSkipped = !input.hasInstallerFile && !isAboutSyncs(controls)
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
-  blocks.push(...convertToolStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
+  blocks.push(...convertInstallerStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
   const title = isAboutSyncs(controls) ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`
   return { id: 'automation-off', title, blocks }
 }
@@ -144,10 +144,10 @@ function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | n
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
   if (!isAboutSyncs(controls) || !pauseAndResume) return null
   if (isKnownToBeManual(input) && controls?.buildVerifyOffStep) {
-    return convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
+    return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  return convertToolStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
+  return convertInstallerStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
 }
 
 /**

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { buildDataBackupBlocks } from '../runbook/back-up.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
-  listRequiredStepNames,
+  listRequiredStepIds,
   findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
@@ -24,7 +24,7 @@ export function needsBackupBeforeUpgrade(
 ): boolean {
   const canRollBack = upgrade.undoMethod.kind === 'roll-back'
   if (isFirst || !canRollBack) return true
-  const requiredStepNames = listRequiredStepNames(upgrade)
+  const requiredStepNames = listRequiredStepIds(upgrade)
   return stepsThatNeedBackup.some((name) => requiredStepNames.has(name))
 }
 

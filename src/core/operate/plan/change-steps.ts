@@ -8,7 +8,7 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
 import { canPlanPassValuesFile } from './files.ts'
 import {
-  listRequiredStepNames,
+  listRequiredStepIds,
   findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
@@ -116,7 +116,7 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
 }
 
 function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
-  const requiredStepIds = listRequiredStepNames(upgrade)
+  const requiredStepIds = listRequiredStepIds(upgrade)
   // The step `choose-the-time` is left out, because the plan has one maintenance window for all upgrades.
   const isRequired = (stepId: RemedyStepId): boolean =>
     requiredStepIds.has(stepId) && stepId !== 'choose-the-time'
@@ -133,7 +133,7 @@ function buildUpgradeContext(
   const newInstallation = findRunbookContextOfState(input, to)
   if (!oldInstallation || !newInstallation) return null
   const hasOwnRollback =
-    undoMethod.kind === 'roll-back' && listRequiredStepNames(upgrade).has('finish-or-roll-back')
+    undoMethod.kind === 'roll-back' && listRequiredStepIds(upgrade).has('finish-or-roll-back')
   return {
     before: oldInstallation,
     contextAfterChange: newInstallation,

@@ -129,7 +129,7 @@ export interface PlannedUpgrade extends Upgrade {
  * Returns the IDs of the steps that the effects of an upgrade ask for. It skips the effects that are remedied
  * by correcting the values.
  */
-export const listRequiredStepNames = ({ effects }: Upgrade): ReadonlySet<RemedyStepId> =>
+export const listRequiredStepIds = ({ effects }: Upgrade): ReadonlySet<RemedyStepId> =>
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state of the plan. */

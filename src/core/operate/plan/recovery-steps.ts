@@ -5,7 +5,7 @@ import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import type { RunbookContext } from '../runbook/runbook-context.ts'
 import { buildReleaseHelmCommand, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
-  listRequiredStepNames,
+  listRequiredStepIds,
   findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
@@ -57,7 +57,7 @@ function buildRollbackSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[
   // Upgrades with the step `finish-or-roll-back` have their rollback in that step.
   const upgradesToRollBack = upgrades.filter(
     (upgrade) =>
-      upgrade.undoMethod.kind === 'roll-back' && !listRequiredStepNames(upgrade).has('finish-or-roll-back'),
+      upgrade.undoMethod.kind === 'roll-back' && !listRequiredStepIds(upgrade).has('finish-or-roll-back'),
   )
   if (upgradesToRollBack.length === 0) return []
   const blocks: RunbookBlock[] = []

@@ -12,7 +12,7 @@ import { buildChangeSteps, type ChangeStep, type UpgradeCommandBuilder } from '.
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
 import { findFindingsOnlyInRelease } from './findings.ts'
 import {
-  listRequiredStepNames,
+  listRequiredStepIds,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -154,7 +154,7 @@ function getIdSuffix({ id, to }: PlannedUpgrade): string {
  * An effect of the upgrade may require a step `snapshot` or `snapshot-etcd`. The backup then gets that ID.
  */
 function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
-  const requiredStepNames = listRequiredStepNames(upgrade)
+  const requiredStepNames = listRequiredStepIds(upgrade)
   const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((name) => requiredStepNames.has(name))
   const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
   const defaultId = runsWithoutHost ? 'snapshot' : 'back-up'

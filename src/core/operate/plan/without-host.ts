@@ -12,7 +12,7 @@ import { planMachines } from '../../cluster/assumptions/machines.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
 import { buildUntestedUpgradeWarning } from '../runbook/without-host.ts'
-import { type RunbookBlock, convertToolStepsToBlocks, runbookBlock } from '../runbook/write.ts'
+import { type RunbookBlock, convertInstallerStepsToBlocks, runbookBlock } from '../runbook/write.ts'
 import {
   type HostlessCluster,
   buildHostlessSnapshotBlocks,
@@ -118,12 +118,12 @@ function buildInstallerBlocks(
     )
     const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
     return [
-      ...convertToolStepsToBlocks(mergeSteps),
+      ...convertInstallerStepsToBlocks(mergeSteps),
       runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
     ]
   }
   const { operations } = installerSupportById[installer.tool]
-  return convertToolStepsToBlocks(
+  return convertInstallerStepsToBlocks(
     operations.apply({ installer, release, chart, file: valuesFile, overridingValuesFiles, isPaused: false }),
   )
 }

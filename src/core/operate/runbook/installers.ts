@@ -13,7 +13,7 @@ import {
   kubectl,
   type RunbookBlock,
   buildInstallerCommandBlock,
-  convertToolStepsToBlocks,
+  convertInstallerStepsToBlocks,
   runbookBlock,
 } from './write.ts'
 
@@ -72,7 +72,7 @@ export function buildInstallerApplyBlocks(change: AppliedChange): readonly Runbo
   })
   const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, operations.upgradeNote?.()))
   const pruneSteps = operations.prune?.(installer, change.obsoleteObjects ?? []) ?? []
-  return [...applyBlocks, ...convertToolStepsToBlocks(pruneSteps)]
+  return [...applyBlocks, ...convertInstallerStepsToBlocks(pruneSteps)]
 }
 
 /**
@@ -138,7 +138,7 @@ export function addGitOpsPause(
 
   const resumeStep = pauseAndResume.resume(installer)
   const resumeText = `${t`If there was no error:`} ${resumeStep.text}`
-  const resumeBlocks = convertToolStepsToBlocks([{ ...resumeStep, text: resumeText }])
+  const resumeBlocks = convertInstallerStepsToBlocks([{ ...resumeStep, text: resumeText }])
   const blocksBeforeResume = blocks.slice(0, lastUndoneIndex + 1)
   const blocksAfterResume = blocks.slice(lastUndoneIndex + 1)
   return [
@@ -158,7 +158,7 @@ export function addGitOpsPauseWithoutResume(
   if (firstUndoneIndex < 0 || !pauseAndResume) return blocks
 
   const pauseStep = pauseAndResume.pause(installer)
-  const pauseBlocks = convertToolStepsToBlocks([{ ...pauseStep, text: `${pauseStep.text}:` }])
+  const pauseBlocks = convertInstallerStepsToBlocks([{ ...pauseStep, text: `${pauseStep.text}:` }])
   return blocks.toSpliced(firstUndoneIndex, 0, ...pauseBlocks)
 }
 

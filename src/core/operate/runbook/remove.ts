@@ -20,7 +20,7 @@ import {
   kubectl,
   type RunbookBlock,
   type RunbookSection,
-  convertToolStepsToBlocks,
+  convertInstallerStepsToBlocks,
   runbookBlock,
 } from './write.ts'
 
@@ -61,12 +61,13 @@ function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] 
   const operations = getInstallerOperations(installer)
   const leavesSyncedNamespaces = syncsNamespaces(context) && !operations.removesSyncedNamespaces
   const shouldSwitchToVclusterCli = leavesSyncedNamespaces && operations.allowsHelmCommands
-  if (!shouldSwitchToVclusterCli) return convertToolStepsToBlocks(operations.remove({ release, installer }))
+  if (!shouldSwitchToVclusterCli)
+    return convertInstallerStepsToBlocks(operations.remove({ release, installer }))
   return [
     runbookBlock.warning(
       t`Do not use helm uninstall: synced namespaces and their workloads would keep running. Only the vCluster CLI deletes them.`,
     ),
-    ...convertToolStepsToBlocks(installerSupportById.vcluster.operations.remove({ release, installer })),
+    ...convertInstallerStepsToBlocks(installerSupportById.vcluster.operations.remove({ release, installer })),
   ]
 }
 

@@ -20,7 +20,12 @@ import {
   buildHostlessSnapshotRestoreBlocks,
   type HostlessCluster,
 } from './without-host-snapshots.ts'
-import { type RunbookBlock, type RunbookSection, convertToolStepsToBlocks, runbookBlock } from './write.ts'
+import {
+  type RunbookBlock,
+  type RunbookSection,
+  convertInstallerStepsToBlocks,
+  runbookBlock,
+} from './write.ts'
 
 // The runbook of a virtual cluster without a host cluster ("hostless"): Standalone, which runs as a service
 // on Linux machines, or the Docker driver. Each of these two deployment modes has an installer with the same
@@ -145,7 +150,7 @@ function buildChangeSettingsSection({ config, catalog, machines }: HostlessClust
   const installer = buildDefaultInstaller(machines.deploymentMode, release)
   const { operations } = installerSupportById[machines.deploymentMode]
   const steps = operations.apply({ installer, release, chart: catalog, file: valuesFile, isPaused: false })
-  return { id: 'change', title: t`Change settings`, blocks: convertToolStepsToBlocks(steps) }
+  return { id: 'change', title: t`Change settings`, blocks: convertInstallerStepsToBlocks(steps) }
 }
 
 function buildHostlessUpgradeSection({ config, machines }: HostlessCluster): RunbookSection {
@@ -201,6 +206,6 @@ function buildHostlessRemoveSection({ config, machines }: HostlessCluster): Runb
   return {
     id: 'remove',
     title: t`Remove`,
-    blocks: [runbookBlock.warning(t`This cannot be undone.`), ...convertToolStepsToBlocks(steps)],
+    blocks: [runbookBlock.warning(t`This cannot be undone.`), ...convertInstallerStepsToBlocks(steps)],
   }
 }

@@ -148,7 +148,7 @@ export const buildInstallerCommandBlock = ({ title, commands, note }: InstallerS
     : runbookBlock.titledCommand(title, commands, note)
 
 /** Turns the steps of an installer into blocks: each text introduces its commands. */
-export const convertToolStepsToBlocks = (steps: readonly InstallerStep[]): readonly RunbookBlock[] =>
+export const convertInstallerStepsToBlocks = (steps: readonly InstallerStep[]): readonly RunbookBlock[] =>
   steps.flatMap((step) =>
     step.commands.length > 0
       ? [runbookBlock.introduction(step.text), buildInstallerCommandBlock(step)]

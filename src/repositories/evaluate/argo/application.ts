@@ -45,7 +45,7 @@ interface SourceContext extends EvaluationContext {
   readonly application: TracedMap
   readonly source: TracedMap
   /** The sources of the Application that have a `ref`, by that name. */
-  readonly sourceByRef: ReadonlyMap<string, TracedMap>
+  readonly sourcesByRef: ReadonlyMap<string, TracedMap>
 }
 
 /** A chart has a `folder` if it is in this repository, and a `version` if it comes from a registry. */
@@ -79,7 +79,7 @@ export function evaluateApplication(
   const sourcesByRef = indexSourcesByRef(sources)
   const contents = sources.map((source) => {
     const content = tryEvaluating(reportProblem, () =>
-      evaluateSource({ ...context, application, source, sourceByRef: sourcesByRef }),
+      evaluateSource({ ...context, application, source, sourcesByRef }),
     )
     return content ?? nothingInstalled
   })
@@ -243,7 +243,7 @@ function createCluster(context: SourceContext, origin: ChartOrigin): TracedClust
 }
 
 function toChartSource(
-  { application, source, sourceByRef: sourcesByRef }: SourceContext,
+  { application, source, sourcesByRef }: SourceContext,
   { folder }: Pick<ChartOrigin, 'folder'>,
 ): ArgoChartSource {
   const fieldReaders = {

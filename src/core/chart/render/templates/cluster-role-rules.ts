@@ -11,7 +11,7 @@ import {
   whenAny,
   whenAll,
 } from './conditions.ts'
-import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createExtraRuleSource } from './rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createUserRulesBuilder } from './rbac.ts'
 import { grantCustomResourceRules, grantPluginRules } from './shared-rules.ts'
 import { persistentVolumeReadOnlyRules, snapshotClusterRoleRules } from './volume-snapshots.ts'
 
@@ -204,7 +204,7 @@ export const clusterRoleRules: RulesByFeature = {
   secretsFromHost: (context) => buildMappedObjectRules(context, 'secrets'),
   customResources: grantCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch),
   plugins: grantPluginRules('clusterRole'),
-  extraRules: createExtraRuleSource('rbac.clusterRole.extraRules'),
+  extraRules: createUserRulesBuilder('rbac.clusterRole.extraRules'),
 }
 
 function buildNodeReadRules(context: TemplateContext): PolicyRule[] {

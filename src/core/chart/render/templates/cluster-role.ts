@@ -7,7 +7,7 @@ import {
   buildRbacMetadata,
   rbacNames,
   buildControlPlaneSubject,
-  createExtraRuleSource,
+  createUserRulesBuilder,
 } from './rbac.ts'
 import { collectPolicyRules, grantPluginRules } from './shared-rules.ts'
 import {
@@ -58,7 +58,7 @@ export const clusterRoleBindingTemplate: Template = (context) => {
  */
 export const conditionsNeedingClusterRole: Readonly<Record<string, TemplateCondition>> = {
   overwriteRules: whenTruthy('rbac.clusterRole.overwriteRules'),
-  extraRules: whenAnyRuleExists(createExtraRuleSource('rbac.clusterRole.extraRules')),
+  extraRules: whenAnyRuleExists(createUserRulesBuilder('rbac.clusterRole.extraRules')),
   plugins: whenAnyRuleExists(grantPluginRules('clusterRole')),
   replicatedServices: whenTruthy('networking.replicateServices.fromHost'),
   vclusterPro: whenTruthy('pro'),

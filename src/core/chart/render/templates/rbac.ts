@@ -83,7 +83,7 @@ export const renderUserRules = (rules: Json | undefined): readonly PolicyRule[] 
   Array.isArray(rules) ? emulateToYaml(rules) : []
 
 /** Creates a function that returns the user's own rules at a dotted path. */
-export const createExtraRuleSource =
+export const createUserRulesBuilder =
   (path: string): PolicyRulesBuilder =>
   (context) =>
     renderUserRules(context.getValue(path))

@@ -10,7 +10,7 @@ import {
   whenAll,
   whenTruthy,
 } from './conditions.ts'
-import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createExtraRuleSource } from './rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen, createUserRulesBuilder } from './rbac.ts'
 import { grantCustomResourceRules, grantPluginRules } from './shared-rules.ts'
 import { snapshotRoleRules } from './volume-snapshots.ts'
 
@@ -200,7 +200,7 @@ export const roleRules: RulesByFeature = {
   ),
   customResources: grantCustomResourceRules('sync.toHost.customResources', rbacVerbs.all),
   plugins: grantPluginRules('role'),
-  extraRules: createExtraRuleSource('rbac.role.extraRules'),
+  extraRules: createUserRulesBuilder('rbac.role.extraRules'),
 }
 
 function chooseCoreResourceRules(context: TemplateContext): readonly PolicyRule[] {

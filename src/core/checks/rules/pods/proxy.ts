@@ -15,7 +15,7 @@ import { splitVariableReferences } from './variable-references.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { Edit, Release } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import { isNameUnknown } from '../../engine/fix-safety.ts'
+import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd, to the API of the host cluster and to some
@@ -186,14 +186,16 @@ function lacksNoProxyEntry(
   const isOnlyEtcdMember = kind === 'embedded-etcd' && context.topology.controlPlaneReplicas === 1
   if (isOnlyEtcdMember) return false
   // If the name of the release is unknown, an entry for any release name counts.
-  const anyReleasePattern = isNameUnknown(context) ? etcdEntryPatterns[kind] : undefined
+  const anyReleasePattern = isReleaseNameOnlyDefault(context) ? etcdEntryPatterns[kind] : undefined
   if (!anyReleasePattern) return true
   return !existingEntries.some((entry) => anyReleasePattern.test(entry))
 }
 
 /** If the name of the release is unknown, new entries refer to it through the chart's variable. */
 function getReleaseForNewEntries(context: RuleContext): Release {
-  return isNameUnknown(context) ? { ...context.release, name: `$(${releaseNameVariable})` } : context.release
+  return isReleaseNameOnlyDefault(context)
+    ? { ...context.release, name: `$(${releaseNameVariable})` }
+    : context.release
 }
 
 /** Appends entries to NO_PROXY as the user wrote it, so that its references remain. */

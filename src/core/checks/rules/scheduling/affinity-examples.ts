@@ -28,12 +28,15 @@ export function etcdAntiAffinityExample(podAntiAffinity: JsonObject, { replicas 
 }
 
 /** Builds a `podAntiAffinity` with one required term. */
-export function buildRequiredTerms(matchLabels: JsonObject, topologyKey: string = hostnameKey): JsonObject {
+export function buildRequiredAntiAffinity(
+  matchLabels: JsonObject,
+  topologyKey: string = hostnameKey,
+): JsonObject {
   return { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: { matchLabels }, topologyKey }] }
 }
 
 /** Builds a `podAntiAffinity` with one preferred term. */
-export function buildPreferredTerms(matchLabels: JsonObject): JsonObject {
+export function buildPreferredAntiAffinity(matchLabels: JsonObject): JsonObject {
   const podAffinityTerm = { labelSelector: { matchLabels }, topologyKey: hostnameKey }
   return { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] }
 }

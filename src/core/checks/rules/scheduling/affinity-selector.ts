@@ -13,8 +13,8 @@ import { choosePodSelectorLabels } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import { survivesNodeFailure } from './worst-placement.ts'
 import {
-  buildPreferredTerms,
-  buildRequiredTerms,
+  buildPreferredAntiAffinity,
+  buildRequiredAntiAffinity,
   controlPlaneAffinityExample,
   controlPlaneExampleLabels,
   etcdAntiAffinityExample,
@@ -35,19 +35,19 @@ export const affinitySelectorRule: Rule = {
   check: checkSelectors,
   examples: {
     bad: [
-      controlPlaneAffinityExample(buildRequiredTerms({ app: 'vcluster', release: 'other' })),
-      controlPlaneAffinityExample(buildPreferredTerms({ 'app.kubernetes.io/name': 'vcluster' })),
-      etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster' })),
-      controlPlaneAffinityExample(buildRequiredTerms({ app: 'other' }), { replicas: 1 }),
+      controlPlaneAffinityExample(buildRequiredAntiAffinity({ app: 'vcluster', release: 'other' })),
+      controlPlaneAffinityExample(buildPreferredAntiAffinity({ 'app.kubernetes.io/name': 'vcluster' })),
+      etcdAntiAffinityExample(buildRequiredAntiAffinity({ app: 'vcluster' })),
+      controlPlaneAffinityExample(buildRequiredAntiAffinity({ app: 'other' }), { replicas: 1 }),
       ...[1, 2].map((nodes) => ({
-        ...controlPlaneAffinityExample(buildRequiredTerms({ app: 'other' }), { replicas: 2 }),
+        ...controlPlaneAffinityExample(buildRequiredAntiAffinity({ app: 'other' }), { replicas: 2 }),
         cluster: { nodes },
       })),
     ],
     good: [
-      controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)),
-      controlPlaneAffinityExample(buildPreferredTerms({ app: 'vcluster' })),
-      etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd', release: 'my-vcluster' })),
+      controlPlaneAffinityExample(buildRequiredAntiAffinity(controlPlaneExampleLabels)),
+      controlPlaneAffinityExample(buildPreferredAntiAffinity({ app: 'vcluster' })),
+      etcdAntiAffinityExample(buildRequiredAntiAffinity({ app: 'vcluster-etcd', release: 'my-vcluster' })),
     ],
   },
 }

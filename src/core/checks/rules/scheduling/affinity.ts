@@ -21,8 +21,8 @@ import { editList, fix, editValue } from '../../engine/fixes.ts'
 import { buildKeepApartFix } from './keep-apart.ts'
 import { countFittingNodes, getPendingPodsSeverity, countFittingZones } from './worst-placement.ts'
 import {
-  buildPreferredTerms,
-  buildRequiredTerms,
+  buildPreferredAntiAffinity,
+  buildRequiredAntiAffinity,
   controlPlaneAffinityExample,
   controlPlaneExampleLabels,
   etcdAntiAffinityExample,
@@ -72,7 +72,7 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
       good: [
         { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 3 } },
         {
-          ...controlPlaneAffinityExample(buildPreferredTerms(controlPlaneExampleLabels)),
+          ...controlPlaneAffinityExample(buildPreferredAntiAffinity(controlPlaneExampleLabels)),
           cluster: { nodes: 1 },
         },
         podPerNodeExample({ replicas: 1 }),
@@ -92,7 +92,10 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
       bad: [{ ...podPerNodeExample({ replicas: 1 }), cluster: { nodes: 1 } }],
       good: [
         { ...podPerNodeExample({ replicas: 1 }), cluster: { nodes: 2 } },
-        { ...sqliteAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)), cluster: { nodes: 1 } },
+        {
+          ...sqliteAffinityExample(buildRequiredAntiAffinity(controlPlaneExampleLabels)),
+          cluster: { nodes: 1 },
+        },
       ],
     },
   },
@@ -110,7 +113,10 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
       ],
       good: [
         { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 4 } },
-        { ...sqliteAffinityExample(buildRequiredTerms(controlPlaneExampleLabels)), cluster: { nodes: 1 } },
+        {
+          ...sqliteAffinityExample(buildRequiredAntiAffinity(controlPlaneExampleLabels)),
+          cluster: { nodes: 1 },
+        },
       ],
     },
   },
@@ -264,16 +270,16 @@ function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit
 // Builders for the examples of the rules.
 
 function podPerNodeExample({ replicas }: { replicas: number }): RuleExample {
-  return controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels), { replicas })
+  return controlPlaneAffinityExample(buildRequiredAntiAffinity(controlPlaneExampleLabels), { replicas })
 }
 
 function podPerZoneExample({ nodeZones }: { nodeZones: readonly string[] }): RuleExample {
   return {
-    ...controlPlaneAffinityExample(buildRequiredTerms(controlPlaneExampleLabels, zoneKey)),
+    ...controlPlaneAffinityExample(buildRequiredAntiAffinity(controlPlaneExampleLabels, zoneKey)),
     host: { nodes: buildExampleNodePerZone(...nodeZones) },
   }
 }
 
 function etcdMemberPerNodeExample({ replicas }: { replicas: number }): RuleExample {
-  return etcdAntiAffinityExample(buildRequiredTerms({ app: 'vcluster-etcd' }), { replicas })
+  return etcdAntiAffinityExample(buildRequiredAntiAffinity({ app: 'vcluster-etcd' }), { replicas })
 }

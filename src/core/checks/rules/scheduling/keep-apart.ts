@@ -21,7 +21,7 @@ import { getAtPath, read } from '../../../text/values/tree.ts'
 import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 import { cachePerWorkload, survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
-import { isNameUnknown } from '../../engine/fix-safety.ts'
+import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 
 // This file builds the fixes that keep the pods of a workload (the control plane, etcd or CoreDNS) on
 // different nodes, so that it survives the failure of one node.
@@ -89,7 +89,7 @@ export function buildEtcdDisruptionBudgetEdits({ values, release }: RuleContext)
 export function choosePodSelectorLabels(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
   const { release: _, ...labelsWithoutRelease } = chartPodLabels
   const isAloneInNamespace = context.chartMinor >= firstMinorWithOneClusterPerNamespace
-  const shouldOmitRelease = isAloneInNamespace && isNameUnknown(context)
+  const shouldOmitRelease = isAloneInNamespace && isReleaseNameOnlyDefault(context)
   return shouldOmitRelease ? labelsWithoutRelease : chartPodLabels
 }
 
