@@ -193,9 +193,9 @@ function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
 /** Checks whether a value exists, and has no `{{…}}` in any of its keys and texts. */
 function isConstant(value: TracedValue | null): boolean {
   if (value === null) return false
-  for (const [keys, leaf] of walkTracedLeaves(value)) {
+  for (const [dottedPath, leaf] of walkTracedLeaves(value)) {
     const leafText = getTracedString(leaf, [])?.value ?? ''
-    if ([...keys, leafText].some((text) => text.includes('{{'))) return false
+    if (dottedPath.includes('{{') || leafText.includes('{{')) return false
   }
   return true
 }

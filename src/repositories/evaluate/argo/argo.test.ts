@@ -436,6 +436,12 @@ test('evaluates a release that is the same for all results of an unknown generat
   )
 })
 
+test('evaluates no release of an unknown generator if a key of its values is a template', () => {
+  const source = `chart: vcluster, helm: { releaseName: edge, valuesObject: { a: { '{{name}}': 1 } } }`
+  const { clusters } = findRepositoryClusters(repositoryOf(onEachHost(source)))
+  expect(clusters.filter(({ file }) => file === 'set.yaml')).toEqual([])
+})
+
 test.each([
   ['values files', onEachHost(withFile('hosts/{{name}}/values.yaml')), ['hosts/eu', 'hosts/us']],
   ['a chart and those that it contains', onEachHost('path: charts/team'), ['charts/team', 'charts/base']],
