@@ -10,11 +10,11 @@ import {
 import { type PrecomputedResults, setPrecomputedResults } from './base/loading/precomputed-results.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'
-import { getTodayIsoDate } from './base/state/version-advice.ts'
 import Diagram from './diagram/Diagram.tsx'
 import { App } from './shell/App.tsx'
 import { computeStepStatuses } from './shell/step-status.ts'
 import { initialConfig } from './base/state/initial-config.ts'
+import { getTodayIsoDate } from './base/text/dates.ts'
 
 // Runs at build time. It renders the first step of the wizard to HTML, with the configuration that a new
 // visitor starts with and the results of checking it.

@@ -1,7 +1,7 @@
 import type { Config, Edit, ConfigPatch, AppliedStartingPoint } from './config.ts'
 import type { JsonObject } from './text/json.ts'
 import { isReleaseNameAssumed, inferReleaseNameFromSelectors } from './cluster/assumptions/assume.ts'
-import { isSameJson, type PathChange, setAtPath, unsetAtPath } from './text/values/tree.ts'
+import { isSameJson, setAtPath, unsetAtPath } from './text/values/tree.ts'
 
 // `applyPatch` is the only way to change a `Config`. Every edit of the user, every fix and every starting
 // point is a `ConfigPatch` that goes through it.
@@ -58,13 +58,6 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
   const isUnchanged = configFields.every((field) => nextConfig[field] === config[field])
   return isUnchanged ? config : nextConfig
 }
-
-/**
- * Converts a change into the edit that gives `path` the value `after`, or removes the setting if `after` is
- * undefined.
- */
-export const toSetOrUnsetEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
-  after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }
 
 export function applyEditToValues(overrides: JsonObject, edit: Edit): JsonObject {
   return edit.op === 'set' ? setAtPath(overrides, edit.path, edit.value) : unsetAtPath(overrides, edit.path)

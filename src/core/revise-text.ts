@@ -1,4 +1,4 @@
-import { applyEditToValues, toSetOrUnsetEdit } from './apply.ts'
+import { applyEditToValues } from './apply.ts'
 import type { Config, ConfigPatch } from './config.ts'
 import { setOwnProperty, type JsonObject, isObject, type Json } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
@@ -6,6 +6,7 @@ import { patchValuesText } from './text/values/patch-text.ts'
 import { parseValuesDocumentCached } from './text/values/read-document.ts'
 import { getAtPath, isSameJson, diffValues } from './text/values/tree.ts'
 import { readValues } from './text/values/yaml.ts'
+import { toSetOrUnsetEdit } from './config.ts'
 
 // Keeps the text in the values editor and the overrides of a config in step. It writes changed overrides into
 // the user's text, and turns typed text into a change of the config.

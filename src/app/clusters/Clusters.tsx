@@ -11,7 +11,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Kbd } from '../../ui/Text.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { notify } from '../base/state/notices.ts'
-import { formatRecommendedMinor, getTodayIsoDate } from '../base/state/version-advice.ts'
+import { formatRecommendedMinor } from '../base/state/version-advice.ts'
 import { isSearchShortcut } from '../base/components/shortcut-keys.ts'
 import { downloadZip } from '../export/download-zip.ts'
 import styles from './Clusters.module.css'
@@ -19,6 +19,7 @@ import { FilterableClusterTable } from './FilterableClusterTable.tsx'
 import { messages } from './messages.ts'
 import { ClusterSources } from './ClusterSources.tsx'
 import { useClustersInFilesOrRunning } from './use-cluster-rows.ts'
+import { getTodayIsoDate } from '../base/text/dates.ts'
 
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what
 // blocks each upgrade, and the next safe step.

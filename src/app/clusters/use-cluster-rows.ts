@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { type AssessedCluster, compareWithRunningClusters } from '../../repositories/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { useWizard } from '../base/state/store.ts'
-import { getTodayIsoDate } from '../base/state/version-advice.ts'
+import { getTodayIsoDate } from '../base/text/dates.ts'
 
 // Provides the rows of the table of virtual clusters. It merges those found in the user's files with those
 // that run on the host cluster.

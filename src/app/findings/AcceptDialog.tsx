@@ -9,10 +9,10 @@ import { TextInput } from '../../ui/Field.tsx'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { getTodayIsoDate } from '../base/state/version-advice.ts'
 import { startCheckingAcceptanceComments } from '../base/state/apply-team-file.ts'
 import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
+import { getTodayIsoDate } from '../base/text/dates.ts'
 
 // The user can accept a finding, which means keeping the setting despite the warning. This dialog asks for
 // the reason and an optional end date, and writes them as a comment next to the setting in the values file.

@@ -2,7 +2,7 @@ import type { NamedFile } from '../../repositories/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 import { navigate } from '../base/routing/route.ts'
 import { noClusters, useClusters } from '../base/state/clusters.ts'
-import { getTodayIsoDate } from '../base/state/version-advice.ts'
+import { getTodayIsoDate } from '../base/text/dates.ts'
 
 /** Finds the virtual clusters in files. The table opens at once, and fills as they are read. */
 export async function showClusters(folderOrZipName: string, files: readonly NamedFile[]): Promise<void> {

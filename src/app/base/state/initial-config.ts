@@ -10,7 +10,7 @@ import {
   installerTraitsById,
 } from '../../../core/index.ts'
 import { parseStoredObject, readLocalStorage } from './storage.ts'
-import { getTodayIsoDate } from './version-advice.ts'
+import { getTodayIsoDate } from '../text/dates.ts'
 
 // The config with which the page starts if there is no draft or link. Unlike the constant `defaultConfig`, it
 // has the chart version that is recommended today, and the installer of the user's last visit.

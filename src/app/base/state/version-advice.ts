@@ -7,12 +7,9 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { formatDisplayDate } from '../text/dates.ts'
+import { getTodayIsoDate, formatDisplayDate } from '../text/dates.ts'
 
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
-
-/** The current UTC date: `2026-12-17`. */
-export const getTodayIsoDate = (): string => new Date().toISOString().slice(0, 10)
 
 /** The name of the Secret with the API key of vCluster Platform can be at either of these paths. */
 const platformApiKeyPaths = [

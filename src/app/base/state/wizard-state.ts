@@ -16,9 +16,9 @@ import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
-import { getTodayIsoDate } from './version-advice.ts'
 import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
 import { initialConfig } from './initial-config.ts'
+import { getTodayIsoDate } from '../text/dates.ts'
 
 // Owns the state of the page, and is the only module that writes it. It derives the "view" (values file,
 // findings and manifests) from the config with the "engine" (rules and chart templates). Components use

@@ -24,3 +24,6 @@ function formatEnglishDate(isoDate: string, shouldShowYear: boolean): string {
   const dayAndMonth = [Number(day), monthName].join(' ')
   return shouldShowYear ? `${dayAndMonth} ${year}` : dayAndMonth
 }
+
+/** The current UTC date: `2026-12-17`. */
+export const getTodayIsoDate = (): string => new Date().toISOString().slice(0, 10)
