@@ -72,25 +72,37 @@ function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | 
   // Without a default, the text needs exactly what the overrides have.
   if (inDefaults === undefined) return inOverrides
 
-  const doesRemainSection = inOverrides === undefined || isObject(inOverrides)
-  if (isObject(inDefaults) && isObject(inText) && doesRemainSection) {
-    const content = chooseSectionContent(inText, inOverrides ?? {}, inDefaults)
-    const hasLostAllKeys = isEmpty(content) && !isEmpty(inText)
-    return hasLostAllKeys ? undefined : content
-  }
-
   if (inOverrides === undefined) {
+    // The key is not overridden, so the text keeps only what repeats the defaults.
+    if (isObject(inDefaults) && isObject(inText)) return reviseSection(inText, {}, inDefaults)
     // In Helm, a null deletes the default, so it never merely repeats it.
     const repeatsDefault = inText !== null && isSameJson(inText, inDefaults)
     return repeatsDefault ? inText : undefined
   }
 
-  if (isObject(inDefaults) && isObject(inOverrides)) {
-    // The text gets a new section, with only what differs from the defaults.
-    const newSection = minimiseOverrides(inDefaults, inOverrides)
-    return isEmpty(newSection) ? undefined : newSection
-  }
-  return inOverrides
+  // Helm merges only two maps. Any other override replaces the default, and is written as it is.
+  const isMergedWithDefault = isObject(inDefaults) && isObject(inOverrides)
+  if (!isMergedWithDefault) return inOverrides
+  if (isObject(inText)) return reviseSection(inText, inOverrides, inDefaults)
+
+  // The text has no section here, but a value such as null. The new section has only what differs from the
+  // defaults.
+  const newSection = minimiseOverrides(inDefaults, inOverrides)
+  return isEmpty(newSection) ? undefined : newSection
+}
+
+/**
+ * Returns the new content of a section of the text, or undefined if it loses all its keys and is to be
+ * removed.
+ */
+function reviseSection(
+  valuesInText: JsonObject,
+  overrides: JsonObject,
+  defaults: JsonObject,
+): JsonObject | undefined {
+  const content = chooseSectionContent(valuesInText, overrides, defaults)
+  const hasLostAllKeys = isEmpty(content) && !isEmpty(valuesInText)
+  return hasLostAllKeys ? undefined : content
 }
 
 function isEmpty(map: JsonObject): boolean {
@@ -103,7 +115,8 @@ function isEmpty(map: JsonObject): boolean {
  * made in the form in the meantime, and the typed text wins conflicts.
  */
 export function buildTypedTextPatch(config: Config, typedText: string, shownText: string): ConfigPatch {
-  // `writeOverridesIntoText` gets the same text next, and finds it in this parser's cache.
+  // The cached parser saves time, because the same text is parsed again when the overrides are written into
+  // it.
   const typedDocument = parseValuesDocumentCached(typedText)
   const wasInvalid = config.invalidText !== null
   if (typedDocument) {

@@ -43,14 +43,15 @@ const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\/
 
 export function identifyDiagnosedCluster(
   { problem, nearbyText }: ProblemDetails,
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
   input: DiagnosisInput,
 ): DiagnosedCluster {
-  const { evidence } = parsedOutput
+  const { evidence } = outputWithClusters
   const { subject } = problem
   const requestedRelease = input.release ?? {}
+  // The role `other` is proof that the subject is not part of vCluster. Without proof, the role is `unknown`.
   const isObjectOutsideVcluster = subject.role === 'other'
-  const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, parsedOutput)
+  const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, outputWithClusters)
   const namespace =
     findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
   return {
@@ -135,6 +136,8 @@ function differsFromRequestedRelease(
 ): boolean {
   if (requestedRelease.name === undefined) return false
   if (cluster === null) {
+    // Nothing links an object such as the pod `web-0` to the requested release, so we must not assume that
+    // the object belongs to that release.
     const isNamedObjectOfUnknownOrigin = subject.name !== undefined && subject.role === 'unknown'
     return isNamedObjectOfUnknownOrigin
   }

@@ -49,7 +49,8 @@ export function TargetVersion({
   const uploadedChartOptions = isUploadedChart
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []
-  const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
+  const isPatchUpgradeRequested = runningRelease.isPatched
+  const isLatestPatchSelected = selectedChartId === runningRelease.chart && isPatchUpgradeRequested
   const recommendedMinor = recommendChartMinor(config)
   const isUpgradeRecommended = !isUploadedChart && compareMinors(recommendedMinor, selectedChartId) > 0
   const adviceId = `${selectId}-advice`
@@ -123,7 +124,7 @@ function listVersionOptions(
   const canOfferPatch =
     isRunningMinorSelected &&
     runningVersion !== undefined &&
-    isBehindPatch(runningVersion, latestPatchVersion)
+    isBehindLatestPatch(runningVersion, latestPatchVersion)
   const options: VersionOption[] = []
   for (const minor of chartMinorsNewestFirst) {
     const supportText = describeChartSupport(minor, config)
@@ -140,6 +141,12 @@ function listVersionOptions(
   return options
 }
 
-function isBehindPatch(version: string, patchVersion: string): boolean {
-  return version !== patchVersion && !isLaterPatchOfSameMinor(version, patchVersion)
+/**
+ * For example, `0.36.0` is behind `0.36.1`. A cluster may also run a later patch release than the latest that
+ * we know.
+ */
+function isBehindLatestPatch(runningVersion: string, latestPatchVersion: string): boolean {
+  const isUpToDate =
+    runningVersion === latestPatchVersion || isLaterPatchOfSameMinor(runningVersion, latestPatchVersion)
+  return !isUpToDate
 }

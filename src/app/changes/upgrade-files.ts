@@ -27,7 +27,10 @@ const patchExtensionPattern = /\.patch$/
 /** Downloads a ZIP archive with a values file for each version whose values change. */
 export async function downloadUpgradeValues(plan: Plan): Promise<void> {
   const files = await Promise.all(
-    plan.files.map(async ({ name, state: release }) => ({ name, text: await buildValuesFile(release) })),
+    plan.files.map(async ({ name, state: renderedRelease }) => ({
+      name,
+      text: await buildValuesFile(renderedRelease),
+    })),
   )
   await downloadZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
   // Invalid text in a form field is missing from the download, so the user is warned.
@@ -56,17 +59,20 @@ export async function downloadChangedUserFiles(): Promise<void> {
 
 /**
  * Describes the change in Markdown: its effects, the changed lines and the plan, without secrets.
- * @param fileChange the edit of the user's files; if it is null, generated values files are compared instead
+ * @param fileChangePlan the edit of the user's files; if it is null, generated values files are compared
+ *   instead
  */
 export async function buildPullRequestText(
   analysis: ChangeAnalysis,
   plan: Plan,
-  fileChange: FileChangePlan | null,
+  fileChangePlan: FileChangePlan | null,
 ): Promise<string> {
   const { formatPullRequestComment } = await import('../../repositories/upgrades/markdown.ts')
-  const changedFiles = fileChange ? listPublishableFiles(fileChange) : [await compareValuesFiles(analysis)]
-  const releaseNames = fileChange
-    ? fileChange.clusterPlans.map(({ planInput }) => planInput.config.release.name)
+  const changedFiles = fileChangePlan
+    ? listPublishableFiles(fileChangePlan)
+    : [await compareValuesFiles(analysis)]
+  const releaseNames = fileChangePlan
+    ? fileChangePlan.clusterPlans.map(({ planInput }) => planInput.config.release.name)
     : [getWizardState().config.release.name]
   const installerReport = (await buildCurrentInstallerReport()) ?? emptyInstallerReport
   return formatPullRequestComment(
@@ -106,14 +112,15 @@ async function compareValuesFiles({ runningRelease, newRelease }: ChangeAnalysis
 async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
   const { config } = getWizardState()
   const { createUpgradedFile } = await import('../../repositories/upgrades/step-file.ts')
-  // If another chart installs vCluster as a subchart, the user's text is not reused.
-  const parentChart = config.cluster.previous?.installer?.wrapper
-  const canReuseUserText = parentChart === undefined && config.text !== ''
+  // If a wrapper chart installs vCluster as a subchart, the values must be nested below a key such as
+  // `vcluster`. Only a newly generated file gets that key, so the user's text is not reused.
+  const wrapperChartKey = config.cluster.previous?.installer?.wrapper
+  const canReuseUserText = wrapperChartKey === undefined && config.text !== ''
   const file = await createUpgradedFile(canReuseUserText ? config.text : null, {
     releaseName: config.release.name,
     catalog,
     values: overrides,
-    wrapperChartKey: parentChart,
+    wrapperChartKey,
   })
   return file.text
 }
@@ -126,8 +133,8 @@ async function waitForPatches(): Promise<readonly Patch[]> {
     // The page has already reported what failed to load.
     return []
   }
-  const fileChange = await getUserFileChangePlan()
-  return fileChange?.patches ?? []
+  const fileChangePlan = await getUserFileChangePlan()
+  return fileChangePlan?.patches ?? []
 }
 
 /** Downloads a single file directly. Several files, or one within a folder, go into a ZIP archive. */

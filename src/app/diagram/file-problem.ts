@@ -51,18 +51,24 @@ export function hasValuesFileProblem(state: WizardState): boolean {
  * so it may lag behind their typing.
  */
 export function useValuesFileProblem(): FileProblem | null {
+  // The config is selected only while it has a problem, so that edits of a working file cause no rendering.
   const configWithProblem = useWizard((state) => (hasValuesFileProblem(state) ? state.config : null))
   const [problem, setProblem] = useState<FileProblem | null>(null)
   useEffect(() => {
+    // Describing a syntax error is asynchronous. If the user edits the file meanwhile, the result is dropped.
     let isCancelled = false
-    const updateProblem = async (): Promise<void> => {
-      if (!configWithProblem) return setProblem(null)
-      const { invalidText } = configWithProblem
-      if (invalidText === null) return setProblem(describeValuesProblem(getWizardState()))
+    const updateProblem = async ({ invalidText }: WizardState['config']): Promise<void> => {
+      const isParsable = invalidText === null
+      if (isParsable) {
+        setProblem(describeValuesProblem(getWizardState()))
+        return
+      }
       const syntaxProblem = await describeSyntaxProblem(invalidText)
       if (!isCancelled) setProblem(syntaxProblem)
     }
-    const timer = setTimeout(() => void updateProblem(), configWithProblem ? typingPauseMs : 0)
+    const timer = configWithProblem
+      ? setTimeout(() => void updateProblem(configWithProblem), typingPauseMs)
+      : setTimeout(() => setProblem(null), 0)
     return () => {
       isCancelled = true
       clearTimeout(timer)
@@ -90,7 +96,10 @@ function findFirstValuesError({ view }: WizardState): Finding | undefined {
   })
 }
 
-/** The diagram can show pods that find no node, and a component that has 0 replicas. */
+/**
+ * If nodes are short, the diagram shows the pods that find no node, which covers the errors in scheduling
+ * settings. Otherwise, the only error that it can show is a component with 0 replicas.
+ */
 function canDiagramShowError(path: Path, { effectiveValues, nodeShortage }: WizardState['view']): boolean {
   if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
   return path.at(-1) === 'replicas' && getAtPath(effectiveValues, path) === 0
@@ -134,7 +143,8 @@ async function describeSyntaxProblem(invalidText: string): Promise<FileProblem |
     // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)
   if (repairResult) {
-    const { unrepairableDamage, repairedDamage, textWithoutRemovedLines: repairedText } = repairResult
+    const { unrepairableDamage, repairedDamage } = repairResult
+    const repairedText = repairResult.textWithoutRemovedLines
     if (unrepairableDamage) return { line: null, message: unrepairableDamage.message, isUnparsable: true }
     const [firstDamage] = repairedDamage
     if (firstDamage) return { line: null, message: firstDamage.message, isUnparsable: true, repairedText }

@@ -72,14 +72,20 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   const { config } = documentFinding.release.verdict
   const loadedRelease = documentFinding.release.loadedRelease
   const { importResult } = loadedRelease
-  if (!config || !importResult.ok) return null
+  const isDocumentReadable = config !== null && importResult.ok
+  if (!isDocumentReadable) return null
 
   const fixedValues = applyPatch(config, fix.patch).overrides
   // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
   const hasChanges = fixedValues !== config.overrides || importResult.syntaxDefects.length > 0
   if (!hasChanges) return null
 
-  const rewrittenFile = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
-  const isRestOfFileKept = rewrittenFile !== null && rewrittenFile.isWholeFile
-  return isRestOfFileKept ? loadedRelease.restoreWholeFile(rewrittenFile.text) : null
+  const rewrittenInput = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
+  // If the values cannot be replaced in place, the result has only the values, without the HelmRelease or
+  // other text around them.
+  const canReplaceInput = rewrittenInput !== null && rewrittenInput.isWholeFile
+  if (!canReplaceInput) return null
+  // If vCluster is a subchart, the input was only the vCluster section, which goes back between the other
+  // values.
+  return loadedRelease.restoreWholeFile(rewrittenInput.text)
 }

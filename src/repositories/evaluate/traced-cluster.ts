@@ -31,14 +31,21 @@ export interface GitOpsOwner extends ReleaseOwner {
 export interface AppliedObject {
   readonly object: TracedMap
   readonly sources: readonly TracedMap[]
-  /** All objects that apply it directly. There are several if Kustomizations overlap. */
+  /**
+   * The Kustomizations or Applications that apply the object directly. There are several if Kustomizations
+   * overlap.
+   */
   readonly directOwners?: readonly TracedMap[] | undefined
 }
 
-/** The Terraform block or Helmfile entry of a release, and the call of its module. `line` starts at 0. */
+/** The Terraform block or Helmfile entry of a release. */
 interface InstallingBlock {
   readonly definition: ReleaseDefinition
   readonly file: string
+  /**
+   * The call of the module that contains the block; null if there is none. Unlike in `RepositoryGap`, the
+   * first line is 0.
+   */
   readonly call: { readonly file: string; readonly line: number; readonly inputs: JsonObject } | null
 }
 
@@ -68,9 +75,11 @@ export interface TracedCluster {
    */
   readonly wrapperChart?: { readonly key: Path; readonly valuesFile: string } | undefined
   /**
-   * A script or Helmfile gives Helm more than values files, so our own command cannot replace it.
+   * True if a script or Helmfile gives Helm more than values files, so that our own command cannot replace
+   * it.
    */
   readonly hasUnknownInputs?: boolean
+  /** The sources of values that we cannot read, such as an encrypted Secret. */
   readonly unreadableValues: readonly UnreadableValuesSource[]
   /** Notes about values that a script or module sets, but that could not be determined. */
   readonly importNotes?: readonly ImportNote[]
@@ -86,15 +95,18 @@ export interface TracedCluster {
    * which the installation starts, and the host cluster.
    */
   readonly comparisonKey?: string
-  /** The name and namespace of the HelmRelease or Application, for commands. */
+  /**
+   * The name and namespace of the HelmRelease or Application that installs the cluster, for printed commands.
+   */
   readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
   /**
-   * The Flux and Argo CD objects that install the cluster, directly or through each other, the nearest first.
+   * The chain of Flux and Argo CD objects that install the cluster, the nearest first. For example: a
+   * HelmRelease, then the Kustomization that applies it.
    */
   readonly gitOpsOwners?: readonly GitOpsOwner[]
   /**
-   * The objects that lead to the cluster, the nearest first. Unlike `gitOpsOwners`, these have traced fields
-   * and their Flux sources.
+   * The chain of owners in a more detailed form than `gitOpsOwners`: each object has traced fields and its
+   * Flux sources. The nearest comes first.
    */
   readonly tracedOwnerObjects?: readonly AppliedObject[]
   /** Set if Terraform or Helmfile installs the cluster. */

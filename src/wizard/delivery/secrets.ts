@@ -53,7 +53,8 @@ function hasSecretInComments(valuesYaml: string, redactedConfig: Config): boolea
  */
 export function isCommittedToGit(config: Config, installerId: DownloadFormatId): boolean {
   const isFleet = getFleetIfSupported(config.cluster) !== null
-  return isFleet || getDownloadFormat(installerId).commitEffect !== null
+  const areFilesMeantForGit = getDownloadFormat(installerId).commitEffect !== null
+  return isFleet || areFilesMeantForGit
 }
 
 /**
@@ -65,7 +66,9 @@ export function listSecretHandlings(
   installerId: DownloadFormatId,
   foundSecrets: FoundSecrets,
 ): readonly SecretHandling[] {
-  if (foundSecrets.inValues.length === 0) return foundSecrets.isInText ? ['placeholders', 'included'] : []
+  // Only values can move to a separate file. A secret in a comment is either replaced or included.
+  const hasSecretsInValues = foundSecrets.inValues.length > 0
+  if (!hasSecretsInValues) return foundSecrets.isInText ? ['placeholders', 'included'] : []
 
   // Standalone, Docker and the commands that upgrade a running release read a single file that is never
   // committed, so separate files are not offered.

@@ -54,9 +54,10 @@ export interface ChangedValueRow {
   /** Short values without secrets. */
   readonly before: string
   readonly after: string
-  /** The worst effect; empty if the change only causes the restart that happens anyway. */
+  /** Describes the worst effect; empty if the change only causes the restart that happens anyway. */
   readonly explanation: string
   readonly furtherExplanations: readonly string[]
+  /** The edits that keep the old value of the setting; null if we do not offer that. */
   readonly keepOldValueFix: ValueCorrection | null
   /** What to do if a plain upgrade cannot make the change. */
   readonly upgradeWorkaround?: UpgradeWorkaround | undefined
@@ -79,7 +80,10 @@ interface SettingEffects {
   readonly effects: readonly ChangeEffect[]
 }
 
-/** Effects of the whole change, shown once above the settings of their group. */
+/**
+ * The IDs of the effects of the whole change, which are shown once above the settings of their group. In
+ * these IDs, `away` means unavailable for a while, and `rolling` means that pods restart one at a time.
+ */
 export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   'half-applied',
   'two-control-planes',
@@ -120,7 +124,8 @@ export function buildChangeRows(
   const isRejected = newRelease.helmRejections.length > 0
   const installsOnHostCluster = !isRejected && !newRelease.deploymentMode
   const losses = installsOnHostCluster ? listLostProtections(oldRelease, newRelease) : []
-  const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
+  const appliesWithoutRestart = hasEffect(effects, 'no-restart')
+  const defaultGroup = appliesWithoutRestart ? 'at-once' : 'restarts'
   const rows = groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
     let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
     row = addLoss(row, losses)
@@ -133,8 +138,8 @@ export function buildChangeRows(
   )
 }
 
-function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectId[]): boolean {
-  return effects.some(({ name }) => names.includes(name))
+function hasEffect(effects: readonly ChangeEffect[], ...effectIds: readonly EffectId[]): boolean {
+  return effects.some(({ name: effectId }) => effectIds.includes(effectId))
 }
 
 /**
@@ -270,7 +275,8 @@ function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): Chang
   if (rowPath === null) return row
   const loss = losses.find(({ path }) => doPathsOverlap(rowPath, path))
   if (!loss) return row
-  if (row.explanation === '') return { ...row, lossTitle: loss.title, explanation: loss.explanation }
+  const hasExplanation = row.explanation !== ''
+  if (!hasExplanation) return { ...row, lossTitle: loss.title, explanation: loss.explanation }
   return {
     ...row,
     lossTitle: loss.title,
@@ -324,12 +330,15 @@ function addVersionNotes(
     ...describeEtcdChange(oldRelease, newRelease),
     ...describeApproximatedCharts(oldRelease, newRelease),
   ]
+  // If the upgrade does something worse than a restart, for example if it is refused, that remains the main
+  // explanation. The notes join the main explanation only in the group `restarts`.
   if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
   // A note with both Kubernetes versions makes the general sentence about a new minor version redundant.
   const redundantSentence = kubernetesNotes.length > 0 ? summariseEffect('kubernetes-minor') : null
   const sentences: string[] = []
-  if (row.explanation === '') {
+  const hasExplanation = row.explanation !== ''
+  if (!hasExplanation) {
     sentences.push(describeRestartedComponents(effects))
     if (isKubernetesUnchanged(oldRelease, newRelease)) sentences.push(t`Kubernetes is unchanged.`)
   } else if (row.explanation !== redundantSentence) {

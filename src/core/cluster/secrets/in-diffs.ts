@@ -18,9 +18,12 @@ const linePattern = /.+(?:\r?\n|$)/gm
 const addedLinePattern = /^\+/m
 
 /** Matches a last line that is a hunk header (`@@ -1 +1 @@`) or a code fence for the language `diff`. */
-const diffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
-/** Also matches a last line that merely contains `@@` or ends in `diff`, such as `$ git diff`. */
-const diffIntroductionPattern = /(?:@@.*|diff)\r?\n$/
+const strictDiffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
+/**
+ * Matches a last line that contains `@@` or ends in `diff`. Besides the strict headers, that includes
+ * `$ git diff`.
+ */
+const looseDiffHeaderPattern = /(?:@@.*|diff)\r?\n$/
 /** How many characters before a block are tested against these two patterns. */
 const maxHeaderLength = 200
 
@@ -33,23 +36,27 @@ interface MarkedLine {
 /** Searches the diffs and quotes without their marks, and the text around them as it is. */
 export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
   const spanLists: (readonly SecretSpan[])[] = []
+  // The search of the surrounding text has reached this offset.
   let unsearchedStart = 0
   for (const match of text.matchAll(markedBlockPattern)) {
     const [block] = match
     const blockStart = match.index
     const textBefore = text.slice(Math.max(0, blockStart - maxHeaderLength), blockStart)
-    const isDiff = addedLinePattern.test(block) || diffHeaderPattern.test(textBefore)
+    // Indented YAML and YAML lists also start with a space or `-`. So a block counts as a diff only with
+    // clear evidence: an added line, or a strict header.
+    const isDiff = addedLinePattern.test(block) || strictDiffHeaderPattern.test(textBefore)
     const isQuote = block.startsWith('>')
     if (!isDiff && !isQuote) continue
     const lines = splitMarkedLines(block, blockStart)
     spanLists.push(isDiff ? searchBothDiffSides(text, lines) : searchLines(text, lines))
 
-    // A block that nothing introduces as a diff may be plain YAML, so it is searched again with the
-    // surrounding text.
-    const isIntroducedAsDiff = diffIntroductionPattern.test(textBefore)
-    if (!isIntroducedAsDiff) continue
-    spanLists.push(searchRange(text, { start: unsearchedStart, end: blockStart }))
-    unsearchedStart = blockStart + block.length
+    // A block without even a loose header may still be plain YAML, so it also remains part of the surrounding
+    // text. A block with a header is cut out: we search the text up to the block, and resume after the block.
+    const hasLooseHeader = looseDiffHeaderPattern.test(textBefore)
+    if (hasLooseHeader) {
+      spanLists.push(searchRange(text, { start: unsearchedStart, end: blockStart }))
+      unsearchedStart = blockStart + block.length
+    }
   }
   spanLists.push(searchRange(text, { start: unsearchedStart, end: text.length }))
   return spanLists.flat()

@@ -83,6 +83,7 @@ export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjec
     layers: specValues.layers,
     kind: 'helm-chart',
     title: `HelmChartConfig ${name ?? ''}`.trim(),
+    // A HelmChartConfig names no chart, so there is no version and no field that it comes from.
     chart: { name: null, version: null, versionSource: '' },
     release: toNameAndNamespace(name, null),
     notes: specValues.notes,
@@ -103,8 +104,12 @@ const findHelmChartConfig = (
 
 /** The values that the `spec` of an object defines. */
 interface SpecValues {
+  /** The values of each field separately, by priority. The release is built from these layers. */
   readonly layers: ValueLayers
-  /** The result of merging the layers. A HelmChartConfig overrides its HelmChart with this, as one layer. */
+  /**
+   * All layers merged into one map. This is needed for a HelmChartConfig, which overrides its HelmChart as a
+   * whole.
+   */
   readonly mergedValues: JsonObject
   readonly notes: readonly ImportNote[]
   /** The Secrets and the HelmChartConfig from which values were taken. */
@@ -145,8 +150,9 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
   const contentValues = parsedContent?.values ?? {}
   const { values: secretValues, notes, usedObjects } = readValuesSecrets(object, allObjects)
 
-  // One layer is the main one. It is given by its path instead of its values, so that findings can point to
-  // its lines. That is the map `values` if there is one, and otherwise `valuesContent`.
+  // The layers are base values, main values and overriding values. Findings can point only to lines of the
+  // main values, which are therefore given by their path. The main values are the map `values` if there is
+  // one, and otherwise `valuesContent`.
   const valuesMapPath = ['spec', 'values']
   const valuesMap = getAtPath(object, valuesMapPath)
   if (isObject(valuesMap))
@@ -160,9 +166,10 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
       notes,
       usedObjects,
     }
-  // If `valuesContent` is missing too, `values` stays the main layer, although it is not a map: it may be a
-  // string, or a list that must be reported.
-  const mainValuesPath = contentText === null ? valuesMapPath : contentPath
+  // Without `valuesContent`, we still pass the path of `values`. That field may hold a string, or a list that
+  // must be reported as invalid.
+  const hasValuesContent = contentText !== null
+  const mainValuesPath = hasValuesContent ? contentPath : valuesMapPath
   return {
     layers: { mainValuesSource: { path: mainValuesPath }, overridingValues: secretValues },
     mergedValues: mergeValues(contentValues, secretValues),

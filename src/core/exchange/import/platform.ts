@@ -33,6 +33,7 @@ interface HelmReleaseField {
   /** The values, if they come from a separate VirtualClusterTemplate; otherwise null. */
   readonly templateValues: JsonObject | null
   readonly notes: readonly ImportNote[]
+  /** The VirtualClusterTemplate from which the field was taken, if any. */
   readonly usedObjects: readonly JsonObject[]
 }
 
@@ -80,29 +81,29 @@ export function readPlatformOrClusterApiResource(
   const resourceType = findResourceType(resource)
   if (!resourceType) return null
 
-  const helmRelease = selectHelmRelease(resource, resourceType, allObjects)
-  const valuesObject = getAtPath(helmRelease.content, ['valuesObject']) ?? null
+  const helmReleaseField = selectHelmRelease(resource, resourceType, allObjects)
+  const valuesObject = getAtPath(helmReleaseField.content, ['valuesObject']) ?? null
   const usesValuesObject = resourceType.product === 'cluster-api' && valuesObject !== null
-  const hasValuesText = readNonEmptyText(helmRelease.content, ['values']) !== null
+  const hasValuesText = readNonEmptyText(helmReleaseField.content, ['values']) !== null
   if (usesValuesObject && hasValuesText) {
     const message = t`The provider rejects a helmRelease with both values and valuesObject.`
     return createUnreadableObjectFailure(objectInDocument, message)
   }
 
   const valuesField = usesValuesObject ? 'valuesObject' : 'values'
-  const mainValuesSource = helmRelease.templateValues
-    ? { decodedValues: helmRelease.templateValues }
-    : { path: [...helmRelease.path, valuesField] }
+  const mainValuesSource = helmReleaseField.templateValues
+    ? { decodedValues: helmReleaseField.templateValues }
+    : { path: [...helmReleaseField.path, valuesField] }
   const installer = findClusterApiInstaller(resource)
   return buildRelease(objectInDocument, {
     layers: { mainValuesSource },
     kind: resourceType.product,
     title: `${resourceType.kind} ${readNonEmptyText(resource, ['metadata', 'name']) ?? ''}`.trim(),
-    chart: readChart(helmRelease.content),
+    chart: readChart(helmReleaseField.content),
     release: readReleaseNameAndNamespace(resource),
     ...(installer && { installer }),
-    notes: [...helmRelease.notes, ...listMisplacedFieldNotes(resource, helmRelease.path, valuesField)],
-    valuesSourceObjects: helmRelease.usedObjects,
+    notes: [...helmReleaseField.notes, ...listStrayValueNotes(resource, helmReleaseField.path, valuesField)],
+    valuesSourceObjects: helmReleaseField.usedObjects,
   })
 }
 
@@ -125,8 +126,10 @@ function selectHelmRelease(
 ): HelmReleaseField {
   const namesTemplate = readNonEmptyText(resource, ['spec', 'templateRef', 'name']) !== null
   if (!namesTemplate) {
-    const versionIndex = findNewestVersionIndex(resource, null)
-    if (versionIndex === null) return readOwnHelmRelease(resource, resourceType.helmReleasePath)
+    const anyVersionRange = null
+    const versionIndex = findNewestVersionIndex(resource, anyVersionRange)
+    const hasVersions = versionIndex !== null
+    if (!hasVersions) return readOwnHelmRelease(resource, resourceType.helmReleasePath)
     const versionedPath = [...getVersionPath(versionIndex), 'template', 'helmRelease']
     return readOwnHelmRelease(resource, versionedPath, versionIndex)
   }
@@ -187,8 +190,10 @@ function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamesp
   )
 }
 
-/** Returns notes about values in or next to `helmRelease` that have no effect where they are. */
-function listMisplacedFieldNotes(
+/**
+ * Returns notes about stray values: values in or next to `helmRelease` that have no effect where they are.
+ */
+function listStrayValueNotes(
   resource: JsonObject,
   helmReleasePath: Path,
   valuesField: string,

@@ -73,12 +73,16 @@ function convertListItem(
   if (fileName !== null) return buildSetFileOption(name, fileName)
 
   const valueFrom = getAtPath(item, ['valueFrom'])
-  const [reference] =
+  const references =
     valueFrom === undefined ? [] : parseValuesReferences(valueFrom, namespace, defaultDataKey)
-  if (reference) {
-    const referencedData = findReferencedText(allObjects, reference)
+  const firstReference = references[0]
+  if (firstReference) {
+    const referencedData = findReferencedText(allObjects, firstReference)
     if (referencedData) return buildSetOption(name, referencedData.text, kind)
-    return buildSetFileOption(name, describeReference(reference))
+    // We do not have the ConfigMap or Secret, so the value is as unknown as that of a file that we do not
+    // have. It is therefore imported as a `--set-file` option, with a text such as `Secret db, key dsn` as
+    // the file name.
+    return buildSetFileOption(name, describeReference(firstReference))
   }
 
   const listValue = getAtPath(item, ['values'])

@@ -26,9 +26,12 @@ interface OpenedLink {
   readonly place: LinkPlace
   /** The sender's note, which is untrusted plain text. Unset if there is none. */
   readonly senderNote?: string
-  /** Set if the link was copied from the address bar, and lacks a part of the configuration. */
+  /**
+   * What the link omits of the configuration. Only a link that was copied from the address bar omits
+   * anything.
+   */
   readonly missingContent?: OmittedContent
-  /** One sentence for each difference from the original configuration, including missing parts. */
+  /** One sentence for each difference from the original configuration, including omitted content. */
   readonly warnings: readonly string[]
 }
 
@@ -95,7 +98,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     s: notSecretPaths = [],
     p: place = {},
     n: { note = '', file: valuesFileText = '' } = {},
-    x: rawMissingContent,
+    x: rawOmittedContent,
   } = result.data
   const chart = findNearestMinor(linkChart, offeredMinors)
   if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
@@ -118,15 +121,16 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     overrides: parsed.values,
     text: valuesFileText,
     invalidText: null,
+    // A link has no confirmed checks, no starting point, and no saved earlier answers (`aside`).
     mutes,
     confirmedChecks: [],
     start: emptyStartingPoint,
     aside: [],
     ...(notSecret.length > 0 && { notSecret }),
   })
-  const missingContent = rawMissingContent && normalizeOmittedContent(rawMissingContent)
+  const omittedContent = rawOmittedContent && normalizeOmittedContent(rawOmittedContent)
   const warnings = [
-    ...(missingContent ? listIncompleteUrlWarnings(missingContent, config) : []),
+    ...(omittedContent ? listIncompleteUrlWarnings(omittedContent, config) : []),
     ...explainChartChange(linkChart, chart),
     ...explainOmittedSecrets(config),
   ]
@@ -136,7 +140,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     config,
     place: place as LinkPlace,
     ...(senderNote !== '' && { senderNote }),
-    ...(missingContent && { missingContent }),
+    ...(omittedContent && { missingContent: omittedContent }),
     warnings,
   }
 }
@@ -165,7 +169,10 @@ const createFailure = (problem: LinkProblem, message: string): DecodedLink => ({
 const describeInvalidValues = (): string =>
   t`The link was not opened: its values are not a map, or are too large or too deeply nested.`
 
-/** Names the invalid part. Keys of the values are not repeated, because they come from a stranger. */
+/**
+ * Names the invalid part of a link. The message never quotes a key of the values or of the silenced rules,
+ * because a stranger may have chosen that key.
+ */
 function describeSchemaIssue(issue: z.core.$ZodIssue | undefined): string {
   const [partKey, ...innerPath] = issue?.path.map(String) ?? []
   const isKnownPart = partKey !== undefined && Object.hasOwn(partNamesByKey, partKey)
@@ -173,7 +180,6 @@ function describeSchemaIssue(issue: z.core.$ZodIssue | undefined): string {
   if (partName === undefined) return t`The link does not contain a valid configuration.`
   const isInValues = partKey === 'v'
   if (isInValues) return describeInvalidValues()
-  // The inner key of the silenced rules (`m`) is not named either, because the sender has chosen it.
   const isInSilencedRules = partKey === 'm'
   const fieldHint = isInSilencedRules || innerPath.length === 0 ? '' : ` (${innerPath[0] ?? ''})`
   return t`The link was not opened: invalid ${partName}${fieldHint}.`

@@ -45,7 +45,10 @@ interface MergeState {
   readonly gitOpsValuesFiles: string[]
 }
 
-/** The `encryptedText` of a placeholder for a text that the repository does not have. */
+/**
+ * A text that we cannot read is marked by its field `encryptedText`, which readable texts lack. The field
+ * holds the encrypted text, or this value if the repository does not have the text at all.
+ */
 const absentEncryptedText = ''
 
 /** Matches a text that is one placeholder and nothing else. */
@@ -63,20 +66,36 @@ export function mergeHelmReleaseValues(
     hasValuesFromSecret: false,
     gitOpsValuesFiles: [],
   }
-  const mergeReferences = (references: readonly ValuesReference[]): void => {
-    for (const reference of references) {
-      mergeReferencedText(state, reference, readReferencedText(reference, release, store), repository)
-    }
-  }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
   const referenceOrder = orderFluxValuesReferences(
     createTracedFieldReader(release),
     toPlainJson(inlineValues),
   )
-  mergeReferences(referenceOrder.beforeInlineValues)
+  const context = { release, store, repository }
+  mergeReferences(state, referenceOrder.beforeInlineValues, context)
   state.values = mergeTraced(state.values, replaceEncryptedValues(inlineValues))
-  mergeReferences(referenceOrder.afterInlineValues)
+  mergeReferences(state, referenceOrder.afterInlineValues, context)
   return state
+}
+
+/** Merges entries of `valuesFrom` into `state`, and records whether any values may come from a Secret. */
+function mergeReferences(
+  state: MergeState,
+  references: readonly ValuesReference[],
+  {
+    release,
+    store,
+    repository,
+  }: { readonly release: TracedMap; readonly store: ObjectStore; readonly repository: Repository },
+): void {
+  for (const reference of references) {
+    const referencedText = readReferencedText(reference, release, store)
+    // `hasValuesFromSecret` keeps secret values out of our output. Every Secret counts, even a skipped one,
+    // unless a placeholder hides its text.
+    const isHiddenByPlaceholder = referencedText !== null && isMarkedUnreadable(referencedText)
+    if (reference.kind === 'Secret' && !isHiddenByPlaceholder) state.hasValuesFromSecret = true
+    if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
+  }
 }
 
 /**
@@ -107,16 +126,16 @@ function readReferencedText(
   )
 }
 
+/**
+ * Merges one text into `state.values`. Also records the file that the text is, or that the text is
+ * unreadable.
+ */
 function mergeReferencedText(
   state: MergeState,
   reference: ValuesReference,
-  referencedText: TracedString | null,
+  referencedText: TracedString,
   repository: Repository,
 ): void {
-  // `hasValuesFromSecret` keeps secret values out of our output. A placeholder reveals nothing, so it needs
-  // no protection.
-  if (reference.kind === 'Secret' && !hasUnreadablePart(referencedText)) state.hasValuesFromSecret = true
-  if (!referencedText) return
   if (reference.targetPath !== null) {
     state.values = setAtTargetPath(state.values, referencedText, {
       targetPath: reference.targetPath,
@@ -135,7 +154,9 @@ function mergeReferencedText(
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    state.unreadableValues.push({ name, encryptedText: referencedText.encryptedText || null })
+    const { encryptedText = absentEncryptedText } = referencedText
+    const hasEncryptedText = encryptedText !== absentEncryptedText
+    state.unreadableValues.push({ name, encryptedText: hasEncryptedText ? encryptedText : null })
   }
 }
 
@@ -157,8 +178,10 @@ function setAtTargetPath(
   referencedText: TracedString,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
+  // A placeholder such as `${Secret db, key url}` must not be split at its comma. We recognise it by the mark
+  // on the text, or else by its syntax.
   const isTakenVerbatim =
-    isLiteral || hasUnreadablePart(referencedText) || hasEncryptedPlaceholder(referencedText.value)
+    isLiteral || isMarkedUnreadable(referencedText) || hasEncryptedPlaceholder(referencedText.value)
   const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
@@ -171,11 +194,11 @@ function setAtTargetPath(
   return values
 }
 
-/** Checks whether a text is a placeholder, or contains one. Only such texts have an `encryptedText`. */
-function hasUnreadablePart(referencedText: TracedString | null): boolean {
-  return referencedText?.encryptedText !== undefined
+/** Checks whether a text is marked as being a placeholder, or as containing one. */
+function isMarkedUnreadable(referencedText: TracedString): boolean {
+  return referencedText.encryptedText !== undefined
 }
 
 function isOnlyPlaceholder(referencedText: TracedString): boolean {
-  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
+  return isMarkedUnreadable(referencedText) && singlePlaceholderPattern.test(referencedText.value)
 }

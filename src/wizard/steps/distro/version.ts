@@ -21,7 +21,7 @@ import { listSavedAnswers, rewriteSavedValues } from '../../actions/saved-answer
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
 
-// The question that changes the chart version or the distribution, and migrates the values accordingly. The
+// The question that changes the chart version or the distribution, and converts the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`.
 
 /** A parsed answer. */
@@ -62,9 +62,16 @@ export const chartAndDistroQuestion: Question = {
     const catalogs = { sourceCatalog: state.catalog, targetCatalog: charts.getCatalog(target.chart) }
     const isDowngradeOfNewCluster =
       isNewCluster(state.config) && !isMinorAtLeast(target.chart, state.config.chart)
-    let overrides = migrateOverrides(newConfig.overrides, state.config, catalogs)
+    const wantedOverrides = keepBudgetsRemoved(newConfig.overrides, state.config)
+    const runningValues = state.config.cluster.previous?.values
+    let overrides = convertOverrides(
+      wantedOverrides,
+      catalogs.sourceCatalog,
+      catalogs.targetCatalog,
+      runningValues,
+    )
     if (isDowngradeOfNewCluster) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
-    return migrateSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
+    return convertSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
   },
 }
 
@@ -78,9 +85,10 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
  */
 export function toDistroVersionAnswer(config: Config, distro: string): string {
   const wantedChart = findChartToRestore(config, distro) ?? config.chart
-  const lastChart = findLastSupportingChart(distro)
-  const isSupported = lastChart === undefined || isMinorAtLeast(lastChart, wantedChart)
-  return formatAnswer({ distro, chart: isSupported ? wantedChart : lastChart })
+  const lastSupportingChart = findLastSupportingChart(distro)
+  const isWantedChartTooNew =
+    lastSupportingChart !== undefined && !isMinorAtLeast(lastSupportingChart, wantedChart)
+  return formatAnswer({ distro, chart: isWantedChartTooNew ? lastSupportingChart : wantedChart })
 }
 
 /**
@@ -93,8 +101,10 @@ function findChartToRestore(config: Config, newDistro: string): string | undefin
   // The current distribution can only have forced the chart if this is the last one that supports it.
   if (config.chart !== findLastSupportingChart(currentDistro)) return undefined
   const savedAnswers = parseSavedAnswers(config)
-  const [newestAnswer] = savedAnswers
-  const wasChartForced = newestAnswer !== undefined && newestAnswer.distro !== currentDistro
+  const [previousAnswer] = savedAnswers
+  // After `k8s@0.37`, the user reached `k3s@0.32` by choosing k3s, which forced the chart. After `k3s@0.31`,
+  // they reached it by choosing the chart themselves.
+  const wasChartForced = previousAnswer !== undefined && previousAnswer.distro !== currentDistro
   if (!wasChartForced) return undefined
   const findSavedChart = (distro: string) => savedAnswers.find((answer) => answer.distro === distro)?.chart
   return findSavedChart(newDistro) ?? findSavedChart('k8s')
@@ -157,19 +167,19 @@ function buildRemoveUnsupportedAccessEdits(
   return isSupported ? [] : buildAccessMethodEdits(view, internalOnlyAccessAnswer)
 }
 
-function migrateOverrides(overrides: JsonObject, oldConfig: Config, catalogs: CatalogChange): JsonObject {
-  // Regenerating the starting point rewrites the disruption budgets. That must not restore budgets that the
-  // user has removed.
+/**
+ * Regenerating the starting point rewrites the disruption budgets. If the user had removed the budgets, they
+ * are removed again.
+ */
+function keepBudgetsRemoved(overrides: JsonObject, oldConfig: Config): JsonObject {
   const hasRestoredBudgets = hasDisruptionBudgets(overrides) && !hasDisruptionBudgets(oldConfig.overrides)
-  const wantedOverrides = hasRestoredBudgets ? withoutDisruptionBudgets(overrides) : overrides
-  const runningValues = oldConfig.cluster.previous?.values
-  return convertOverrides(wantedOverrides, catalogs.sourceCatalog, catalogs.targetCatalog, runningValues)
+  return hasRestoredBudgets ? withoutDisruptionBudgets(overrides) : overrides
 }
 
-/** Migrates the values that are saved for the answers to all other questions. */
-function migrateSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
-  const migrateValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
-  return rewriteSavedValues(config, migrateValues, { exceptQuestionId: questionId })
+/** Converts the values that are saved for the answers to all other questions. */
+function convertSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
+  const convertValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
+  return rewriteSavedValues(config, convertValues, { exceptQuestionId: questionId })
 }
 
 function withoutSettingsMissingInTarget(values: JsonObject, catalogs: CatalogChange): JsonObject {

@@ -40,29 +40,31 @@ const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 export const nodeSelectionSetUp: SetUp = {
   question: whichNodesQuestion,
   updateAfterChange: (before, after) => {
-    const values = updateToggledComponents(before, after)
-    return alignBackupJobWithEtcd(values, before.config.overrides, after.config.release.name)
+    const values = applyAnswerToEtcdAndCoreDns(before, after)
+    return updateEtcdAndBackupAffinity(values, before.config.overrides, after.config.release.name)
   },
   adaptToPlatform: (values, oldPlatform, newPlatform) =>
     translateNodeLabels(values, { oldPlatform, newPlatform }),
 }
 
 /**
- * Applies the current answer to etcd or CoreDNS when the component is turned on, and resets the component to
- * "any node" when it is turned off. Returns the new overrides.
+ * Returns the new overrides, in which etcd and CoreDNS follow the current answer. A component gets the answer
+ * when it is turned on, or when a pool name appears. It is reset to "any node" when it is turned off.
  */
-function updateToggledComponents(before: FormState, after: FormState): JsonObject {
+function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonObject {
   const answer = readNodesAnswer(before)
   let values = after.config.overrides
   const isRestrictedToSomeNodes = answer !== null && answer !== 'any'
   if (!isRestrictedToSomeNodes) return values
+  // If this very change gives another answer, such as "any node" instead of a pool, the old answer must not
+  // be written back.
   const hasAnswerChanged = answer !== readComponentNodesAnswer(values, schedulingPathByComponent.controlPlane)
   if (hasAnswerChanged) return values
 
   const oldPaths = listSchedulingPaths(before)
   const newPaths = listSchedulingPaths(after)
-  // When the user returns to an earlier answer, the wizard restores its pool name, but only for the
-  // components that existed at that time. A name that appears is therefore written to all components again.
+  // When the user returns to the answer "pool", the wizard restores the earlier pool name. If etcd was turned
+  // on in the meantime, it would lack that name, so the name is written to both components again.
   const gainsPoolName = answer === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {
     const isOn = newPaths.includes(schedulingPath)
@@ -83,10 +85,16 @@ function hasPoolName({ config }: FormState): boolean {
 }
 
 /**
- * Makes the backup job avoid spot nodes whenever etcd does. etcd then has an affinity of its own, which would
- * replace its default anti-affinity, so that default is added to it explicitly.
+ * Updates two affinities when etcd's affinity or the host manifests have changed:
+ * - If etcd avoids spot nodes, that affinity would replace its default anti-affinity, so the default is
+ *   added.
+ * - The backup job avoids spot nodes whenever etcd does.
  */
-function alignBackupJobWithEtcd(values: JsonObject, oldValues: JsonObject, releaseName: string): JsonObject {
+function updateEtcdAndBackupAffinity(
+  values: JsonObject,
+  oldValues: JsonObject,
+  releaseName: string,
+): JsonObject {
   const etcdAffinityPath = `${schedulingPathByComponent.etcd}.affinity`
   const isUnchanged = (path: string): boolean =>
     isSameJson(getDottedValue(oldValues, path), getDottedValue(values, path))

@@ -38,7 +38,9 @@ export const proxyUrlInput: MultiSettingTextInput = {
   example: 'http://proxy.example:3128',
   read: ({ config }) => {
     const { url } = readProxySettings(config)
-    return url && hasLoginSecret(config) ? withoutLoginReferences(url) : url
+    // The URL is empty without a proxy, and null if it comes from a Secret or ConfigMap.
+    const hasLiteralUrl = url !== null && url !== ''
+    return hasLiteralUrl && hasLoginSecret(config) ? withoutLoginReferences(url) : url
   },
   parse: (text, { config }) => {
     const hasSecondLogin = hasLoginSecret(config) && hasLogin(text)
@@ -81,8 +83,9 @@ export const proxyExemptionsInput: MultiSettingTextInput = {
   parse: (text, { config }) => {
     const result = parseExemptions(text)
     if (!result.ok) return result
-    // The parsed value must equal what `read` returns afterwards, so it is written on trial and read back.
-    // Otherwise, the input would drop a half-typed host that happens to be a required exemption.
+    // The input replaces the typed text if `read` returns something else than `parse` did, and `read` hides
+    // required exemptions. So `localhost` could vanish while the user is typing `localhost.corp`. To prevent
+    // that, we write the exemptions to a trial config, and return what `read` would find there.
     const trialConfig = withUserProxyExemptions(config, result.value)
     return { ok: true, value: readProxySettings(trialConfig).userExemptions ?? '' }
   },

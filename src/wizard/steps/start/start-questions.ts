@@ -102,9 +102,11 @@ export function switchDeploymentMode(config: Config, answer: string, charts: Loa
   const defaultPresetId = mode ?? getDefaultPresetId(platform)
   const presetAnswer = findLastPresetAnswer(config, mode) ?? defaultPresetId
   let newConfig = changeAnswer(config, presetQuestion, presetAnswer, charts)
-  // Switching the mode does not count as choosing a preset, so a default preset stays marked as a default.
-  const wasDefaultPreset = config.start.isGiven
-  if (wasDefaultPreset) newConfig = applyPatch(newConfig, { start: { ...newConfig.start, isGiven: true } })
+  // `start.isGiven` marks a preset that the wizard chose as a default. Switching the mode does not count as
+  // the user choosing a preset, so the mark is kept.
+  const wasPresetChosenByWizard = config.start.isGiven
+  if (wasPresetChosenByWizard)
+    newConfig = applyPatch(newConfig, { start: { ...newConfig.start, isGiven: true } })
   return changeAnswer(newConfig, platformQuestion, platform ?? unknownPlatformAnswer, charts)
 }
 
@@ -120,34 +122,39 @@ export function switchPlatform(config: Config, answer: string, charts: LoadedCha
  * applied.
  */
 function selectPreset(config: Config, presetId: string, charts: LoadedCharts): Config {
-  const applyPreset = preparePresetChange(config, presetId, charts)
+  const presetChange = planPresetChange(config, presetId)
   const oldState = buildFormState(config, charts)
-  const newState = buildFormState(applyPreset(config), charts)
+  const newState = buildFormState(applyPresetChange(config, presetChange, charts), charts)
   const isSpreadOverZones = zoneSwitch.read(oldState) === 'on'
   if (!isSpreadOverZones) return newState.config
   const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, config.chart)
   const disablesZoneSwitch = controlPlaneReplicas <= 1
   if (!disablesZoneSwitch) return newState.config
   const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
-  return applyPreset(configWithoutZoneSpread)
+  return applyPresetChange(configWithoutZoneSpread, presetChange, charts)
 }
 
-/** Returns a function that applies the preset to `config`, or to an edited copy of it. */
-function preparePresetChange(
-  config: Config,
-  presetId: string,
-  charts: LoadedCharts,
-): (baseConfig: Config) => Config {
-  // Node count, zones and installer do not carry over between a host cluster, Standalone and Docker.
-  const isSameMode = getPresetMode(presetId) === resolveHostlessMode(config)
-  const clusterReset = isSameMode ? {} : { nodes: null, zones: null, tool: undefined }
-  const backingStore = readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config))
-  return (baseConfig) => {
-    const resetConfig = applyPatch(baseConfig, { cluster: clusterReset })
-    // `changeAnswer` saves the settings of the old backing store, for when the user selects it again.
-    const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, backingStore, charts)
-    return withPreset(configWithStore, presetId)
+interface PresetChange {
+  readonly presetId: string
+  readonly backingStoreId: ReturnType<typeof readStoreId>
+  readonly keepsDeploymentMode: boolean
+}
+
+function planPresetChange(config: Config, presetId: string): PresetChange {
+  return {
+    presetId,
+    keepsDeploymentMode: getPresetMode(presetId) === resolveHostlessMode(config),
+    backingStoreId: readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config)),
   }
+}
+
+function applyPresetChange(config: Config, change: PresetChange, charts: LoadedCharts): Config {
+  // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
+  const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
+  const resetConfig = applyPatch(config, { cluster: clusterReset })
+  // `changeAnswer` saves the settings of the old backing store, for when the user selects it again.
+  const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, charts)
+  return withPreset(configWithStore, change.presetId)
 }
 
 function findLastPresetAnswer(config: Config, mode: DeploymentMode | null): string | undefined {

@@ -79,8 +79,11 @@ const buildCopyValuesCommand = (file: ShellWord): PrintedCommand =>
 /** Options of the install script that get the licence from vCluster Platform. */
 const licenceOptions = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
 
+/** The `result` of a step says what the user should see after its commands. */
+const nothingToSee = ''
+
 function buildInstallStep(input: HostlessInstallInput): HostlessStep {
-  const { name, chart, machines: plan, isLicensed, isFips, valuesFileName } = input
+  const { name, chart, machines: machinePlan, isLicensed, isFips, valuesFileName } = input
   const scriptArguments = ['--vcluster-name', name]
   if (isFips) scriptArguments.push('--fips')
   if (isLicensed) scriptArguments.push(...licenceOptions)
@@ -96,12 +99,12 @@ function buildInstallStep(input: HostlessInstallInput): HostlessStep {
   }
   return {
     id: 'install',
-    title: plan.machines.length === 1 ? t`Install` : t`Install on the first machine`,
+    title: machinePlan.machines.length === 1 ? t`Install` : t`Install on the first machine`,
     commands: joinCommandLines(
       ...copyCommands,
       buildInstallScriptCommand(buildReleaseUrlPath(chart), ...scriptArguments),
     ),
-    result: '',
+    result: nothingToSee,
     note: notes.join(' '),
   }
 }
@@ -115,9 +118,9 @@ function describeOpenPorts({ machines, controlPlaneCount, store }: MachinePlan):
     : t`Open port 8443 (TCP) on the control plane, and 8472 (UDP) between all machines.`
 }
 
-const buildMachineCheckStep = (plan: MachinePlan): HostlessStep => ({
+const buildMachineCheckStep = (machinePlan: MachinePlan): HostlessStep => ({
   id: 'check',
-  title: plan.machines.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
+  title: machinePlan.machines.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
   commands: joinCommandLines(
     buildShellCommand('systemctl is-active', systemdUnit, 'kubelet'),
     buildShellCommand('ls', '/etc/vcluster'),
@@ -129,7 +132,7 @@ const buildMachineCheckStep = (plan: MachinePlan): HostlessStep => ({
     t`If a service is active or the folder exists, stop: the machine is in use.`,
     t`The swapon command must print nothing, and the inotify limit must be at least 524288.`,
     t`The machine needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`,
-    describeOpenPorts(plan),
+    describeOpenPorts(machinePlan),
   ].join(' '),
 })
 
@@ -207,8 +210,8 @@ export const buildStandaloneUpgradeCommand = (
   )
 
 /**
- * Returns the one values file that Standalone reads, and the step that creates it if the values are in
- * several.
+ * Standalone reads only one values file. Returns the name of that file and, if the values are in several
+ * files, a step that asks the user to merge them.
  */
 export function mergeStandaloneValuesFiles(
   file: ShellWord,
@@ -223,12 +226,12 @@ export const standaloneOperations: InstallerOperations = {
   pauseAndResume: null,
   takesValuesFile: true,
   apply({ file, overridingValuesFiles = [] }) {
-    const merged = mergeStandaloneValuesFiles(file, overridingValuesFiles)
+    const valuesFilePlan = mergeStandaloneValuesFiles(file, overridingValuesFiles)
     return [
-      ...merged.steps,
+      ...valuesFilePlan.steps,
       {
         text: t`Apply the changed values as root on each control-plane machine, one at a time.`,
-        commands: [buildCopyValuesCommand(merged.file), buildSystemctlCommand('restart')],
+        commands: [buildCopyValuesCommand(valuesFilePlan.file), buildSystemctlCommand('restart')],
       },
     ]
   },

@@ -46,8 +46,8 @@ export interface BackupProcedures {
 }
 
 /**
- * The backup that a restore reads. The user sets `$BACKUP`, whereas `$backup` in lowercase is set by a new
- * backup.
+ * The name of the backup to restore, which the user sets in the shell. Shell variables are case-sensitive, so
+ * this is not the variable of `newBackupVariable`.
  */
 export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
 
@@ -57,7 +57,10 @@ export const buildBackupNamePrompt = (): RunbookBlock =>
     t`Replace NAME with the name that the backup printed.`,
   )
 
-/** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
+/**
+ * The name of a new backup, which the script sets. It has the time in it, so it is never that of an earlier
+ * one.
+ */
 export const newBackupVariable = wordWithShellVariables('$backup')
 
 const currentTimeWord = wordWithShellVariables('$(date +%Y%m%d-%H%M%S)')
@@ -184,11 +187,16 @@ export const buildStartWorkloadCommands = (
 ]
 
 /**
- * The annotation of a control plane whose restore has not finished, so that `diagnose` and a backup do not
- * start it. vCluster's own `loft.sh/restoring` is missing after an error, and in restores without its CLI.
+ * Marks a control plane whose restore has not finished, and which must not start on half-restored data. If
+ * the mark is set, the backup script fails, and `diagnose` does not advise starting the control plane. We
+ * cannot use vCluster's own `loft.sh/restoring`, which is missing after an error, and in restores without its
+ * CLI.
  */
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
+/**
+ * Prepares a restore: retains the volumes of workloads, marks the control plane as restoring, and stops it.
+ */
 export const buildStopControlPlaneForRestore = (context: RunbookContext): readonly PrintedCommand[] => [
   ...buildRetainVolumesCommands(context),
   kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}=true`, [
@@ -197,6 +205,7 @@ export const buildStopControlPlaneForRestore = (context: RunbookContext): readon
   ...buildStopWorkloadCommands(context, context.controlPlane),
 ]
 
+/** Ends a restore: removes the mark, and starts the control plane. */
 export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
   // A trailing hyphen makes kubectl remove the annotation.
   kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`),
