@@ -31,7 +31,8 @@ function startPage(): void {
   if (!root) throw new Error('index.html has no #root')
   void showFirstView(root)
 
-  // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
+  // Each call of `waitForFormChunks` resolves in a task of its own, so the browser can handle input between
+  // these phases. They begin in this order after the first paint, and run concurrently.
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
   const checksStartedPromise = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
   void waitForFormChunks().then(LazyStepPage.preload).catch(reportLoadFailure)
@@ -90,6 +91,7 @@ async function loadAndStartChecks(): Promise<void> {
     preloadStepStatus,
   ]
   await Promise.all(prerequisiteLoaders.map((load) => load().catch(reportLoadFailure)))
+  // The code of the rules is now downloaded. This call evaluates that code and runs the first check.
   await loadRulesAndTemplates()
 }
 

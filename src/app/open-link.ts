@@ -49,30 +49,31 @@ export async function openLink(fragment: string): Promise<void> {
     notify({ tone: 'error', text: link.message })
     return
   }
-  const { senderNote: senderMessage = '', missingContent: omittedValues } = link
-  const configWithStartingPoint = withDetectedPreset(link.config)
-  const linkConfig = omittedValues
-    ? recordOmittedContent(configWithStartingPoint, omittedValues)
-    : configWithStartingPoint
+  const { senderNote: senderMessage = '', missingContent: omittedContent, place: destination } = link
+  const configWithPreset = withDetectedPreset(link.config)
+  // A link that was copied from the address bar may omit a part of the configuration.
+  const linkConfig = omittedContent
+    ? recordOmittedContent(configWithPreset, omittedContent)
+    : configWithPreset
   const { config, notice } = await ensureChartAvailable(linkConfig, link.warnings)
 
   const { undoStack } = getWizardState()
   const userConfig = findUserConfig()
-  const draftOfSameRelease = findConfigOfSameRelease(config, userConfig)
+  const userDraftOfSameRelease = findUserDraftOfSameRelease(config, userConfig)
   saveDraftAndStartNew()
   setReceivedLink({
     fragment,
     config,
-    userDraftOfSameRelease: draftOfSameRelease,
+    userDraftOfSameRelease,
     senderMessage,
     notice,
-    isIncomplete: omittedValues !== undefined,
+    isIncomplete: omittedContent !== undefined,
   })
   await initialiseState(config, {
     undoStack: userConfig ? [...undoStack, userConfig] : undoStack,
     redoStack: [],
   })
-  showLinkedView(fragment, link.place, senderMessage)
+  showLinkedView(fragment, destination, senderMessage)
 }
 
 /** Removes the fragment from the URL, which leads to the first step. */
@@ -85,8 +86,8 @@ function clearLinkFromAddress(): void {
  * Otherwise switches to the default chart, with a notice that asks for the package.
  */
 async function ensureChartAvailable(config: Config, warnings: readonly string[]): Promise<ConfigWithNotice> {
-  const isChartAvailable =
-    !isUploadedChartId(config.chart) || (await loadBuiltInOrPackagedChart(config.chart)) !== null
+  const isChartPackage = isUploadedChartId(config.chart)
+  const isChartAvailable = !isChartPackage || (await loadBuiltInOrPackagedChart(config.chart)) !== null
   if (isChartAvailable) {
     const notice: Notice | null = warnings.length > 0 ? { tone: 'info', text: warnings.join(' ') } : null
     return { config, notice }
@@ -118,7 +119,7 @@ function findUserConfig(): Config | null {
  * Finds the user's own config, on screen or in a draft, for the release of the link, so that the two can be
  * compared.
  */
-function findConfigOfSameRelease(linkConfig: Config, userConfig: Config | null): Config | null {
+function findUserDraftOfSameRelease(linkConfig: Config, userConfig: Config | null): Config | null {
   const { name, namespace } = linkConfig.release
   const draftConfigs = listRecentDrafts().map((draft) => draft.config)
   const candidates = userConfig ? [userConfig, ...draftConfigs] : draftConfigs

@@ -63,6 +63,7 @@ export interface PlaceholderSources {
   readonly errorLine?: string
   /** The whole parsed output, unless it is about several virtual clusters. */
   readonly evidence?: ParsedOutput | undefined
+  /** The user's Helm values. */
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
   /** The setting in the message. */
@@ -110,12 +111,14 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const statefulSet = getStatefulSetName(memberPod)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
   const volumeClaims = listVolumeClaims(statefulSet, sources)
+  // Each replica has one volume claim.
+  const etcdMemberCount = Math.max(minEtcdMembers, volumeClaims.length)
   return {
     NS: namespace,
     VC: releaseName,
     POD: findSubjectPodName(subject, releaseName) ?? 'POD',
     MEMBER: memberPod,
-    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, Math.max(minEtcdMembers, volumeClaims.length)),
+    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdMemberCount),
     ETCD: etcdStatefulSet,
     STS: statefulSet,
     PVC: getClaimName(memberPod),
@@ -132,16 +135,16 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
 }
 
 /** Replaces placeholders such as `$NS` in a text. */
-export const fillNamePlaceholders = (text: string, values: PlaceholderValues): string =>
-  text.replaceAll(placeholderPattern, (_, name: PlaceholderName) => values[name])
+export const fillNamePlaceholders = (text: string, placeholderValues: PlaceholderValues): string =>
+  text.replaceAll(placeholderPattern, (_, name: PlaceholderName) => placeholderValues[name])
 
 /**
  * Replaces the placeholders in a regular expression. Their values, which may contain dots, are matched
  * literally.
  */
-export function fillPlaceholdersInPattern(pattern: string, values: PlaceholderValues): RegExp {
+export function fillPlaceholdersInPattern(pattern: string, placeholderValues: PlaceholderValues): RegExp {
   const source = pattern.replaceAll(placeholderPattern, (_, name: PlaceholderName) =>
-    escapeForRegExp(values[name]),
+    escapeForRegExp(placeholderValues[name]),
   )
   return new RegExp(source, 'm')
 }
@@ -197,6 +200,7 @@ function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): rea
   for (let ordinal = 0; ordinal < maxReplicas; ordinal++) {
     const podName = `${statefulSet}-${ordinal}`
     const claimName = getClaimName(podName)
+    // A StatefulSet that is scaled to 0 keeps its claims, so at least the first claim exists.
     const isExpected = ordinal === 0 || ordinal < replicaCount
     if (isExpected || isInOutput(podName) || isInOutput(claimName)) claimNames.push(claimName)
   }
@@ -208,8 +212,10 @@ function findReplicaCount(
   statefulSet: string,
   { evidence, values, subject, hasEmbeddedEtcd }: PlaceholderSources,
 ): number {
-  const latestObject = evidence?.findObjectsByName(statefulSet).findLast(({ replicas }) => replicas)
-  const countInOutput = latestObject?.replicas?.desired
+  const latestObjectWithReplicas = evidence
+    ?.findObjectsByName(statefulSet)
+    .findLast(({ replicas }) => replicas)
+  const countInOutput = latestObjectWithReplicas?.replicas?.desired
   const component = subject.role === 'etcd' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
   return countInOutput ?? Number(getAtPath(values ?? {}, replicaCountPaths[component]) ?? 1)
 }

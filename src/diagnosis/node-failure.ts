@@ -38,14 +38,19 @@ export function hasUnreadyReplica({ input, parsedOutput, diagnosedCluster }: Pro
 export function findFailedNode(investigation: ProblemInvestigation): FailedNode | null {
   const { input, parsedOutput, problemDetails, diagnosedCluster } = investigation
   const { evidence, deploymentMode } = parsedOutput
-  if (problemDetails.problem.symptom.id !== 'node-not-ready' || deploymentMode) return null
+  const isNodeProblem = problemDetails.problem.symptom.id === 'node-not-ready'
+  const runsOnHostCluster = !deploymentMode
+  if (!isNodeProblem || !runsOnHostCluster) return null
   if (diagnosedCluster.cluster === null || diagnosedCluster.isDifferentFromRequested) return null
 
   const node = evidence.objects.find((object) => object.kind === 'node' && isUnready(object))
   const replicas = listReplicaPods(evidence, diagnosedCluster.cluster)
   if (!node || !isHighlyAvailable(replicas, input.values)) return null
+  // The output may not show the node of each pod, as with `kubectl get pods` without `--output wide`. A
+  // replica that is not ready is then taken for the lost replica.
   const lostReplica = replicas.find((pod) => pod.node === node.name) ?? replicas.find(isUnready)
-  return { name: node.name, simulated: getSimulatedNodeName(lostReplica) }
+  const simulatedNodeName = getSimulatedNodeName(lostReplica)
+  return { name: node.name, simulated: simulatedNodeName }
 }
 
 /** Returns the repair step that runs the failure simulation with the failed node switched off. */
@@ -86,8 +91,8 @@ function isUnready(object: PastedObject): boolean {
 }
 
 /**
- * Returns "2" for the pod `team-a-1`, and "1" if the pod is unknown. Only the last digit of the pod's ordinal
- * is read.
+ * Returns "2" for the pod `team-a-1`, and "1" if the pod is unknown. It assumes at most ten replicas, whose
+ * ordinals have a single digit.
  */
 function getSimulatedNodeName(pod: PastedObject | undefined): string {
   const podOrdinal = Number(pod?.name.at(-1) ?? 0)

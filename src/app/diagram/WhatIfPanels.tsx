@@ -142,24 +142,30 @@ function CopyableCommand({ command }: { readonly command: string }): React.JSX.E
  * Warns if no scheduling rule keeps the pods on different nodes or in different zones, and offers to add one.
  */
 export function SpreadRuleAdvice(): React.JSX.Element | null {
-  // The page usually simulates the worst placement of the pods. This advice uses the probable placement
-  // instead, because only that shows whether a rule can help.
-  const plannedInstallation = usePlannedInstallation()
-  const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
-  if (!plannedInstallation) return null
-  const unspreadDomainKind = findUnspreadDomainKind(plannedInstallation)
+  // The rest of the page usually simulates the worst placement of the pods. Only their likely placement,
+  // which the planned installation has, shows whether a rule can help.
+  const installationWithLikelyPlacement = usePlannedInstallation()
+  // Adding a rule restarts the pods, so it is not offered while a real node is down.
+  const isNodeReallyDown = useWhatIfState((state) => state.realFailedNodeName !== null)
+  if (!installationWithLikelyPlacement) return null
+  const unspreadDomainKind = findUnspreadDomainKind(installationWithLikelyPlacement)
   if (!unspreadDomainKind) return null
   const addSpreadRule = (): void => {
     const { config, view } = getWizardState()
     dispatchEdit(
-      buildSpreadConstraintPatch(unspreadDomainKind, plannedInstallation, config, view.effectiveValues),
+      buildSpreadConstraintPatch(
+        unspreadDomainKind,
+        installationWithLikelyPlacement,
+        config,
+        view.effectiveValues,
+      ),
     )
   }
   return (
     <p className={styles['advice']}>
       <Icon name="warning" size={15} />
-      <span>{explainMissingSpread(plannedInstallation, unspreadDomainKind)}</span>
-      {hasRealFailure ? (
+      <span>{explainMissingSpread(installationWithLikelyPlacement, unspreadDomainKind)}</span>
+      {isNodeReallyDown ? (
         <span>{messages.addSpreadRuleLater()}</span>
       ) : (
         <Button variant="link" onClick={addSpreadRule}>

@@ -39,7 +39,10 @@ interface DraftSavingOptions {
 
 interface SavingState {
   readonly signal: AbortSignal
-  /** The config that the draft has. Null forces a save. */
+  /**
+   * The config that the draft is known to have. It is null if the page has started with work that the draft
+   * may lack, until that work is saved.
+   */
   savedConfig: Config | null
   /**
    * The config of the last shared link that was shown without edits. It is not the user's work, so it is
@@ -51,8 +54,12 @@ interface SavingState {
   writeDraft: ((draftId: string, config: Config) => DraftResult) | null
 }
 
+/** The ID under which edits are saved. It is set by `startSavingDrafts`, and renewed for each new draft. */
 let draftId = ''
-/** Null until `startSavingDrafts` is called. */
+/**
+ * The state of the last call of `startSavingDrafts`, which `saveDraftAndStartNew` needs too. Null before the
+ * first call.
+ */
 let activeSaving: SavingState | null = null
 
 /** Saves the draft of this tab until the signal aborts, and reports once if the browser prevents it. */
@@ -69,6 +76,7 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
   loadWriterAndSave(saving)
   saveAfterEdits(saveDraftIfChanged, signal)
   const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
+    // The new fragment is only recorded for a draft that is up to date, so the draft is saved first.
     saveDraftIfChanged()
     recordDraftUrlFragment(urlFragment, saving.savedConfig)
   })
@@ -84,8 +92,8 @@ export function saveDraftAndStartNew(): void {
 }
 
 /**
- * Loads the code that writes drafts when the page is ready or at the first change, whichever comes first. The
- * user may leave right after that change.
+ * Loads the code that writes drafts once the rules have loaded, so that it does not delay the start of the
+ * page. Unsaved work loads the code earlier, because the user may leave right after a change.
  */
 function loadWriterAndSave(saving: SavingState): void {
   void waitForState(({ areRulesLoaded, config }) => areRulesLoaded || config !== saving.savedConfig)

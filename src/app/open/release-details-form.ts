@@ -27,8 +27,13 @@ interface EnteredVersion {
 const chartVersionPattern =
   /^(?:vcluster-|v)?(?<chartMinor>\d+\.\d+)(?<patchSuffix>\.\d{1,4}(?:-[\w.]{1,40})?)?$/
 
-/** `tool` is the ID of the installer. */
-const emptyAnswers = { version: '', name: '', namespace: '', tool: '' }
+const emptyAnswers = {
+  version: '',
+  name: '',
+  namespace: '',
+  /** The ID of the installer. */
+  tool: '',
+}
 
 const optionalNameSchema = createParserSchema<string>((text) =>
   text.trim() === '' ? { ok: true, value: '' } : parseDnsLabel(text.trim()),
@@ -63,15 +68,16 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
     exactChartVersion: enteredVersion?.exactChartVersion,
     installerId: installerIds.find((id) => id === answers.tool),
   }
-  const name = imported.release.name ?? answers.name
-  const namespace = imported.release.namespace ?? answers.namespace
+  // The form only asks for the names that the imported text lacks.
+  const knownName = imported.release.name ?? answers.name
+  const knownNamespace = imported.release.namespace ?? answers.namespace
   return {
     register,
     handleSubmit,
     errors,
     enteredDetails,
     isPrefilled: prefilledAnswers !== null,
-    hasNameAndNamespace: Boolean(name && namespace),
+    hasNameAndNamespace: Boolean(knownName && knownNamespace),
     canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
   }
 }
@@ -94,16 +100,19 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
  * prefill the form. Returns null if there is nothing to prefill.
  */
 function readAnswersFromComments(imported: ImportedRelease) {
-  // The import has already read the version from the header comment.
+  // The import may already have read the version from the header comment.
   if (imported.declaredChart?.isFromHeader) return { version: imported.exactChartVersion ?? '' }
-  const isVersionInText = Boolean(findStatedMinor(imported))
-  if (isVersionInText) return null
+  // A version outside of comments, as in a HelmRelease, is reliable, so the form does not ask for it.
+  const isVersionOutsideComments = Boolean(findStatedMinor(imported))
+  if (isVersionOutsideComments) return null
+  // This also reads the comments of files from older versions of the wizard, which have no such header.
   return parseDownloadComments(imported.valuesFileText ?? '')
 }
 
 function createAnswersSchema(imported: ImportedRelease) {
-  const isVersionInText = Boolean(findStatedMinor(imported))
-  const isAcceptedVersion = (text: string): boolean => isVersionInText || parseChartVersion(text) !== null
+  const isVersionOutsideComments = Boolean(findStatedMinor(imported))
+  const isAcceptedVersion = (text: string): boolean =>
+    isVersionOutsideComments || parseChartVersion(text) !== null
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const newestMinor = chartMinorsNewestFirst[0] ?? ''
   return z.object({

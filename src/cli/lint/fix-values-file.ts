@@ -32,6 +32,7 @@ interface FixRequest extends FixInputs {
   /** The file to overwrite with `--write`; null to print the result instead. */
   readonly outputFilePath: string | null
   readonly options: ReportOptions & FindingFilterOptions
+  /** The chart version in the header comment of the file. */
   readonly versionFromComment: string | undefined
   /** Returns the text with new values in it; null if that would add a secret to it. */
   readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
@@ -57,16 +58,17 @@ export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCo
   const fixedFile = await fixInMemory(request)
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
+  const filePathToOverwrite = request.outputFilePath
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
+  // A file in the old format is never overwritten, but its fixed values can still be printed.
   if (isLegacyFormat) {
     io.err(
       `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
     )
+    if (filePathToOverwrite !== null) return reportWithoutFixing(request, io)
   }
-  const outputFilePath = request.outputFilePath
-  if (outputFilePath === null) return printFixedFile(request, fixedFile, io)
-  if (isLegacyFormat) return reportWithoutFixing(request, io)
-  return overwriteFile(request, fixedFile, outputFilePath, io)
+  if (filePathToOverwrite === null) return printFixedFile(request, fixedFile, io)
+  return overwriteFile(request, fixedFile, filePathToOverwrite, io)
 }
 
 /** Returns null if the fixed values would add a secret to the file. */
@@ -128,7 +130,10 @@ async function overwriteFile(
   return exitCode
 }
 
-/** Leaves the file as it is, and reports its findings. */
+/**
+ * Leaves the file as it is, and reports its findings. The caller omits `reason` if it has already printed
+ * one.
+ */
 async function reportWithoutFixing(request: FixRequest, io: Io, reason?: string): Promise<ExitCode> {
   if (reason) io.err(`${request.originalFile.name} was not changed: ${reason}.\n`)
   const report = formatFileReport(request, request.verdict, request.importResult.locateValue)

@@ -83,6 +83,7 @@ function comparePostBuilds(comparison: InstallerComparison): InstallerChange | n
 function findPostBuild({ objects }: InstallerDefinition): PostBuild | null {
   let nearestKustomization: InstallerObject | null = null
   const fieldTexts: string[] = []
+  // The objects start at the release, and continue with the objects that apply it.
   for (const object of objects) {
     const field = getTracedValue(object.content, postBuildPath)
     if (object.kind !== 'Kustomization' || !field) continue
@@ -105,20 +106,36 @@ function listDamagedPaths(
   { isPostBuildChanged }: { readonly isPostBuildChanged: boolean },
 ): readonly string[] {
   const newTextsByPath = new Map(listSettingTexts(after.values).map(({ path, text }) => [path, text]))
-  const isDamaged = ({ path, text: oldText }: SettingText): boolean => {
+  const damagedPaths: string[] = []
+  for (const { path, text: oldText } of listSettingTexts(before.values)) {
     const newText = newTextsByPath.get(path)
-    const hasLostVariable = newText !== undefined && countVariables(newText) < countVariables(oldText)
-    if (!hasLostVariable) return false
-    // The variables of a script are meant for the shell, so Flux should replace none of them.
-    const isScript = oldText.includes('\n')
-    if (isScript) return newText === expandAsUnset(oldText) || isPostBuildChanged
-    // In other texts, a default shows that the variable may be unset.
-    if (variableWithDefaultPattern.test(oldText)) return false
-    return newText === expandAsUnset(oldText)
+    if (newText !== undefined && isTextDamaged({ oldText, newText, isPostBuildChanged }))
+      damagedPaths.push(path)
   }
-  return listSettingTexts(before.values)
-    .filter(isDamaged)
-    .map(({ path }) => path)
+  return damagedPaths
+}
+
+function isTextDamaged({
+  oldText,
+  newText,
+  isPostBuildChanged,
+}: {
+  readonly oldText: string
+  readonly newText: string
+  readonly isPostBuildChanged: boolean
+}): boolean {
+  const hasLostVariable = countVariables(newText) < countVariables(oldText)
+  if (!hasLostVariable) return false
+  const isScript = oldText.includes('\n')
+  if (isScript) {
+    // The variables of a script are meant for the shell. A changed `postBuild` may also give one of them a
+    // value, as with `${HOME}`, so any lost variable counts then. Otherwise, the user may simply have edited
+    // the script.
+    return newText === expandAsUnset(oldText) || isPostBuildChanged
+  }
+  // In other texts, a default shows that the variable may be unset.
+  if (variableWithDefaultPattern.test(oldText)) return false
+  return newText === expandAsUnset(oldText)
 }
 
 /** `{ a: { b: 1 } }` gives `[{ path: 'a.b', text: '1' }]`. */

@@ -58,12 +58,13 @@ function createCluster(
     return { kind: 'scalar', value: word, location }
   }
   const name = traceToSource(release.name)
-  // A release without a name is later named after the field `file`. Its last values file gives a better name
-  // than the file that installs it.
+  // The field `file` of the result is also used to name a release that has no name. For that purpose,
+  // `values/team-a.yaml` is better than `deploy.sh`, so the last values file is used.
   const isNamedAfterValuesFile = !name && !moduleCallSpan
   const lastValuesFilePath = valuesFiles.at(-1)?.filePath ?? startLocation.file
   return {
     tool: unmergedInputs.tool,
+    // A release is protected if Terraform has `prevent_destroy` for it.
     ...(installer?.isProtected && { installerObject: { isProtected: true } }),
     name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, startLocation),
     namespace: traceToSource(release.namespace),
@@ -74,6 +75,7 @@ function createCluster(
     unreadableValues: [],
     importNotes: notes,
     file: isNamedAfterValuesFile ? lastValuesFilePath : startLocation.file,
+    // When two versions of a repository are compared, this key tells apart clusters of the same name.
     comparisonKey: startLocation.file,
   }
 }
@@ -121,8 +123,9 @@ function usesOnlyKnownValuesFiles(
   { values, files, notes }: MergedValues,
   scriptLines: readonly string[],
 ): boolean {
-  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
-  if (kind !== 'command' || hasOtherOptions || unmergedInputs.setOptions.length > 0) return false
+  const { kind, hasOtherOptions: hasUnreproducibleOptions, unmergedInputs } = parsedInstallation
+  const hasSetOptions = unmergedInputs.setOptions.length > 0
+  if (kind !== 'command' || hasUnreproducibleOptions || hasSetOptions) return false
   // The import leaves a note for whatever it has missed or guessed.
   if (notes.length > 0 || files.length === 0) return false
   const hasInlineValues = unmergedInputs.layers.some(

@@ -111,7 +111,7 @@ function findTerraformInstallations(
   if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
   const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
   const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
-  return findModuleInstallations(modulesByFolder, textsByFilePath, shouldIncludeSelfContained).map(
+  return listInstallationsOfAllModules(modulesByFolder, textsByFilePath, shouldIncludeSelfContained).map(
     addEmptyLoopNote,
   )
 }
@@ -136,7 +136,10 @@ function findScriptInstallations(
   return installations
 }
 
-/** Recognises the note that `addEmptyLoopNote` adds. */
+/**
+ * Recognises the note that `addEmptyLoopNote` adds. Notes have no ID, so the note is recognised by its kind
+ * and path.
+ */
 export const isEmptyLoopNote = (note: ImportNote): boolean =>
   note.kind === 'changed' && note.path[0] === 'for_each'
 
@@ -213,7 +216,7 @@ function readModule(files: readonly TerraformFile[]): TerraformModule {
 }
 
 /** Lists the installations of a module that is called with the arguments `inputs`. */
-function listModuleInstallations(
+function listInstallationsOfOneModule(
   { filesWithCharts, fileObjects, filePaths }: TerraformModule,
   inputs: JsonObject,
   textsByFilePath: ReadonlyMap<string, string>,
@@ -262,7 +265,7 @@ function listCalledInstallations(
     for (const { source, inputs, loopState, firstLine, lastLine } of moduleCalls) {
       const calledModule = findCalledModule(source, filePath, modulesByFolder)
       if (!calledModule) continue
-      for (const installation of listModuleInstallations(calledModule, inputs, textsByFilePath)) {
+      for (const installation of listInstallationsOfOneModule(calledModule, inputs, textsByFilePath)) {
         installations.push({
           ...installation,
           parsedInstallation: inheritLoopState(installation.parsedInstallation, loopState),
@@ -293,7 +296,7 @@ function findCalledModule(
  * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
  * module, or once without arguments if nothing calls it.
  */
-function findModuleInstallations(
+function listInstallationsOfAllModules(
   modulesByFolder: ReadonlyMap<string, TerraformModule>,
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained: boolean,
@@ -302,10 +305,12 @@ function findModuleInstallations(
   const calledInstallations = modules.flatMap((caller) =>
     listCalledInstallations(caller, modulesByFolder, textsByFilePath),
   )
+  // The block of a call is included, because a `module` block with a `chart` argument is also read as an
+  // installation, which would list the release twice.
   const calledSpans = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
   const calledSpanKeys = new Set(calledSpans.map(formatSpanKey))
   const uncalledInstallations = modules
-    .flatMap((module) => listModuleInstallations(module, {}, textsByFilePath))
+    .flatMap((module) => listInstallationsOfOneModule(module, {}, textsByFilePath))
     .filter(({ span }) => !calledSpanKeys.has(formatSpanKey(span)))
   if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
 

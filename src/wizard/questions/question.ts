@@ -11,15 +11,15 @@ import type {
 import { setUps } from '../set-ups/index.ts'
 import type { Config } from '../../core/index.ts'
 
-// Helpers for declaring a question of the wizard, such as "Which backing store?". A complete question has two
-// halves: `Question` reads the answer from the config and writes a new one, and `QuestionDisplay` says where
-// and how it is shown.
+// Helpers for declaring a question of the wizard, such as "Which backing store?". `defineQuestion` turns a
+// declaration into a `DisplayedQuestion`, which has two halves: `Question` reads the answer from the config
+// and writes a new one, and `QuestionDisplay` says where and how the question is shown.
 
 /**
- * The properties that `defineQuestion` copies unchanged from a declaration into the `QuestionDisplay`. The
- * picked ones are shared with `QuestionEntry`, the type of a question in a step's form.
+ * The fields of `QuestionDisplay` that a declaration states directly. The picked fields are those of
+ * `QuestionEntry`, an entry of a step's form.
  */
-interface QuestionPresentation extends Pick<
+interface DeclaredDisplayFields extends Pick<
   QuestionEntry,
   'paths' | 'dependsOnPaths' | 'describeForStepList' | 'summary'
 > {
@@ -34,8 +34,11 @@ interface QuestionPresentation extends Pick<
   readonly textInputs?: readonly MultiSettingTextInput[]
 }
 
-/** Where and how a question is shown. The list of steps, the summary and the search use it. */
-export interface QuestionDisplay extends QuestionPresentation {
+/**
+ * Where and how a question is shown: the declared fields, and two functions that `defineQuestion` adds. The
+ * list of steps, the summary and the search use it.
+ */
+export interface QuestionDisplay extends DeclaredDisplayFields {
   /** Checks whether the question applies to the current config. */
   readonly isAsked: (state: FormState) => boolean
   /**
@@ -51,9 +54,14 @@ export type DisplayedQuestion = Question & QuestionDisplay
 /** Conditions that must all hold. An undefined one counts as met. */
 type Conditions = readonly (ConfigCondition | undefined)[]
 
-interface QuestionDeclaration extends QuestionPresentation {
-  /** The ID of the question, and the functions that read and write its answer. */
+/** The input of `defineQuestion`. */
+interface QuestionDeclaration extends DeclaredDisplayFields {
+  /**
+   * The half that is not about display: the ID of the question, and the functions that read and write its
+   * answer.
+   */
   readonly behaviour: Question
+  /** The conditions under which the question is asked. */
   readonly when?: Conditions
   readonly describe?: QuestionDisplay['describe']
 }

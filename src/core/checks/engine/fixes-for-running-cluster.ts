@@ -22,16 +22,17 @@ export function adaptFixesToRunningCluster(
   findings: readonly Finding[],
   context: RuleContext,
 ): readonly Finding[] {
-  const simulatedFindings = findings.filter(({ rule }) => !ruleIdsWithoutSimulation.has(rule))
-  const hasFixToSimulate = simulatedFindings.some((finding) =>
+  const findingsOfSimulatedRules = findings.filter(({ rule }) => !ruleIdsWithoutSimulation.has(rule))
+  const hasFixToSimulate = findingsOfSimulatedRules.some((finding) =>
     listFixes(finding).some((fix) => needsSimulation(fix, context)),
   )
   if (!hasFixToSimulate) return findings
+  // There is no simulator if the user is creating a new virtual cluster, which no fix can harm.
   const simulateUpgrade = createUpgradeSimulator(context)
   const isNewInstallation = simulateUpgrade === null
   if (isNewInstallation) return findings
 
-  const harmlessRuleIds = findRulesWithHarmlessFixes(simulatedFindings, simulateUpgrade, context)
+  const harmlessRuleIds = findRulesWithHarmlessFixes(findingsOfSimulatedRules, simulateUpgrade, context)
   const predictOutcome = (finding: Finding, fix: Fix): UpgradeOutcome => {
     const isProvenHarmless = fix === finding.fix && harmlessRuleIds.has(finding.rule)
     if (isProvenHarmless || !needsSimulation(fix, context)) return 'harmless'
@@ -49,8 +50,12 @@ function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
   return fix ? [fix, ...alternatives] : []
 }
 
+/**
+ * The user may have given the running values, or only have said that this is an upgrade, as with `--upgrade`.
+ */
 function isKnownToBeRunning(context: RuleContext): boolean {
-  return context.runningCluster !== null || context.release.isUpgrade
+  const areRunningValuesKnown = context.runningCluster !== null
+  return areRunningValuesKnown || context.release.isUpgrade
 }
 
 /**
@@ -61,6 +66,7 @@ function needsSimulation(fix: Fix, context: RuleContext): boolean {
   return isKnownToBeRunning(context) || fix.kind === 'safe'
 }
 
+/** Returns false for a finding that keeps its fixes unchanged, whatever a simulation would say. */
 function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean {
   if (!fix || ruleIdsWithoutSimulation.has(rule)) return false
   // These rules are about the upgrade itself, so their fixes are already meant for a running virtual cluster.
@@ -122,8 +128,8 @@ function needsConfirmation(
   // Under another name, Helm would install a second release.
   const renamesRelease = Boolean(fix.patch.release)
   if (renamesRelease && isKnownToBeRunning(context)) return true
-  // The outcome is unknown while Helm rejects the values. The fix of an error needs no confirmation then, so
-  // that it can still repair the values.
+  // If Helm rejects the values, the upgrade cannot be simulated, and the outcome is unknown. The fixes of
+  // errors must then stay safe, or `lint --fix` could never repair such values.
   if (outcome === 'unknown') return finding.severity !== 'error'
   return outcome !== 'harmless'
 }

@@ -72,7 +72,7 @@ export function parseMinorAndPatch(tag: string): MinorAndPatch | null {
  * Checks whether the release uses the Kubernetes version of the host cluster, and that version is a guess.
  */
 export function isKubernetesVersionGuessed(release: RenderedRelease): boolean {
-  return release.isKubeVersionAssumed === true && isHostVersionUsed(release)
+  return release.isKubeVersionAssumed === true && usesHostVersion(release)
 }
 
 /**
@@ -80,7 +80,8 @@ export function isKubernetesVersionGuessed(release: RenderedRelease): boolean {
  * difference between their Kubernetes versions is a guess, too.
  */
 export function isKubernetesVersionChangeGuessed(from: RenderedRelease, to: RenderedRelease): boolean {
-  return from.isKubeVersionAssumed === true && isHostVersionUsed(from) !== isHostVersionUsed(to)
+  // Both releases run on the same host cluster, so `from` tells for both whether its version is a guess.
+  return from.isKubeVersionAssumed === true && usesHostVersion(from) !== usesHostVersion(to)
 }
 
 /**
@@ -103,12 +104,12 @@ function readComparableVersion(
   release: RenderedRelease,
   otherRelease: RenderedRelease,
 ): MinorAndPatch | null {
-  const isOnlyThisReleaseGuessed = isKubernetesVersionGuessed(release) && !isHostVersionUsed(otherRelease)
+  const isOnlyThisReleaseGuessed = isKubernetesVersionGuessed(release) && !usesHostVersion(otherRelease)
   const tag = isOnlyThisReleaseGuessed ? readDefaultApiServerTag(release) : readKubernetesTag(release)
   return parseMinorAndPatch(tag)
 }
 
-function isHostVersionUsed(release: RenderedRelease): boolean {
+function usesHostVersion(release: RenderedRelease): boolean {
   const chartMinor = getChartMinorNumber(release)
   const canChartUseHostVersion =
     chartMinor >= minorsUsingHostVersion.first && chartMinor <= minorsUsingHostVersion.last

@@ -37,7 +37,7 @@ export interface FailureEffectDescription extends EffectTexts {
 interface SimulatedFailure {
   readonly installation: InstallationModel
   readonly outcome: FailureOutcome
-  /** It is 0 if something other than a node fails. */
+  /** The number of nodes that are down at the same time. A failure of a single pod, for example, has none. */
   readonly failedNodeCount: number
   readonly isDrain: boolean
   readonly canHangOnEtcd: boolean
@@ -71,8 +71,9 @@ function simulateFailure(
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
   const outcome = predictFailureOutcome(installation, failure, pods)
-  const isDrain = 'drain' in failure || 'upgrade' in failure
-  // An upgrade drains one node at a time.
+  const isUpgradeOfNodes = 'upgrade' in failure
+  const isDrain = 'drain' in failure || isUpgradeOfNodes
+  // An upgrade also drains only one node at a time.
   const failedNodeCount = isDrain ? 1 : listFailedNodes(failure).length
   return {
     installation,
@@ -89,14 +90,16 @@ function simulateFailure(
  * 46 s. In 2 of 5 runs the leader stopped syncing, once for 16 minutes.
  */
 export function mayHangOnEtcd(
-  { workloads, store }: InstallationModel,
+  { workloads: vclusterWorkloads, store }: InstallationModel,
   failure: Failure,
   outcome: FailureOutcome,
 ): boolean {
   const areNodesUnreachable = 'nodes' in failure || 'removed' in failure
   const isApiPartlyUp = outcome.api.state === 'partly'
   if (!areNodesUnreachable || !isApiPartlyUp || store !== 'deployed-etcd') return false
-  return workloads.some(({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0)
+  return vclusterWorkloads.some(
+    ({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0,
+  )
 }
 
 function countFailedPods(workloadName: string, outcome: FailureOutcome): number {
@@ -272,7 +275,8 @@ function buildDnsTexts(dns: FailureEffect, failedNodeCount: number): EffectTexts
 }
 
 function describeRunningPods(simulation: SimulatedFailure): FailureEffectDescription {
-  const tone = simulation.outcome.workloads.state === 'lost' ? 'error' : 'ok'
+  const tenantPods = simulation.outcome.workloads
+  const tone = tenantPods.state === 'lost' ? 'error' : 'ok'
   return { subject: 'workloads', title: t`Running pods`, tone, ...buildRunningPodTexts(simulation) }
 }
 
@@ -313,6 +317,8 @@ function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number
  */
 function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: number): EffectTexts {
   const { workloads: statelessPods, statefulWorkloads: statefulPods } = outcome
+  // An effect has `seconds` only if it ends by itself, which here means that the pods restart on another
+  // node.
   const restartSecondsRange = statelessPods.seconds
   if (!restartSecondsRange) return buildWaitingPodTexts(statelessPods, failedNodeCount)
 

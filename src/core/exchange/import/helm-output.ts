@@ -68,12 +68,12 @@ export function readHelmOutput(
   const outputs = collectHelmOutputs({ terminalLines, yamlLines }, knownSettings)
   if (!isHelmOutput(outputs, terminalLines)) return null
 
-  const releaseFacts = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
-  const matches = matchValuesWithFacts(outputs, releaseFacts)
-  if (matches.length === 0) return explainOutputWithoutValues(releaseFacts)
+  const factsOfAllReleases = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
+  const matches = matchValuesWithFacts(outputs, factsOfAllReleases)
+  if (matches.length === 0) return explainOutputWithoutValues(factsOfAllReleases)
 
   const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
-  const results = matches.flatMap((match) => buildReleasesForValues(match, releaseFacts, loggedVersion))
+  const results = matches.flatMap((match) => buildReleasesForValues(match, factsOfAllReleases, loggedVersion))
   return chooseResult(results, knownSettings, options)
 }
 
@@ -86,10 +86,14 @@ function isHelmOutput(outputs: HelmOutputs, lines: readonly string[]): boolean {
     ({ kind }) => kind === 'userValues' || kind === 'computedValues',
   )
   if (hasValuesHeading) return true
+  // A script or a manifest may contain a line such as `NAME: team-a`, and a list in JSON or YAML has a reader
+  // of its own.
   if (hasManifestOrInstallCommand(outputs.sections, lines) || isOnlyStructuredList(outputs)) return false
   const hasStatusOrChart = outputs.singleReleaseFacts.some(
     ({ status, chart }) => status !== undefined || chart !== undefined,
   )
+  // The output of `helm list` or `helm status` counts even without values, so that we can say which command
+  // prints them.
   if (outputs.helmListFacts.length > 0 || hasStatusOrChart) return true
   return hasValuesBelowCommand(outputs, lines)
 }
@@ -113,21 +117,22 @@ function hasValuesBelowCommand({ printedValues, sections }: HelmOutputs, lines: 
   const hasCommand = sections.some(
     ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
-  // A release name or `includesChartDefaults` shows that a command of Helm has printed the values.
+  // Values get a release name from a command such as `helm get values team-a`, and include the chart defaults
+  // with `--all`. Either shows that Helm has printed them.
   const hasValuesFromHelm = printedValues.some(
     ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
   )
   return hasCommand && hasValuesFromHelm
 }
 
-function explainOutputWithoutValues(releaseFacts: readonly HelmFacts[]): ImportFailure {
-  const [vclusterFacts, ...otherVclusterFacts] = releaseFacts.filter(canBeVclusterRelease)
+function explainOutputWithoutValues(factsOfAllReleases: readonly HelmFacts[]): ImportFailure {
+  const [vclusterFacts, ...otherVclusterFacts] = factsOfAllReleases.filter(canBeVclusterRelease)
   if (vclusterFacts) {
     // With several virtual clusters, the suggested command names none of them.
     const factsForCommand = otherVclusterFacts.length === 0 ? vclusterFacts : {}
     return createImportFailure('unrecognised', explainMissingHelmValues(factsForCommand))
   }
-  const chartNames = new Set(releaseFacts.map(({ chart }) => chart))
+  const chartNames = new Set(factsOfAllReleases.map(({ chart }) => chart))
   const shownCharts = [...chartNames].slice(0, maxNamesInMessage).join(', ')
   const message = t`This output of Helm has no release of the vCluster chart, only of ${shownCharts}.`
   return createImportFailure('unrecognised', message)
@@ -139,20 +144,22 @@ function explainOutputWithoutValues(releaseFacts: readonly HelmFacts[]): ImportF
  */
 function buildReleasesForValues(
   { printedValues, candidateFacts }: MatchedValues,
-  releaseFacts: readonly HelmFacts[],
+  factsOfAllReleases: readonly HelmFacts[],
   loggedVersion: string | null,
 ): readonly (FoundRelease | ImportFailure)[] {
   const result = parsePrintedValues(printedValues)
   if (!result.ok) return [result]
-  const valuesFacts = printedValues.facts
+  const factsPrintedWithValues = printedValues.facts
   if (candidateFacts.length > 0) {
-    return candidateFacts.map((facts) => addFacts(result, { ...valuesFacts, ...facts }, loggedVersion))
+    return candidateFacts.map((facts) =>
+      addFacts(result, { ...factsPrintedWithValues, ...facts }, loggedVersion),
+    )
   }
-  const release = addFacts(result, valuesFacts, loggedVersion)
-  const hasUnusedFacts = releaseFacts.length > 0
-  const isVersionUnknown = valuesFacts.version === undefined
+  const release = addFacts(result, factsPrintedWithValues, loggedVersion)
+  const hasUnusedFacts = factsOfAllReleases.length > 0
+  const isVersionUnknown = factsPrintedWithValues.version === undefined
   if (hasUnusedFacts && isVersionUnknown)
-    return [{ ...release, notes: [createUnusedFactsNote(releaseFacts)] }]
+    return [{ ...release, notes: [createUnusedFactsNote(factsOfAllReleases)] }]
   return [release]
 }
 
@@ -200,8 +207,8 @@ function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string
 }
 
 /** Explains why the facts in the text, and so their chart version, are not used for the values. */
-function createUnusedFactsNote(releaseFacts: readonly HelmFacts[]): ImportNote {
-  const names = releaseFacts
+function createUnusedFactsNote(factsOfAllReleases: readonly HelmFacts[]): ImportNote {
+  const names = factsOfAllReleases
     .slice(0, maxNamesInMessage)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`

@@ -52,13 +52,16 @@ function applyFileHeader(
   const headerMinor = chartMinorsNewestFirst.find((minor) => version.startsWith(`${minor}.`))
   const hasOtherVersionSource = importedRelease.declaredChart !== null
   const isFromLegacyFormat = importedRelease.convertedFromDistro !== null
+  // The header is ignored as a whole, including its names, if it names no supported chart, or if the text has
+  // a better source for its version.
   if (!headerMinor || hasOtherVersionSource || isFromLegacyFormat) return importedRelease
 
-  const namedRelease = { ...importedRelease, release: { name, namespace } }
-  if (requestedMinor !== undefined) return namedRelease
-  // `versionSource` is empty only for now: the call fills it in if it keeps the version.
+  const releaseWithHeaderNames = { ...importedRelease, release: { name, namespace } }
+  if (requestedMinor !== undefined) return releaseWithHeaderNames
+  // This call either drops the version, or keeps it and replaces the empty `versionSource` with a text about
+  // the header.
   return keepHeaderVersionUnlessOutdated({
-    ...namedRelease,
+    ...releaseWithHeaderNames,
     exactChartVersion: version,
     declaredChart: { minor: headerMinor, versionSource: '' },
     targetMinor: headerMinor,

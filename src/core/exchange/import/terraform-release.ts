@@ -46,8 +46,9 @@ export interface ReleaseBlock {
 interface ReleaseValues {
   readonly ok: true
   readonly mergedValues: JsonObject
-  /** The items of `values`, with references to whole variables resolved. */
+  /** The items of the argument `values` as written, with references to whole variables resolved. */
   readonly listItems: readonly Json[]
+  /** The result of reading those items: the layers of values that Helm merges, and notes about them. */
   readonly valuesList: TerraformValuesList
   readonly setOptions: readonly SetOption[]
   readonly setNotes: readonly ImportNote[]
@@ -67,6 +68,7 @@ export function buildTerraformRelease(
   const usedVariables = new Set<string>()
   const releaseValues = readReleaseValues(block, file, usedVariables)
   if (!releaseValues.ok) return releaseValues
+  // A release has only one text to show and edit. It is the last YAML text in `values`, if that is a heredoc.
   const { layers, lastHeredoc, notes: valuesNotes } = releaseValues.valuesList
 
   const chartName = readTextArgument(body, 'chart', file, usedVariables)
@@ -170,6 +172,7 @@ function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
   const rollsBackOnFailure = mayBeEnabled(attributes['atomic'])
   return {
     tool: 'terraform',
+    // Automatic rollbacks are Terraform's only automation.
     ...(rollsBackOnFailure && { isAutomatic: true }),
     ...(preventsDestroy && { isProtected: true }),
   }

@@ -46,7 +46,7 @@ export function parseVclusterCreateCommand(
   if (!invocation || invocation.operands.length === 0) return null
   const { isPlatformCommand, operands } = invocation
   const releaseName = findReleaseName(operands)
-  const extraVariables = operands.filter((word) => canHoldOptions(word, releaseName))
+  const variablesWithOptions = operands.filter((word) => canHoldOptions(word, releaseName))
 
   const isVersionChosenByPlatform = isPlatformCommand || hasPlatformTemplate(options)
   const version = options.getLastValue('chart-version') ?? (isVersionChosenByPlatform ? null : cliVersion)
@@ -58,12 +58,13 @@ export function parseVclusterCreateCommand(
     setOptions: [...convertShortcutOptions(options, isLegacy), ...collectSetOptions(options)],
     chart: { name: getChartName(options, isLegacy), version },
     release: toNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
+    // Unlike the name in `release`, the raw name keeps a variable, as in `team-${ID}`.
     rawReleaseName: releaseName,
     operation: options.isSwitchOn('upgrade') ? 'upgrade' : 'install',
     isPreview: false,
     hasUnreproducibleOptions:
-      isPlatformCommand || extraVariables.length > 0 || hasUnreproducibleOption(options),
-    notes: [...extraVariables.map(createUnknownArgumentsNote), ...listUnreadOptionNotes(options)],
+      isPlatformCommand || variablesWithOptions.length > 0 || hasUnreproducibleOption(options),
+    notes: [...variablesWithOptions.map(createUnknownArgumentsNote), ...listUnreadOptionNotes(options)],
   }
 }
 
@@ -119,10 +120,11 @@ function getChartName(options: ParsedCommandOptions, isLegacy: boolean): string 
 }
 
 function listUnreadOptionNotes(options: ParsedCommandOptions): readonly ImportNote[] {
-  // Parameters belong to the template and are often secret, so a note about the template replaces theirs.
-  const templateOptionNames = hasPlatformTemplate(options) ? ['template'] : parameterOptionNames
+  // Parameters, as in `--params password=…`, are often secret. With `--template`, they belong to the
+  // template, so only the template gets a note.
+  const templateOrParameterNames = hasPlatformTemplate(options) ? ['template'] : parameterOptionNames
   const notes: ImportNote[] = []
-  for (const name of [...unreadOptionNames, ...templateOptionNames]) {
+  for (const name of [...unreadOptionNames, ...templateOrParameterNames]) {
     for (const value of options.listValues(name)) {
       const shownOption = `--${name}=${value.slice(0, maxShownValueLength)}`
       notes.push(createMissingValuesNote(t`The option ${shownOption} is not read. It may change the values.`))

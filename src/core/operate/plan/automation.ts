@@ -37,9 +37,10 @@ export function buildPauseAndResumeSteps(
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const needsPause = hasIrreversibleUpgrade || (isAboutSyncs(controls) && steps.some(hasManualChange))
+  const needsPause =
+    hasIrreversibleUpgrade || (controlsAutomaticSyncs(controls) && steps.some(isStepUndoneBySync))
   if (!needsPause) return null
-  if (isKnownToBeManual(input)) return buildVerifyOnlySteps(controls, installer)
+  if (hasFileWithoutAutomation(input)) return buildVerifyOnlySteps(controls, installer)
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
 }
 
@@ -57,36 +58,40 @@ function buildVerifyOnlySteps(
 }
 
 /**
- * Checks whether the automation consists of syncs, as with Argo CD. For the other installers, it consists of
+ * Checks whether the controls are those for the automatic syncs of Argo CD. Only there, turning the
+ * automation off pauses the whole installer. The controls of the other installers are for automatic
  * rollbacks.
  */
-function isAboutSyncs(controls: AutomationControls | undefined): boolean {
+function controlsAutomaticSyncs(controls: AutomationControls | undefined): boolean {
   return controls?.turningOffPausesInstaller === true
 }
 
 /** Checks whether a step makes a change in the cluster that a sync would undo. */
-function hasManualChange({ blocks }: PlanStep): boolean {
+function isStepUndoneBySync({ blocks }: PlanStep): boolean {
   return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
 }
 
 /** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-function isKnownToBeManual({ hasInstallerFile, installer }: PlanInput): boolean {
+function hasFileWithoutAutomation({ hasInstallerFile, installer }: PlanInput): boolean {
   return hasInstallerFile === true && !installer.isAutomatic
 }
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
   const blocks: RunbookBlock[] = []
-  const canBeSkipped = !input.hasInstallerFile && !isAboutSyncs(controls)
+  const canBeSkipped = !input.hasInstallerFile && !controlsAutomaticSyncs(controls)
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
   blocks.push(...convertInstallerStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
-  const title = isAboutSyncs(controls) ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`
+  const title = controlsAutomaticSyncs(controls)
+    ? t`Turn off automatic syncs`
+    : t`Turn off automatic rollbacks`
   return { id: 'automation-off', title, blocks }
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const title = isAboutSyncs(controls)
+  const title = controlsAutomaticSyncs(controls)
     ? t`Turn on automatic syncs again`
     : t`Turn on automatic rollbacks again`
+  // An installer without a step of its own only needs its setting back in the user's file.
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
   const blocks = installerStep
     ? buildResumeBlocks(input, installerStep)
@@ -138,12 +143,15 @@ export function keepArgoCdPaused<Step extends PlanStep>(
   return guardedSteps
 }
 
-/** Returns null unless the installer syncs automatically and can be paused. */
+/**
+ * Returns the blocks that pause Argo CD again, or that verify that its syncs are still off. Returns null for
+ * other installers.
+ */
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  if (!isAboutSyncs(controls) || !pauseAndResume) return null
-  if (isKnownToBeManual(input) && controls?.buildVerifyOffStep) {
+  if (!controlsAutomaticSyncs(controls) || !pauseAndResume) return null
+  if (hasFileWithoutAutomation(input) && controls?.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
   const text = t`The applied file may have turned automatic syncs on. Pause again:`

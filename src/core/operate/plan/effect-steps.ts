@@ -27,11 +27,11 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
 // each step.
 
 /**
- * Input for the steps of one upgrade. The inherited field `contextAfterChange` is the installation after the
- * upgrade.
+ * Input for the steps of one upgrade, which leads from the installation `before` to the inherited
+ * `contextAfterChange`.
  */
 export interface UpgradeContext extends AppliedChange {
-  /** The running installation. */
+  /** The installation that runs before the upgrade. */
   readonly before: RunbookContext
   readonly effects: readonly ChangeEffect[]
   /** The instructions to roll the upgrade back; empty if only a restore of the backup can undo it. */
@@ -260,11 +260,12 @@ function findAffectedWorkloads(
   { before, effects }: UpgradeContext,
   stepId: RemedyStepId,
 ): readonly NamedWorkload[] {
-  const components = listEffectsNeedingStep(effects, stepId).map(({ affectedComponent }) => affectedComponent)
   // An effect that names no component concerns the control plane.
-  const affectsControlPlane = components.includes(undefined)
+  const components = listEffectsNeedingStep(effects, stepId).map(
+    ({ affectedComponent }) => affectedComponent ?? 'control-plane',
+  )
   const workloads: NamedWorkload[] = []
-  if (affectsControlPlane) workloads.push(before.controlPlane)
+  if (components.includes('control-plane')) workloads.push(before.controlPlane)
   if (components.includes('etcd') && before.deployedEtcd) workloads.push(before.deployedEtcd)
   return workloads
 }
@@ -279,8 +280,9 @@ function buildStopControlPlaneBlock(installation: RunbookContext): RunbookBlock 
 function buildMoveDataBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
   const blocks = [buildStopControlPlaneBlock(before)]
   if (before.topology.store === 'external-database') {
-    const extraBackupCommands: PrintedCommand[] = []
-    blocks.push(...databaseProcedures.backUp(before, extraBackupCommands))
+    // This step saves only the database, and not the Helm values.
+    const saveValuesCommands: readonly PrintedCommand[] = []
+    blocks.push(...databaseProcedures.backUp(before, saveValuesCommands))
   }
   blocks.push(
     runbookBlock.text(

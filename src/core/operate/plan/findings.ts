@@ -45,7 +45,10 @@ const flagRulePattern = /^(?:flag-unknown|feature-gate)/
 
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
-/** Lists the findings of a release for which none of the other releases has a similar one. */
+/**
+ * Lists the findings of a release for which none of the other releases has a similar one. For an intermediate
+ * version, it leaves out the finding about certificates that are not renewed.
+ */
 export function findFindingsOnlyInRelease(
   input: PlanInput,
   release: RenderedRelease,
@@ -130,8 +133,9 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
   const cachedFindings = findingsByRelease.get(cacheKey)
   if (cachedFindings) return cachedFindings
 
-  const encodingOptions = input.codec ? { fastEncodings: input.codec } : {}
-  const lintOptions = { ...encodingOptions, ...input.getLintEnvironment?.(release) }
+  const fastEncodings = input.codec
+  const speedOptions = fastEncodings ? { fastEncodings } : {}
+  const lintOptions = { ...speedOptions, ...input.getLintEnvironment?.(release) }
   const { findings } = derive(
     buildNewInstallationConfig(input, release),
     findChartOfState(input, release),

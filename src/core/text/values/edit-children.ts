@@ -25,8 +25,8 @@ export interface PatchState {
    */
   readonly wholeRewriteDepth: number
   /**
-   * Whether the comments of a removed key move to its column. Below a block scalar, they would otherwise
-   * become part of it.
+   * Whether kept comments move left to the column of their keys. If a key below a `|` text is removed, an
+   * indented comment of that key would otherwise become part of the text.
    */
   readonly shouldAlignComments: boolean
   /** The value of each anchor after the attempt; undefined if it is removed. */
@@ -85,8 +85,10 @@ export function rewriteWholeDocument(document: ValuesDocument, newValues: JsonOb
   const keptComments = comments
     .filter(({ isOnOwnLine }) => isOnOwnLine)
     .map(({ lineStart, end }) => source.slice(lineStart, end) + eol)
-  const isEmpty = laterDocuments === '' && Object.keys(newValues).length === 0
-  const body = isEmpty ? '' : dumpYaml(newValues).replaceAll('\n', eol)
+  // Empty values are written as `{}` if documents follow, so that the second document does not become the
+  // first.
+  const canOmitValues = laterDocuments === '' && Object.keys(newValues).length === 0
+  const body = canOmitValues ? '' : dumpYaml(newValues).replaceAll('\n', eol)
   return bom + keptComments.join('') + body + laterDocuments
 }
 
@@ -176,11 +178,13 @@ function alignComments(
   // Comments and children are both in the order of the text, so one pass over each is enough.
   let childIndex = 0
   for (const { isOnOwnLine, lineStart, start } of comments) {
+    // Advances to the first child that ends after this comment.
     let child = children[childIndex]
     while (child && child.value.end <= start) {
       childIndex++
       child = children[childIndex]
     }
+    // The remaining comments are below the last child.
     if (!child) return
     const isBetweenChildren = lineStart >= topChild.start && start < child.start
     const isIndentedDeeper = start - lineStart > column
@@ -244,8 +248,10 @@ export function removeFlowChildren(
   for (const [index, child] of node.children.entries()) {
     if (!removedChildren.has(child)) continue
     const nextChild = node.children[index + 1]
-    if (nextChild && child.start < lastKeptChild.start) removeChildUpToNext(state, child, nextChild)
+    const isBeforeKeptChild = child.start < lastKeptChild.start
+    if (nextChild && isBeforeKeptChild) removeChildUpToNext(state, child, nextChild)
   }
+  // In `[a, b, c]`, removing `b` and `c` must also remove the comma after `a`, so they are removed together.
   if (lastKeptChild !== lastChild) removeTrailingChildren(state, lastKeptChild, lastChild)
 }
 
@@ -276,8 +282,10 @@ function removeTrailingChildren(
   let keptComments = ''
   for (const comment of comments) {
     if (comment.start < start || comment.start >= end) continue
+    // A comment at the end of a removed child's line is removed with that child.
+    const isOnLineOfKeptChild = comment.start < keptLineEnd
     if (comment.isOnOwnLine) keptComments += eol + source.slice(comment.lineStart, comment.end)
-    else if (comment.start < keptLineEnd) keptComments += ` ${source.slice(comment.start, comment.end)}`
+    else if (isOnLineOfKeptChild) keptComments += ` ${source.slice(comment.start, comment.end)}`
   }
   // Without a line break, the closing bracket would become part of the last comment.
   const needsLineBreak = keptComments !== '' && !leadingLineBreakPattern.test(source.slice(end))

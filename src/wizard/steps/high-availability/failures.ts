@@ -8,9 +8,9 @@ import {
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 
-// Computes how many failed nodes a config is meant to survive, judging by its replica counts, and how many it
-// does survive if the pods are placed in the worst way. The two differ if, for example, 3 replicas may share
-// a node.
+// The "tolerance" of a config is the number of failed nodes that it survives. The intended tolerance follows
+// from the replica counts, and the actual tolerance from the worst placement of the pods. The two differ if,
+// for example, 3 replicas may share a node.
 
 /** Models the pods on a host cluster that has enough nodes. Returns null if the chart is not rendered. */
 function buildModelWithEnoughNodes({ config, view }: ConfigWithView): InstallationModel | null {
@@ -19,7 +19,10 @@ function buildModelWithEnoughNodes({ config, view }: ConfigWithView): Installati
   return buildInstallationModel({ chart: config.chart, cluster }, view)
 }
 
-/** Returns how many failed nodes the API and DNS survive, if there are enough nodes. */
+/**
+ * Returns how many failed nodes the API and DNS survive if there are enough nodes; null if the chart is not
+ * rendered.
+ */
 export function countToleratedFailures(state: ConfigWithView): number | null {
   const installation = buildModelWithEnoughNodes(state)
   return installation ? judgeWorstCaseSurvival(installation).toleratedNodeFailures : null
@@ -29,17 +32,18 @@ export function countToleratedFailures(state: ConfigWithView): number | null {
 export const toleratedFailuresAnswers = ['none', 'one', 'two'] as const
 
 /**
- * Returns how many failed nodes the replicas are meant to survive, wherever the pods run. With several
- * control-plane replicas, that is at least one, even if etcd or CoreDNS has a single pod. Returns null if the
- * control plane has no replicas.
+ * Returns the tolerance that the replica counts aim at, wherever the pods run. Returns null if the control
+ * plane has no replicas.
  */
-function countFailuresMeantToSurvive(installation: InstallationModel): number | null {
+function computeIntendedTolerance(installation: InstallationModel): number | null {
   const workloads = listApiAndDnsWorkloads(installation)
   const controlPlaneReplicas =
     workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
   if (controlPlaneReplicas === 0) return null
   if (controlPlaneReplicas === 1) return 0
   const sparePodCounts = workloads.map((workload) => workload.replicaCount - countPodsNeededToServe(workload))
+  // Several replicas of the control plane show that the user wants to survive a failed node, even if etcd or
+  // CoreDNS has no spare pod.
   return Math.max(1, Math.min(...sparePodCounts))
 }
 
@@ -50,21 +54,20 @@ function countFailuresMeantToSurvive(installation: InstallationModel): number | 
 export function readToleratedFailuresAnswer(state: ConfigWithView): string | null {
   const installation = buildModelWithEnoughNodes(state)
   if (!installation) return null
-  const intendedTolerance = countFailuresMeantToSurvive(installation)
+  const intendedTolerance = computeIntendedTolerance(installation)
   if (intendedTolerance === null) return null
-  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && intendedTolerance > 0
+  const hasSeveralReplicas = intendedTolerance > 0
+  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && hasSeveralReplicas
   if (hasSqliteWithSeveralReplicas) return null
   return toleratedFailuresAnswers[intendedTolerance] ?? null
 }
 
-/**
- * Returns the intended number of failed nodes if the worst placement survives fewer. Otherwise, returns null.
- */
+/** Returns the intended tolerance if the actual tolerance is lower. Otherwise, returns null. */
 export function findMissedFailureTolerance(installation: InstallationModel): number | null {
-  const intendedTolerance = countFailuresMeantToSurvive(installation)
+  const intendedTolerance = computeIntendedTolerance(installation)
   if (intendedTolerance === null) return null
-  const { toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
-  return toleratedNodeFailures < intendedTolerance ? intendedTolerance : null
+  const actualTolerance = judgeWorstCaseSurvival(installation).toleratedNodeFailures
+  return actualTolerance < intendedTolerance ? intendedTolerance : null
 }
 
 /** Checks whether the config survives fewer failures than intended, even if there are enough nodes. */

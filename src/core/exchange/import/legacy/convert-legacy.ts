@@ -44,21 +44,24 @@ const switchKeyPattern = /\.enabled?$/
  */
 export function convertWholeLegacyFile(
   writtenValues: JsonObject,
-  distro: LegacyDistro,
+  legacyDistro: LegacyDistro,
   targetCatalog: Catalog,
   knownSettings: KnownSettingsTree,
 ): ConvertedValues {
-  const targetDistro = distro === 'eks' ? 'k8s' : distro
+  // Current charts have no distribution `eks`, so `k8s` takes its place.
+  const targetDistro = legacyDistro === 'eks' ? 'k8s' : legacyDistro
   const draft = startConversionDraft(targetDistro, targetCatalog, knownSettings)
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
   draft.writeValue(['controlPlane', 'distro', draft.distro, 'enabled'], true)
   keepOldPodManagementPolicy(draft)
-  const rows = legacyKeyMappings.filter(({ distros }) => !distros || distros.includes(distro))
-  convertMappedKeys(legacyValues, rows, draft)
+  const rows = legacyKeyMappings.filter(({ distros }) => !distros || distros.includes(legacyDistro))
+  convertKnownKeys(legacyValues, rows, draft)
+  // The old charts for k8s and eks deployed etcd unless it was embedded. Current charts need a setting for
+  // that.
   const hadDeployedEtcd =
     draft.distro === 'k8s' && getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true
   if (hadDeployedEtcd) draft.writeValue(['controlPlane', 'backingStore', 'etcd', 'deploy', 'enabled'], true)
-  keepOrDropUnmappedKeys(legacyValues, rows, draft, knownSettings)
+  keepOrDropOtherKeys(legacyValues, rows, draft, knownSettings)
   return { values: draft.getValues(), notes: draft.notes }
 }
 
@@ -74,8 +77,9 @@ export function convertLegacyExcerpt(
   const draft = startConversionDraft('k8s', targetCatalog, knownSettings)
   const rowsForAllDistros = legacyKeyMappings.filter(({ distros }) => !distros)
   const normalizedValues = normalizeSwitches(legacyValues, draft)
-  convertMappedKeys(normalizedValues, rowsForAllDistros, draft)
-  keepOrDropUnmappedKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
+  convertKnownKeys(normalizedValues, rowsForAllDistros, draft)
+  // Keys that are kept unchanged get their values as written, and not the normalized values.
+  keepOrDropOtherKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
   const { notes } = draft
   const values = draft.getValues()
   // Each moved setting leaves a note of the kind `converted`, so without notes nothing was moved.
@@ -113,7 +117,11 @@ function keepOldPodManagementPolicy(draft: ConversionDraft): void {
   )
 }
 
-function convertMappedKeys(
+/**
+ * Converts the keys that have a row, and the keys that need code of their own: syncer flags and the metrics
+ * proxy.
+ */
+function convertKnownKeys(
   legacyValues: JsonObject,
   rows: readonly LegacyRow[],
   draft: ConversionDraft,
@@ -139,8 +147,11 @@ function convertMetricsProxy(legacyValues: JsonObject, draft: ConversionDraft): 
   draft.noteMoved(oldPath, newPath)
 }
 
-/** Keeps the keys that no row converts if they already have the current format, and drops the others. */
-function keepOrDropUnmappedKeys(
+/**
+ * Handles the keys that `convertKnownKeys` does not convert: keeps them if they already have the current
+ * format, and otherwise drops them.
+ */
+function keepOrDropOtherKeys(
   legacyValues: JsonObject,
   rows: readonly LegacyRow[],
   draft: ConversionDraft,

@@ -18,8 +18,9 @@ import {
 import { buildArgoPauseCheckCommands, buildArgoPauseCheckStep, buildArgoPauseStep } from './pause.ts'
 import { buildArgoPruneSteps } from './prune.ts'
 
-// The steps that upgrade, pause, resume and remove a release which Argo CD manages. The `InstallerDetails` of
-// such a release describe its Application.
+// The steps that upgrade, pause, resume and remove a release which Argo CD manages. To pause means to turn
+// off automatic syncs, and to resume means to restore them. The `InstallerDetails` of such a release describe
+// its Application.
 //
 // An Application may have an owner, such as an ApplicationSet or a parent Application, which resets manual
 // changes. For such an Application, the steps edit the owner's files instead, and never overwrite a setting
@@ -55,8 +56,8 @@ function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep 
     application,
     t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
   )
-  // The text introduces commands, so it must end with a colon. For an Application with an owner, it has none
-  // yet.
+  // Commands follow the text, so the text must end with a colon. If the Application has an owner,
+  // `buildArgoPauseStep` replaces our text with an instruction that lacks the colon.
   const text = step.text.endsWith(':') ? step.text : `${step.text}:`
   const keepPauseNote = t`Keep the pause in each file that a later step applies, also on the way back.`
   return { ...step, text, note: `${step.note} ${keepPauseNote}` }
@@ -83,7 +84,9 @@ function buildApplySteps(change: {
 
   const notes: string[] = []
   if (isPaused) notes.push(t`The file also restores the sync policy.`)
-  if (application.areInputsKnown) {
+  const isFileKnownToBeComplete = application.areInputsKnown
+  // Only a complete file is applied by our commands, so only then is there an alternative to mention.
+  if (isFileKnownToBeComplete) {
     notes.push(t`If another Application creates this one, sync that one instead of applying the file.`)
   }
   return notes.length > 0 ? [{ ...step, note: notes.join(' ') }] : [step]

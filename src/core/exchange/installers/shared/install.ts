@@ -69,10 +69,11 @@ export function buildInstallSteps(
     canInstallFromGit(format),
   )
   const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
-  // Some installations have a second stage, which is an upgrade. It would also change an existing release of
-  // the same name.
+  const isOverwrittenByFleetTool = request.isOneOfSeveral === true
+  // A second stage is an upgrade, which would also change an existing release of the same name.
+  const hasUpgradeStage = stages.length > 1
   const canOverwriteRelease =
-    request.isOneOfSeveral === true || installer.takesOverExistingRelease(config.release) || stages.length > 1
+    isOverwrittenByFleetTool || installer.takesOverExistingRelease(config.release) || hasUpgradeStage
   return [
     buildHostCheckInstallStep(requestWithoutLicenceCheck, shell, { canOverwriteRelease }),
     ...buildAddNodesSteps(request, shell),
@@ -102,6 +103,7 @@ function buildInstallContext(
     ...request,
     isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
   }
+  // Without `delivery`, the commands read the values from the downloaded files and need no further options.
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -127,12 +129,13 @@ function omitLicenceSecretCheck(
  */
 function buildStandaloneOrDockerSteps(
   installer: HostlessInstaller,
-  { config, chart, delivery }: InstallRequest,
+  { config, chart, delivery: valuesDelivery }: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
+  // Only Standalone has a command that saves the values on a server.
   const { saveValuesOnServerCommand = '' } = installer
   const runsOnServer = saveValuesOnServerCommand !== ''
-  const pastedValues = runsOnServer ? (delivery?.stdinText ?? '') : ''
+  const pastedValues = runsOnServer ? (valuesDelivery?.stdinText ?? '') : ''
   const hasPastedValues = pastedValues !== ''
   const valuesFileName = hasPastedValues ? null : 'values.yaml'
   return buildHostlessInstallSteps(installer, config, chart, valuesFileName).map(

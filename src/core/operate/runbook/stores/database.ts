@@ -38,12 +38,14 @@ interface EngineCommands {
   readonly fileExtension: string
   /** Builds commands that write `dumpFile`. */
   readonly buildDumpCommands: (database: Database) => readonly PrintedCommand[]
-  /** Builds commands that fail for a truncated or corrupted file. */
-  readonly buildVerifyCommands: (file: ShellWord) => readonly PrintedCommand[]
   /**
-   * Where the plain SQL of the backup to restore is once it is verified: a file, or a command that prints it.
+   * Builds commands that fail for a truncated or corrupted file. For MySQL, they first unpack the file to
+   * `sqlFile`, where the later commands read it.
    */
+  readonly buildUnpackAndVerifyCommands: (file: ShellWord) => readonly PrintedCommand[]
+  /** The plain SQL of the backup to restore: the unpacked file, or a command that prints the SQL. */
   readonly backupSqlSource: ShellWord | PrintedCommand
+  /** Builds the command that loads the unpacked and verified backup into the database. */
   readonly buildLoadCommand: (database: Database) => PrintedCommand
 }
 
@@ -84,7 +86,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
     ],
     // Converts the whole dump and discards the output, because `--list` would read only the start of the
     // file.
-    buildVerifyCommands: (file) => [
+    buildUnpackAndVerifyCommands: (file) => [
       buildShellCommand('pg_restore', ['--file', '/dev/null'], markAsReadFile(file)),
     ],
     backupSqlSource: buildShellCommand(
@@ -117,7 +119,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
       buildShellCommand('gzip', redirectFromFile(sqlFile), redirectToFile(dumpFile)),
     ],
     // With -f, gzip passes on a dump that is not compressed.
-    buildVerifyCommands: (file) => [
+    buildUnpackAndVerifyCommands: (file) => [
       buildShellCommand('gzip -dcf', redirectFromFile(file), redirectToFile(sqlFile)),
       buildShellAssertion(
         pipeCommands(
@@ -157,7 +159,7 @@ export const databaseProcedures: BackupProcedures = {
     const engine = commandsByEngine[database.engine]
     const commands = [
       ...engine.buildDumpCommands(database),
-      ...engine.buildVerifyCommands(dumpFile),
+      ...engine.buildUnpackAndVerifyCommands(dumpFile),
       ...buildRenameToBackupCommands(context, dumpFile, engine.fileExtension),
     ]
     return [
@@ -174,7 +176,7 @@ export const databaseProcedures: BackupProcedures = {
     if (!database) return buildManualRestoreBlocks(context, explainUnknownDatabase())
     const engine = commandsByEngine[database.engine]
     const commands = [
-      ...engine.buildVerifyCommands(backupToRestoreVariable),
+      ...engine.buildUnpackAndVerifyCommands(backupToRestoreVariable),
       requireNonEmptyBackup(engine.backupSqlSource),
       ...buildStopControlPlaneForRestore(context),
       engine.buildLoadCommand(database),
