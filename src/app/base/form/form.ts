@@ -38,8 +38,11 @@ interface SavedInvalidInput {
   readonly content: unknown
   /** The value that the config had at the time. */
   readonly value: Json | undefined
-  /** What the page shows about this input in its list of values to correct. */
-  readonly reminder: ReportedInvalidInput
+  /**
+   * What the page shows about this input in its list of values to correct. `step` repeats `stepId`, because
+   * `restore-inputs.ts` reads that key, also from tabs of earlier releases.
+   */
+  readonly reminder: ReportedInvalidInput & { readonly step: string }
 }
 
 export const lastEditsByFieldName = new Map<string, FieldEdit>()
@@ -168,7 +171,15 @@ function listInvalidInputs(): readonly SavedInvalidInput[] {
     invalidInputs.push({
       content: pageForm.getValues(name),
       value: edit.configAfterEdit?.value,
-      reminder: { fieldName: name, title: title(), message, suggestion: edit.suggestion, stepId: step, path },
+      reminder: {
+        fieldName: name,
+        title: title(),
+        message,
+        suggestion: edit.suggestion,
+        stepId: step,
+        step,
+        path,
+      },
     })
   }
   return invalidInputs
