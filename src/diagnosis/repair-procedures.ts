@@ -21,10 +21,11 @@ export function buildProcedureOfStep(
   step: RepairStep,
   commandContext: CommandContext,
 ): readonly RunbookBlock[] {
+  // The first two builders return null if they do not apply to the step.
   const blocks =
     buildBackupFromHealthyMember(step, commandContext) ??
     buildEtcdMemberProcedure(step, commandContext) ??
-    copyRunbookSection(step, commandContext)
+    readWholeRunbookSection(step, commandContext)
   if (blocks.length === 0) return []
   // The guards let a destructive command run only if the current cluster has the release.
   return addWrongClusterGuards(getDiagnosedEtcdAccess(commandContext), blocks)
@@ -35,11 +36,12 @@ export function buildProcedureOfStep(
  * member that is known to be healthy is preferred.
  */
 function buildBackupFromHealthyMember(
-  step: RepairStep,
+  { runbook: sectionId }: RepairStep,
   commandContext: CommandContext,
 ): readonly RunbookBlock[] | null {
   const healthyPod = commandContext.names.etcdPods.healthy
-  if (step.runbook !== 'back-up' || healthyPod === null || commandContext.hasEmbeddedEtcd) return null
+  const isDeployedEtcdBackup = sectionId === 'back-up' && !commandContext.hasEmbeddedEtcd
+  if (!isDeployedEtcdBackup || healthyPod === null) return null
   return buildEtcdBackupBlocks({
     ...getDiagnosedEtcdAccess(commandContext),
     memberPodRef: `pod/${healthyPod}`,
@@ -57,19 +59,22 @@ function buildEtcdMemberProcedure(
     const blocks = buildReplaceMemberBlocks(etcdAccess, { brokenPod, healthyPod })
     return addGitOpsPause(blocks, commandContext.installer)
   }
+  // Members that have formed separate clusters must rejoin. With embedded etcd, the user chooses which pod
+  // keeps its data and which is replaced. With deployed etcd, the step falls back to its runbook section, the
+  // restore.
   if (etcdMemberProcedure === 'rejoin' && commandContext.hasEmbeddedEtcd) {
-    // The user chooses both pods.
-    return buildReplaceMemberBlocks(etcdAccess, { brokenPod: null, healthyPod: null })
+    const podsChosenByUser = { brokenPod: null, healthyPod: null }
+    return buildReplaceMemberBlocks(etcdAccess, podsChosenByUser)
   }
   return null
 }
 
-function copyRunbookSection(
+function readWholeRunbookSection(
   { runbook: sectionId }: RepairStep,
   commandContext: CommandContext,
 ): readonly RunbookBlock[] {
-  // The section about failures is never copied, because only a person can tell whether a machine is really
-  // off.
+  // The commands of the section about failures are never offered, because only a person can tell whether a
+  // machine is really off.
   if (sectionId === undefined || sectionId === 'failures') return []
   return commandContext.getRunbookSection(sectionId)
 }

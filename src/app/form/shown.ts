@@ -42,10 +42,15 @@ export const hasShownRows = (
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (failsCondition(group, state)) return false
+  return hasContentBesidesRows(group, state) || hasShownRows(group, state)
+}
+
+function hasContentBesidesRows(group: FieldGroup, { config, view }: WizardState): boolean {
+  // This table lists the kinds of objects that are synced. It is pointless unless workloads are synced to the
+  // host cluster.
   const isSyncedKindsTable = group.customComponent === 'synced'
-  if (isSyncedKindsTable) return syncsWorkloadsToHost(state.config, state.view) || hasShownRows(group, state)
-  const hasOtherContent = (group.customComponent ?? group.table ?? group.tabs) !== undefined
-  return hasOtherContent || hasShownRows(group, state)
+  if (isSyncedKindsTable) return syncsWorkloadsToHost(config, view)
+  return (group.customComponent ?? group.table ?? group.tabs) !== undefined
 }
 
 /** Returns the answer to a question that matches the chart defaults. */
@@ -62,9 +67,12 @@ export function findDefaultAnswer(question: QuestionEntry, state: WizardState): 
 export function isEntryChanged(entry: StepEntry, state: WizardState): boolean {
   const isQuestion = 'questionId' in entry
   if (isQuestion) return entry.read(state) !== findDefaultAnswer(entry, state)
+  // The minimal overrides have a setting only if it differs from the chart default.
   const overriddenValue = getDottedValue(state.view.minimalOverrides, entry.path)
   if (!entry.lens) return overriddenValue !== undefined
-  // A field with a lens edits only a part of the setting, so only that part is compared.
-  const defaultValue = getDottedValue(state.catalog.defaults, entry.path)
-  return !isSameJson(entry.lens.read(overriddenValue), entry.lens.read(defaultValue))
+  // A field with a lens edits only a part of the setting, such as one flag in a list of arguments. An
+  // override that has only other flags does not change this field.
+  const overriddenPart = entry.lens.read(overriddenValue)
+  const defaultPart = entry.lens.read(getDottedValue(state.catalog.defaults, entry.path))
+  return !isSameJson(overriddenPart, defaultPart)
 }

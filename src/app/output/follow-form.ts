@@ -40,17 +40,17 @@ interface FollowerState {
   /** Whether the next change of the config comes from typing in the editor. */
   isNextChangeTyped: boolean
   /**
-   * The last request to scroll to a linked line. Each request is followed only once; otherwise the editor
-   * would take the focus whenever its tab is selected.
+   * The last request of a link to show a line. Each is followed only once; otherwise the editor would take
+   * the focus whenever its tab is selected.
    */
-  lastScrollRequest: unknown
+  lastLinkRequest: unknown
 }
 
 const follower: FollowerState = {
   hasSubscribed: false,
   highlightViewId: null,
   isNextChangeTyped: false,
-  lastScrollRequest: null,
+  lastLinkRequest: null,
 }
 
 const useHighlightStore = create<EditorHighlight>()(() => emptyEditorHighlight)
@@ -61,19 +61,21 @@ const stepIds = wizardStepOutlines.map(({ id }) => id)
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const scrollRequest = useValuesFileScrollRequest()
+  const linkRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
     if (areRulesLoaded) followOpenedView(viewId)
   }, [viewId, areRulesLoaded])
   useEffect(() => {
-    if (!scrollRequest || scrollRequest === follower.lastScrollRequest) return
-    follower.lastScrollRequest = scrollRequest
-    const highlight = buildFocusHighlight(scrollRequest.target)
+    if (!linkRequest || linkRequest === follower.lastLinkRequest) return
+    follower.lastLinkRequest = linkRequest
+    const highlight = buildFocusHighlight(linkRequest.target)
     if (highlight) setHighlight(highlight)
-  }, [scrollRequest])
-  // React calls the returned function when the editor is unmounted.
-  useEffect(() => preventRepeatedFocus, [])
+  }, [linkRequest])
+  useEffect(() => {
+    // React calls the returned function when the editor is unmounted.
+    return makeLineRequestScrollOnly
+  }, [])
   return useHighlightStore()
 }
 
@@ -99,10 +101,12 @@ function subscribeOnce(): void {
 }
 
 function followOpenedView(viewId: string): void {
-  // The view `output` is the output pane on a phone.
-  const isHighlightStillValid = viewId === follower.highlightViewId || viewId === 'output'
+  // On a phone, the output pane is a view of its own. The user opens it to see the last change, so the
+  // highlight stays.
+  const isPhoneOutputPane = viewId === 'output'
+  const isHighlightStillValid = viewId === follower.highlightViewId || isPhoneOutputPane
   if (isHighlightStillValid) {
-    repeatScrollRequest()
+    repeatLineRequest()
     return
   }
   // The user may have focused a field before the values file was ready.
@@ -118,7 +122,9 @@ function followConfigChange(oldState: WizardState, newState: WizardState): void 
   }
   const wasTypedInEditor = follower.isNextChangeTyped
   follower.isNextChangeTyped = false
-  if (!oldState.areRulesLoaded) return
+  const wasValuesFileReady = oldState.areRulesLoaded
+  // Without an earlier values file, there is nothing to compare the new one with.
+  if (!wasValuesFileReady) return
   setHighlight(wasTypedInEditor ? emptyEditorHighlight : chooseHighlightForChange(oldState, newState))
 }
 
@@ -133,8 +139,9 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
 
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
-  if (wasRenamed) return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
-  const difference = compareValuesTexts(oldText, newText, listPriorityPredicates())
+  const priorityPredicates = wasRenamed ? [] : listPriorityPredicates()
+  const difference = compareValuesTexts(oldText, newText, priorityPredicates)
+  if (wasRenamed) return buildRenamingHighlight(difference)
   return buildChangeHighlight(difference, newText, useHighlightStore.getState())
 }
 
@@ -143,10 +150,12 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
  * those of the current step.
  */
 function listPriorityPredicates(): readonly PathPredicate[] {
-  const fieldPath = findFocusedFieldPath() ?? []
+  const fieldPath = findFocusedFieldPath()
   const viewId = readValidView(stepIds)
   const belongsToFocusedField: PathPredicate = (path) =>
-    fieldPath.length > 0 && (isPathPrefix(fieldPath, path) || isPathPrefix(path, fieldPath))
+    fieldPath !== null &&
+    fieldPath.length > 0 &&
+    (isPathPrefix(fieldPath, path) || isPathPrefix(path, fieldPath))
   const belongsToCurrentStep: PathPredicate = (path) =>
     findFormLocations(path).some(({ stepId }) => stepId === viewId)
   return [belongsToFocusedField, belongsToCurrentStep]
@@ -182,19 +191,19 @@ function setHighlight(highlight: EditorHighlight): void {
 }
 
 /**
- * The text cannot scroll while it is hidden behind another tab, or behind the form on a phone. A copy of the
- * last request makes it scroll now.
+ * A highlight's `lineRequest` tells the editor which line to scroll to. The editor cannot scroll while it is
+ * hidden behind another tab, or behind the form on a phone. A copy of the request makes it scroll now.
  */
-function repeatScrollRequest(): void {
+function repeatLineRequest(): void {
   const { lineRequest } = useHighlightStore.getState()
   if (lineRequest) useHighlightStore.setState({ lineRequest: { ...lineRequest } })
 }
 
 /**
- * When the editor is mounted again, it repeats the last line request. With `scrollOnlyAlignment` set, that
- * request only scrolls, and does not take the focus.
+ * When the editor is mounted again, it repeats the last line request, but must not take the focus again. The
+ * editor takes the focus only for a request without an alignment, so this adds one.
  */
-function preventRepeatedFocus(): void {
+function makeLineRequestScrollOnly(): void {
   const { lineRequest } = useHighlightStore.getState()
   if (!lineRequest) return
   const scrollOnlyAlignment = lineRequest.scrollOnlyAlignment ?? 'middle'

@@ -35,29 +35,39 @@ const separatorOrExtensionPattern = /[/\\]|\.\w+$/
 
 /** The secrets in the inputs of a command. Searching is slow, so it waits until the secrets are needed. */
 export class KnownSecrets {
+  /** The inputs that the next search reads. */
   readonly #pendingInputs = new Set<SearchableInput>()
   /** A file is read again for each of its releases, but is searched only once. */
   readonly #searchedInputs = new Set<SearchableInput>()
-  /** The texts of the files from `addDeferredFile`, by the last word of their file name. */
+  /**
+   * The texts of the files from `addDeferredFile`, by the last word of their file name. They are no inputs
+   * yet.
+   */
   readonly #deferredTextsByWord = new Map<string, string[]>()
   /** The names of files and objects, without which a report is useless. */
   readonly #readableNames = new Set<string>()
 
   readonly #allSecrets = new Set<string>()
-  /** The secrets that could appear by chance. They are redacted only where `likelyValuePattern` matches. */
-  readonly #commonSecrets = new Set<string>()
-  /** Redacts all secrets that are not common, wherever they appear. */
+  /**
+   * The secrets that could appear by chance, such as `postgres`. They are redacted only where
+   * `likelyValuePattern` matches.
+   */
+  readonly #ambiguousSecrets = new Set<string>()
+  /** Redacts all secrets that are not ambiguous, wherever they appear. */
   readonly #redactor = new SecretRedactor()
 
   /** Adds a text or values, in which secrets are to be found. The path of the file stays readable. */
-  addInput(input: SearchableInput, filePath = ''): this {
+  addInput(input: SearchableInput, filePath?: string): this {
     const isTooLong = typeof input === 'string' && input.length > maxSearchedCharacters
     if (!isTooLong) this.#pendingInputs.add(input)
-    this.#keepFilePathReadable(filePath)
+    if (filePath !== undefined) this.#keepFilePathReadable(filePath)
     return this
   }
 
-  /** Adds a file that is searched only if a text to redact names it. */
+  /**
+   * Adds a file that is searched only if the output may quote it. The sign of that is the last word of its
+   * file name in a text to redact.
+   */
   addDeferredFile(text: string, filePath: string): void {
     // This is `db` for `apps/shop-db.yaml`.
     const lastWord = splitWords(filePath.replace(extensionPattern, '')).at(-1)
@@ -71,7 +81,7 @@ export class KnownSecrets {
     this.#keepFilePathReadable(filePath)
   }
 
-  /** Turns the deferred files that a text names into ordinary inputs, because the text may quote them. */
+  /** Turns a deferred file into an ordinary input if the text has the last word of its file name. */
   includeFilesNamedInText(text: string): void {
     if (this.#deferredTextsByWord.size === 0) return
     for (const word of splitWords(text)) {
@@ -80,7 +90,10 @@ export class KnownSecrets {
     }
   }
 
-  /** Protects a name that printed commands need. A secret that equals the name counts as common. */
+  /**
+   * Keeps a name that printed commands need from being redacted everywhere: a secret that equals the name
+   * counts as ambiguous.
+   */
   keepNameReadable(name: string): void {
     this.#readableNames.add(name)
   }
@@ -96,9 +109,9 @@ export class KnownSecrets {
     if (text === '') return text
     this.includeFilesNamedInText(text)
     if (this.hasNoSecrets()) return text
-    const redactCommonSecret = (word: string): string =>
-      this.#commonSecrets.has(word) ? secretPlaceholder : word
-    return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactCommonSecret)
+    const redactAmbiguousSecret = (word: string): string =>
+      this.#ambiguousSecrets.has(word) ? secretPlaceholder : word
+    return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactAmbiguousSecret)
   }
 
   /** Redacts all strings of a JSON value. A key of letters alone is a field name, and stays. */
@@ -114,7 +127,7 @@ export class KnownSecrets {
     )
   }
 
-  /** For `apps/db.yaml`, this protects the names `apps`, `db`, `apps/db.yaml` and `db.yaml`. */
+  /** For `apps/db.yaml`, the names `apps`, `db`, `apps/db.yaml` and `db.yaml` stay readable. */
   #keepFilePathReadable(filePath: string): void {
     for (const name of filePath.split(separatorOrExtensionPattern)) this.#readableNames.add(name)
     // A comment such as "Secret: examples/db.yaml" names a file by the end of its path.
@@ -144,7 +157,7 @@ export class KnownSecrets {
     const couldAppearByChance =
       secret.length < minSecretCharacters || commonTextPattern.test(secret) || this.#readableNames.has(secret)
     if (couldAppearByChance) {
-      this.#commonSecrets.add(secret)
+      this.#ambiguousSecrets.add(secret)
       return
     }
     for (const form of new Set(listEscapedAndEncodedForms(secret))) this.#redactor.addSecret(form)

@@ -110,13 +110,13 @@ function replaceNamesByVariables(clusters: readonly ClusterBlocks[]): readonly R
   const hasSameBlockCount = clusters.every(({ blocks }) => blocks.length === firstBlocks.length)
   if (!areAllNamesKnown || !hasSameBlockCount) return null
 
-  const commonBlocks = firstBlocks.map((_, position) => {
+  const parameterizedBlocks = firstBlocks.map((_, position) => {
     const blockOfEachCluster = clusters
       .map(({ blocks }) => blocks[position])
       .filter((block) => block !== undefined)
     return parameterizeBlock(blockOfEachCluster, clusterNames)
   })
-  return commonBlocks.every((block) => block !== null) ? commonBlocks : null
+  return parameterizedBlocks.every((block) => block !== null) ? parameterizedBlocks : null
 }
 
 function listKnownNames(clusters: readonly ClusterBlocks[]): readonly ClusterNames[] {
@@ -146,7 +146,8 @@ function buildGroupBlocks(
 function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
   const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
   if (!blocks) return null
-  // A command contains variables if its text differs from all original commands of the first cluster.
+  // Replacing names by variables is the only change to a command. So a command has variables exactly if the
+  // first cluster has no command with the same text.
   const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
   const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
   return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
@@ -178,20 +179,23 @@ function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: Common
 }
 
 /**
- * Besides its fill-in lines, a command may have placeholders in raw shell text that changes the cluster, such
- * as the values of a Secret.
+ * Checks whether the reader may have to fill something in: in the lines at the top of a command, or in raw
+ * shell text that changes the cluster, such as the values of a Secret.
  */
 function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
-  if (readFillInLines(command) !== '') return true
+  const hasLinesToFillIn = readFillInLines(command) !== ''
+  if (hasLinesToFillIn) return true
   return command.programCalls.some(({ program, changeScope }) => {
+    // Raw shell text is recorded as a call without the name of a program.
     const isRawShellText = program === ''
     return isRawShellText && changeScope === 'cluster'
   })
 }
 
 /**
- * Makes each command with variables run for all clusters. A command that changes a cluster also runs the
- * checks that follow it, so that a failed upgrade does not spread to the next cluster.
+ * Makes each command with variables run for all clusters. The loop of a command that changes a cluster also
+ * runs the checks that follow it, so that a failed upgrade does not spread to the next cluster. For example,
+ * `[upgrade, check]` becomes one loop with both commands, and a second loop that repeats the check.
  */
 function wrapCommandsInLoops({
   step,
@@ -202,7 +206,8 @@ function wrapCommandsInLoops({
   return blocks.map((block) => {
     if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
     const isChange = changesCluster(block)
-    const loopBody = isChange ? commandsWithVariables.slice(commandsWithVariables.indexOf(block)) : [block]
+    const thisAndLaterCommands = commandsWithVariables.slice(commandsWithVariables.indexOf(block))
+    const loopBody = isChange ? thisAndLaterCommands : [block]
     const loop = buildLoopOverClusters(clusterNames, loopBody, { shouldCheckReleasesFirst: isChange })
     const title = t`${block.title ?? step.title} (${clusterNames.length} virtual clusters)`
     return { ...block, ...loop, title }

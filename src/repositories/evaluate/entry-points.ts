@@ -73,9 +73,12 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const fluxSources = objects.filter(isFluxSource)
   const selfApplyingKustomizations = listSelfApplyingKustomizations(objects, repository)
 
-  // Of several objects with the same name, these functions find the one in the nearest folder.
+  // An entry point may refer to objects that it does not contain, and these functions find the nearest one.
+  // Any entry point may use a Flux source, such as a HelmRepository. A Kustomize folder lists its other
+  // objects itself, whereas the other entry points may also use plain objects, such as a ConfigMap in a
+  // neighbouring file.
   const findFluxSource = createClosestFolderObjectFinder(fluxSources)
-  const findSourceOrPlainObject = createClosestFolderObjectFinder([
+  const findFluxSourceOrPlainObject = createClosestFolderObjectFinder([
     ...fluxSources,
     ...objectsOutsideKustomize,
   ])
@@ -88,14 +91,14 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
     ...selfApplyingKustomizations.map(createFluxEntryPoint),
     ...withOutsideObjectFinder(
       listFileEntryPoints(objectsOutsideKustomize, selfApplyingKustomizations, repository),
-      findSourceOrPlainObject,
+      findFluxSourceOrPlainObject,
     ),
-    ...withOutsideObjectFinder(listClusterApiEntryPoints(objects), findSourceOrPlainObject),
+    ...withOutsideObjectFinder(listClusterApiEntryPoints(objects), findFluxSourceOrPlainObject),
     ...withOutsideObjectFinder(
       listKustomizeEntryPoints(includes, selfApplyingKustomizations, repository),
       findFluxSource,
     ),
-    ...withOutsideObjectFinder(listChartEntryPoints(repository), findSourceOrPlainObject),
+    ...withOutsideObjectFinder(listChartEntryPoints(repository), findFluxSourceOrPlainObject),
   ]
 }
 
@@ -185,7 +188,8 @@ function groupInstallerFiles(installers: readonly TracedMap[]): readonly (readon
   }
   const rankedInstallers = installers.toSorted((a, b) => getRank(a) - getRank(b))
   const files = new Set(rankedInstallers.map(({ location }) => location.file))
-  const getGroupKey = (file: string): string => (fluxFiles.has(file) ? `${getFolderPath(file)}/` : file)
+  const getGroupKey = (file: string): string =>
+    fluxFiles.has(file) ? `folder ${getFolderPath(file)}` : `file ${file}`
   return [...groupItems([...files], getGroupKey).values()]
 }
 
@@ -201,7 +205,8 @@ function listClusterApiEntryPoints(objects: readonly TracedMap[]): readonly Entr
   )
 
   const entryPoints: EntryPoint[] = []
-  for (const configMap of new Set(appliedConfigMaps)) {
+  const distinctConfigMaps = new Set(appliedConfigMaps)
+  for (const configMap of distinctConfigMaps) {
     const argoObjects = readEmbeddedArgoObjects(configMap)
     if (argoObjects.length === 0) continue
     entryPoints.push({

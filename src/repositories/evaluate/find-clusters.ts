@@ -11,7 +11,8 @@ import { toPlainJson, type TracedMap } from './traced.ts'
 // CD Application.
 //
 // An "installer" is an object that installs other things, such as an Application. A run starts with its
-// `initialObjects`, and its `nestedInstallers` are the installers that it installs in turn.
+// `initialObjects`, and its `nestedInstallers` are the installers that it installs in turn. A "source ID"
+// says where objects come from: the path of a file, the folder of a chart, or the `FILE:LINE` of one object.
 
 export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
@@ -22,7 +23,10 @@ export interface RepositoryClusters {
   readonly unreferencedClusters: readonly TracedCluster[]
   /** The files whose releases and Applications were followed. */
   readonly appliedFiles: ReadonlySet<string>
-  /** False if the repository is only a set of unrelated files. */
+  /**
+   * Whether Flux, Kustomize, Argo CD or a wrapper chart says what is installed. False if the repository is
+   * only a set of unrelated files.
+   */
   readonly definesWhatIsInstalled: boolean
 }
 
@@ -51,7 +55,7 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
     clusters: installedClusters,
     unreferencedClusters: omitInstalledApplications(otherClusters, installedClusters),
     appliedFiles: listAppliedFiles(runs),
-    definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(isMoreThanUnrelatedFiles),
+    definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(doesRunDefineInstallation),
   }
 }
 
@@ -62,6 +66,8 @@ function splitInstalledClusters(
   const layout = detectLayout(runs)
   const installedClusters = collectClusters(runs.filter((run) => isProbablyInstalled(run, layout)))
   const otherClusters = collectClusters(runs.filter((run) => !isProbablyInstalled(run, layout)))
+  // No run installs these wrapper charts. If the repository installs its own folders, it would install these
+  // charts too if they were in use. Otherwise, we assume that they are installed by hand.
   if (layout.installsOwnFolders) {
     return { installedClusters, otherClusters: [...otherClusters, ...wrapperChartClusters] }
   }
@@ -79,7 +85,8 @@ function detectLayout(runs: readonly EntryPointRun[]): RepositoryLayout {
 
 /**
  * Checks whether a run is meant to install the rest of the repository: it starts at a Flux Kustomization that
- * applies its own folder, is an app of apps, or installs its own source along with other installers.
+ * applies its own folder, is an app of apps, or installs the file in which it starts along with other
+ * installers.
  */
 function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: EntryPointRun): boolean {
   const isFluxRoot = entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying'
@@ -140,8 +147,10 @@ function isInstalledByArgoOnly(
 }
 
 /**
- * Joins the file in which an installation starts with the ID of its host cluster. No separator is needed,
- * because that ID is empty or begins with a space.
+ * Returns the key that tells apart virtual clusters of the same name when two versions of a repository are
+ * compared. It consists of the file in which the installation starts, and the ID of the host cluster. That ID
+ * is empty for the host cluster on which the run starts, and otherwise brings its own separator, a leading
+ * space.
  */
 function formatComparisonKey(
   { rootInstaller, hostClusterId }: ClusterInstallation,
@@ -161,12 +170,12 @@ function omitInstalledApplications(
   installedClusters: readonly TracedCluster[],
 ): readonly TracedCluster[] {
   const installedArgoClusters = installedClusters.filter(({ tool }) => tool === 'argo-cd')
-  const installedKeys = new Set(installedArgoClusters.map(formatClusterKey))
-  return clusters.filter((cluster) => !installedKeys.has(formatClusterKey(cluster)))
+  const installedClusterTexts = new Set(installedArgoClusters.map(serialiseCluster))
+  return clusters.filter((cluster) => !installedClusterTexts.has(serialiseCluster(cluster)))
 }
 
 /** Returns a text that is equal for two results that describe the same virtual cluster. */
-function formatClusterKey(cluster: TracedCluster): string {
+function serialiseCluster(cluster: TracedCluster): string {
   const { file, name, namespace, hostCluster, version, versionRange, values } = cluster
   return JSON.stringify([
     file,
@@ -187,7 +196,7 @@ function listAppliedFiles(runs: readonly EntryPointRun[]): ReadonlySet<string> {
   return new Set(installers.map(({ location }) => location.file))
 }
 
-function isMoreThanUnrelatedFiles(run: EntryPointRun): boolean {
+function doesRunDefineInstallation(run: EntryPointRun): boolean {
   const startsAtFluxOrKustomize = run.entryPoint.kind !== 'plain-objects'
   const installsOtherFiles = run.installedSourceIds.size > 0
   const installsClusterWithArgo = run.installations.length > 0 && run.initialObjects.some(isArgoObject)

@@ -29,26 +29,27 @@ function reportLostOwner(comparison: InstallerComparison): readonly InstallerCha
   const oldOwners = comparison.before.definition.objects.filter(({ isOwner }) => isOwner)
   const newOwners = newInstaller.objects.filter(({ isOwner }) => isOwner)
 
+  const changedLevel = oldOwners.findIndex(
+    (oldOwner, level) => oldOwner.pairingKey !== newOwners[level]?.pairingKey,
+  )
+  const oldOwner = oldOwners[changedLevel]
+  if (!oldOwner) return []
+
   // The nearest owner applies the release's own object, and each further owner applies the owner before it.
-  let ownedObject = newInstaller.objects[0]
-  for (const [level, oldOwner] of oldOwners.entries()) {
-    const newOwner = newOwners[level]
-    if (newOwner?.pairingKey === oldOwner.pairingKey) {
-      ownedObject = newOwner
-      continue
-    }
-    // An object can have several direct owners, of which `newOwners` has only one.
-    const isStillOwner = ownedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
-    if (isStillOwner) return []
-    return [
-      {
-        ...locateObject('owner', ownedObject, newInstaller),
-        ...judgeLostOwner(oldOwner, comparison),
-        ...formatOwnerNames(oldOwner, newOwner),
-      },
-    ]
-  }
-  return []
+  const [releaseObject] = newInstaller.objects
+  const unchangedOwners = newOwners.slice(0, changedLevel)
+  const ownedObject = unchangedOwners.at(-1) ?? releaseObject
+  // An object can have several direct owners, but `newOwners` follows only one. If the old owner is among the
+  // rest, nothing is lost, and the owners further out cannot be compared.
+  const isStillOwner = ownedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
+  if (isStillOwner) return []
+  return [
+    {
+      ...locateObject('owner', ownedObject, newInstaller),
+      ...judgeLostOwner(oldOwner, comparison),
+      ...formatOwnerNames(oldOwner, newOwners[changedLevel]),
+    },
+  ]
 }
 
 function formatOwnerNames(
@@ -64,8 +65,9 @@ function formatOwnerNames(
 }
 
 /**
- * Decides whether the lost owner deletes the release. Source: fluxcd.io/flux/faq, "How can I safely move
- * resources from one dir to another?"
+ * Decides whether the lost owner deletes the release. We predict that only for a Flux Kustomization, and only
+ * if we have the whole repository. Source: fluxcd.io/flux/faq, "How can I safely move resources from one dir
+ * to another?"
  */
 function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison): Verdict {
   const outcome = owner.kind === 'Kustomization' ? comparison.predictOwnerLoss?.(owner) : null
@@ -75,8 +77,8 @@ function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison)
     )
   }
   if (outcome.kind !== 'kept') return createEffectVerdict('owner-changed')
-  const protectingObject = outcome.decidingObject
-  const protectingSetting = outcome.settingText ?? ''
+  // The setting is a text such as `prune: false`.
+  const { decidingObject: protectingObject, settingText: protectingSetting = '' } = outcome
   return createHarmlessVerdict(
     t`Nothing is pruned, because the ${protectingObject.kind} ${protectingObject.name} has ${protectingSetting}.`,
   )
@@ -122,10 +124,10 @@ function reportChangedAddress({ before, after }: InstallerComparison): readonly 
 
 /** Returns the parts of a Terraform address, such as `['module.tenants', 'helm_release.shop']`. */
 function listAddressParts({ objects }: InstallerDefinition): readonly string[] {
-  return objects
-    .filter(({ kind }) => kind !== 'provider')
-    .map(({ kind, name }) => `${kind}.${name}`)
-    .toReversed()
+  // The objects are the release's block, the modules around it, and its provider, which is no part of an
+  // address.
+  const innermostFirst = objects.filter(({ kind }) => kind !== 'provider')
+  return innermostFirst.map(({ kind, name }) => `${kind}.${name}`).toReversed()
 }
 
 function isAddressKeptOrMoved(

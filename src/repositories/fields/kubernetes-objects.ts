@@ -22,7 +22,9 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 //
 // - The release's own object, a HelmRelease or Application, has its kind as key: `HelmRelease`.
 // - An owner, which applies or generates that object, adds its name: `Kustomization flux-system/apps`.
-// - A source adds a word to the key of the object that uses it: `HelmRelease chart`.
+// - A source adds a word to the key of the object that uses it. A Flux source is an object of its own, and
+//   adds `chart` (a HelmChart) or `source` (a repository). An Argo CD source is a part of an Application, and
+//   adds `chart` or `files` (from Git).
 
 /** An object without a namespace is assumed to be in the usual namespace of its tool. */
 const defaultArgoNamespace = 'argocd'
@@ -30,10 +32,12 @@ const defaultFluxNamespace = 'flux-system'
 
 const applicationTemplatePath = ['spec', 'template']
 
+/** The fields that say which object an `InstallerObject` stands for. */
+type ObjectIdentity = Pick<InstallerObject, 'kind' | 'name' | 'pairingKey' | 'directOwnerKeys'>
+
 /** An Argo CD Application, or the template for one in an ApplicationSet. */
 interface ApplicationOrTemplate {
-  /** The fields that the Application and its sources have in common. */
-  readonly identity: Pick<InstallerObject, 'kind' | 'name' | 'pairingKey' | 'directOwnerKeys'>
+  readonly identity: ObjectIdentity
   readonly content: TracedMap
   /** The path of `content` in its object. It is empty except for a template. */
   readonly contentPath: Path
@@ -98,16 +102,13 @@ function convertOwnerWithoutFluxSources(owner: TracedMap): readonly InstallerObj
   return convertWithSources({ object: owner, sources: [] }, { isOwner: true })
 }
 
-/**
- * Returns an object, followed by its sources: the `spec.sources` of an Application, or the objects that a
- * Flux object refers to.
- */
+/** Returns an object, followed by its Argo CD sources or Flux sources. */
 function convertWithSources(
-  { object, sources, directOwners }: AppliedObject,
+  { object, sources: fluxSources, directOwners }: AppliedObject,
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
-  const identity: ApplicationOrTemplate['identity'] = {
+  const identity: ObjectIdentity = {
     kind,
     name: getName(object),
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
@@ -121,32 +122,34 @@ function convertWithSources(
     content: object,
     isOwner,
   }
-  return [convertedObject, ...convertFluxSources(convertedObject, sources)]
+  return [convertedObject, ...convertFluxSourceChain(convertedObject, fluxSources)]
 }
 
 /**
  * Converts sources of which each refers to the next, such as the HelmChart of a HelmRelease and its
  * HelmRepository. Stops at an unsupported kind.
  */
-function convertFluxSources(
+function convertFluxSourceChain(
   parent: InstallerObject,
   sources: readonly TracedMap[],
 ): readonly InstallerObject[] {
   const convertedSources: InstallerObject[] = []
   for (const source of sources) {
     const kind = getKind(source)
+    // The OCIRepository of a HelmRelease is the chart itself, so its fields have other roles than usual.
     const isOciChart = kind === 'OCIRepository' && parent.kind === 'HelmRelease'
     const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
-    const referrer = convertedSources.at(-1) ?? parent
-    const referringPath = findSourceReferenceField(referrer.content)?.join('.') ?? ''
+    const { pairingKey: referrerKey, content: referrerContent } = convertedSources.at(-1) ?? parent
+    const referringFieldPath = findSourceReferenceField(referrerContent)?.join('.') ?? ''
+    const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
     convertedSources.push({
       kind,
       name: getName(source),
-      pairingKey: `${parent.pairingKey} ${kind === 'HelmChart' ? 'chart' : 'source'}`,
+      pairingKey: `${parent.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField: { key: referrer.pairingKey, field: referringPath },
+      referringField: { key: referrerKey, field: referringFieldPath },
     })
   }
   return convertedSources

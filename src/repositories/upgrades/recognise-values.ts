@@ -32,7 +32,10 @@ const likelyLegacySections = [
   'fallbackHostDns',
 ]
 
-/** Matches an indented section of legacy values, such as `  syncer:` in the data of a ConfigMap. */
+/**
+ * Matches an indented section of legacy values, such as `  syncer:` in the data of a ConfigMap. Callers use
+ * it for values that already have the legacy format, to tell vCluster's from those of another chart.
+ */
 export const embeddedLegacySectionPattern = new RegExp(
   `^[ \\t]+(?:${distinctiveLegacySections.join('|')}|vcluster|sync|isolation):`,
   'm',
@@ -68,24 +71,36 @@ export function areLegacyVclusterValues(values: JsonObject, nameHint: FileNameHi
  * `sync` or `networking` too, so the keys in and beside those sections decide.
  */
 export async function areCurrentVclusterValues(values: JsonObject, nameHint: FileNameHint): Promise<boolean> {
-  if ('apiVersion' in values) return false
+  const isKubernetesObject = 'apiVersion' in values
+  if (isKubernetesObject) return false
   const keysOfAllCharts = await loadKnownSettingsTree()
-  const { knownSections, knownSettings, unknownSettingCount, hasUnknownSection } = compareKeys(
-    values,
-    keysOfAllCharts,
-  )
+  const comparison = compareKeys(values, keysOfAllCharts)
+  const { knownSections, knownSettings } = comparison
   const knownPaths = [...knownSections, ...knownSettings]
   if (distinctiveSettings.some((path) => knownPaths.includes(path))) return true
   if (knownSections.length === 0) return false
   if (nameHint === 'usual-name') return true
+  return nameHint === 'in-path' ? areKeysPlausible(comparison) : areKeysConvincing(comparison)
+}
 
-  const areMostSettingsKnown = knownSettings.length > unknownSettingCount
-  if (nameHint === 'in-path') {
-    const areHalfOfSettingsKnown = knownSettings.length === unknownSettingCount
-    return areMostSettingsKnown || (areHalfOfSettingsKnown && !hasUnknownSection)
-  }
+/**
+ * The lenient test, for a path with "vcluster" in it. Most settings must be known. A tie, such as one known
+ * and one unknown setting, or none of either, is enough if all sections are known.
+ */
+function areKeysPlausible({ knownSettings, unknownSettingCount, hasUnknownSection }: KeyComparison): boolean {
+  const isTie = knownSettings.length === unknownSettingCount
+  if (isTie) return !hasUnknownSection
+  return knownSettings.length > unknownSettingCount
+}
+
+/**
+ * The strict test, for a path without a hint. All sections must be known, `controlPlane` must be among them,
+ * and any unknown settings must be a minority. So `controlPlane: {}` passes.
+ */
+function areKeysConvincing(comparison: KeyComparison): boolean {
+  const { knownSections, knownSettings, unknownSettingCount, hasUnknownSection } = comparison
   if (hasUnknownSection || !knownSections.includes('controlPlane')) return false
-  return areMostSettingsKnown || unknownSettingCount === 0
+  return unknownSettingCount === 0 || knownSettings.length > unknownSettingCount
 }
 
 function compareKeys(values: JsonObject, keysOfAllCharts: KnownSettingsTree): KeyComparison {
@@ -96,8 +111,9 @@ function compareKeys(values: JsonObject, keysOfAllCharts: KnownSettingsTree): Ke
   let unknownSettingCount = 0
   for (const [writtenSection, content] of writtenSections) {
     const section = findIntendedKey(writtenSection, keysOfAllCharts)
-    const keysOfSection = keysOfAllCharts.children.get(section ?? '')
-    if (section === null || !keysOfSection) continue
+    if (section === null) continue
+    const keysOfSection = keysOfAllCharts.children.get(section)
+    if (!keysOfSection) continue
     knownSections.push(section)
     const allowsAnyKey = keysOfSection.children.has('*')
     if (allowsAnyKey || !isObject(content)) continue

@@ -57,7 +57,7 @@ export function buildFailedGuide(problem: string): InstallGuide {
 export function buildSingleClusterGuide(
   request: DeliveryRequest,
   fileInput: DownloadInput,
-  { hasSecrets }: { readonly hasSecrets: boolean },
+  { hasSecrets: hasSecretValues }: { readonly hasSecrets: boolean },
 ): InstallGuide {
   const { config, catalog, view, shell } = request
   const result = buildDownloadFiles(request.installerId, fileInput)
@@ -70,27 +70,28 @@ export function buildSingleClusterGuide(
   const isRunning = Boolean(config.cluster.previous)
   if (isRunning) return guideWithoutSteps
 
-  const installer = getDownloadFormat(request.installerId)
-  const hasSecretsInMainFiles = hasSecrets && !hasSplitOffSecrets(fileInput, files)
+  const downloadFormat = getDownloadFormat(request.installerId)
+  // The steps need to know only about secrets that were not moved into a file of their own.
+  const areSecretsInInstalledFiles = hasSecretValues && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
     config,
     chart: catalog,
     files: listFilesToInstall(files),
-    hasSecrets: hasSecretsInMainFiles,
+    hasSecrets: areSecretsInInstalledFiles,
     setUps,
   }
-  if (!installer.valuesSource) {
-    return { ...guideWithoutSteps, steps: buildInstallSteps(installer, stepInput, shell) }
+  if (!downloadFormat.valuesSource) {
+    return { ...guideWithoutSteps, steps: buildInstallSteps(downloadFormat, stepInput, shell) }
   }
 
   // This installer is a command, which gets the values either directly or from a file.
   const valuesDelivery = chooseValuesDelivery(
-    installer.valuesSource,
+    downloadFormat.valuesSource,
     buildDownloadValues(fileInput),
-    hasSecrets,
+    hasSecretValues,
   )
-  const steps = buildInstallSteps(installer, { ...stepInput, delivery: valuesDelivery }, shell)
+  const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery: valuesDelivery }, shell)
   return { ...guideWithoutSteps, steps, valuesFileReason: valuesDelivery.reasonForFile }
 }
 
@@ -126,13 +127,13 @@ export function buildFleetGuide(
     type: 'edit',
     patch: { release: placeholderRelease },
   })
-  const valuesWithPlaceholderName = operations.deriveView(placeholderConfig).minimalOverrides
+  const valuesForPlaceholderName = operations.deriveView(placeholderConfig).minimalOverrides
   const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
     fleet,
     config,
     catalog,
     valuesYaml: view.valuesYaml,
-    valuesForPlaceholderName: valuesWithPlaceholderName,
+    valuesForPlaceholderName,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
@@ -152,9 +153,13 @@ function listFleetFiles(
   output: FleetOutput,
   request: DeliveryRequest,
 ): readonly DownloadFile[] {
-  const isNamedFleet = fleet.kind === 'several'
-  if (!isNamedFleet) return output.files
+  if (!hasListOfNames(fleet)) return output.files
   return [...output.files, buildFleetReadme(getDownloadFormat(request.installerId).title, output.notes)]
+}
+
+/** The other kind of fleet has one virtual cluster for each pull request. */
+function hasListOfNames(fleet: Fleet): boolean {
+  return fleet.kind === 'several'
 }
 
 /**
@@ -170,9 +175,8 @@ function buildMemberSteps(
   // The user may also have typed `each-vcluster` in the values, to stand for the name of each member. That
   // text is replaced by the made-up name too.
   const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
-  const isNamedFleet = fleet.kind === 'several'
   const mayOverwriteExistingRelease =
-    isNamedFleet && !findFleetSupport(request.installerId)?.failsIfReleaseExists
+    hasListOfNames(fleet) && !findFleetSupport(request.installerId)?.failsIfReleaseExists
   const stepInput = {
     ...operations.deriveView(memberConfig),
     config: memberConfig,
@@ -180,15 +184,16 @@ function buildMemberSteps(
     files: ['values.yaml'],
     hasSecrets: false,
     setUps,
+    // With this flag, the steps ask the user to check for each name that nothing is installed under it yet.
     isOneOfSeveral: mayOverwriteExistingRelease,
   }
   // The steps before and after the installation are the same for all installers, so Helm's are used.
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)
-  // Only the steps that deploy workloads into the virtual cluster depend on the installer.
-  const workloadSteps = buildGitOpsRegistrationSteps(
+  // Only the steps that register the virtual cluster with Argo CD or Flux depend on the installer.
+  const registrationSteps = buildGitOpsRegistrationSteps(
     getDownloadFormat(request.installerId).writeWorkloadDeployment,
     stepInput,
     shell,
   )
-  return [...commonSteps, ...workloadSteps]
+  return [...commonSteps, ...registrationSteps]
 }

@@ -22,16 +22,19 @@ interface ImageTags {
 const pairTags = (before: string, after: string): ImageTags | null =>
   before === '' || after === '' ? null : { before, after }
 
-/** Returns null if the tags are unknown, or rest on a guess of the host cluster's Kubernetes version. */
+/**
+ * Returns null if the tags are unknown or unreliable. Some releases take their Kubernetes minor version from
+ * the host cluster, whose version we may only have guessed.
+ */
 function readKubernetesTags(runningRelease: RenderedRelease, newRelease: RenderedRelease): ImageTags | null {
   const before = readKubernetesTag(runningRelease)
   const after = readKubernetesTag(newRelease)
-  // Some releases take their Kubernetes minor version from the host cluster. If we only guess the host
-  // cluster's version, we cannot tell how the patch version changes within a minor version.
+  // For example, the tag may go from v1.30.2 to v1.30.4 for the guessed version 1.30, but stay the same for
+  // the real version.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
-  const isPatchVersionGuessed = isKubernetesVersionGuessed(runningRelease) && isSameMinor
-  if (isPatchVersionGuessed) return null
-  // Nor can we compare the tags if only one of the two releases follows that guess.
+  const isPatchChangeUnreliable = isKubernetesVersionGuessed(runningRelease) && isSameMinor
+  if (isPatchChangeUnreliable) return null
+  // A guessed tag cannot be compared with a tag that does not depend on the host cluster.
   if (isKubernetesVersionChangeGuessed(runningRelease, newRelease)) return null
   return pairTags(before, after)
 }

@@ -43,7 +43,10 @@ const readers: readonly ImportReader[] = [
   readFileWithoutKnownSettings,
 ]
 
-/** These readers are skipped for the files that are embedded in a script or guide. */
+/**
+ * These readers judge the user's text as a whole: it is empty, a Terraform file, or base64. They are skipped
+ * for the files that are embedded in a script or guide.
+ */
 const topLevelOnlyReaders = new Set([acceptOrRejectEmptyText, readTerraformFileRelease, readBase64ConfigText])
 const embeddedFileReaders = readers.filter((reader) => !topLevelOnlyReaders.has(reader))
 
@@ -60,13 +63,16 @@ const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text
  * Finds the vCluster release in a text of any format, or returns a failure that explains why there is none.
  */
 export function recogniseRelease(
-  text: string,
+  originalText: string,
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderResult {
-  const wholeText = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
-  const yamlText = extractDryRunManifests(wholeText) ?? wholeText
-  return runReaders(readers, createReaderInput({ wholeText, yamlText }, knownSettings, options))
+  const wholeText = originalText.startsWith(byteOrderMark)
+    ? originalText.slice(byteOrderMark.length)
+    : originalText
+  // Most readers see only `text`, which leaves out what Helm prints around the manifests.
+  const text = extractDryRunManifests(wholeText) ?? wholeText
+  return runReaders(readers, createReaderInput({ wholeText, text }, knownSettings, options))
 }
 
 /** Returns the manifests in the output of `helm install --dry-run`, or null for any other text. */
@@ -76,22 +82,20 @@ function extractDryRunManifests(text: string): string | null {
 }
 
 function createReaderInput(
-  { wholeText, yamlText }: { readonly wholeText: string; readonly yamlText: string },
+  { wholeText, text }: Pick<ReaderInput, 'wholeText' | 'text'>,
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderInput {
   // The text is split and parsed at most once, when the first reader needs it.
-  const getDocuments = memoizeRecent(() => splitDocumentsCached(yamlText))
-  const getParsedYaml = memoizeRecent(() =>
-    parseYamlReleases(yamlText, getDocuments(), knownSettings, options),
-  )
+  const getDocuments = memoizeRecent(() => splitDocumentsCached(text))
+  const getParsedYaml = memoizeRecent(() => parseYamlReleases(text, getDocuments(), knownSettings, options))
   const importEmbeddedFiles = (filesText: string): ReaderResult => {
-    const input = createReaderInput({ wholeText: filesText, yamlText: filesText }, knownSettings, options)
+    const input = createReaderInput({ wholeText: filesText, text: filesText }, knownSettings, options)
     return runReaders(embeddedFileReaders, input)
   }
   return {
     wholeText,
-    text: yamlText,
+    text,
     settingLifetimes: knownSettings,
     options,
     getDocuments,
@@ -114,11 +118,13 @@ function runReaders(readersInOrder: readonly ImportReader[], input: ReaderInput)
  */
 function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
   const parsedYaml = getParsedYaml()
+  // Each Kubernetes object with values has yielded a release, or a failure if its values cannot be read.
   const unreadableObjectFailure = parsedYaml.releasesInObjects.find((result) => !result.ok)
   if (unreadableObjectFailure) return unreadableObjectFailure
 
-  const selectionResult = parsedYaml.selectedRelease
-  if (selectionResult && !selectionResult.ok) return selectionResult
+  // Selecting one of the releases in the text can fail too.
+  const releaseOrFailure = parsedYaml.selectedRelease
+  if (releaseOrFailure && !releaseOrFailure.ok) return releaseOrFailure
 
   const pasteFailure = explainCommonPasteMistake(getDocuments())
   if (pasteFailure) return pasteFailure

@@ -96,7 +96,8 @@ export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
  * - `not-included`: the text only refers to these values.
  * - `converted`: the setting was moved to its current path.
  * - `not-converted`: the setting was dropped, because there is no equivalent.
- * - `changed`: the text may be read differently than the user expects.
+ * - `changed`: a caution. Nothing was moved or dropped, but the text may be read differently than the user
+ *   expects.
  */
 export type ImportNoteKind = 'unknown' | 'not-included' | 'converted' | 'not-converted' | 'changed'
 
@@ -122,7 +123,7 @@ export interface ImportNote {
   readonly file?: string
 }
 
-/** Creates a note that something may be read differently than expected. */
+/** Creates a caution that something may be read differently than expected. Its stored kind is `changed`. */
 export const createCautionNote = (message: string, path: Path = []): ImportNote => ({
   kind: 'changed',
   path,
@@ -197,18 +198,21 @@ export interface ImportedRelease {
   readonly compatibleMinors: readonly string[]
   /** The distribution from which values before 0.20 were converted. */
   readonly convertedFromDistro: LegacyDistro | null
-  /** The original values file with its comments, which yields `values`. Null if they come in another form. */
+  /**
+   * A values file that yields `values`: the original with its comments, and with any defects repaired. Null
+   * if the values come in another form.
+   */
   readonly valuesFileText: string | null
   /**
-   * The original text, if a tool installs from it: a HelmRelease, an Application or Terraform.
-   * `updateInstallerFile` updates it.
+   * The original text of a HelmRelease, an Application or a Terraform file, which `updateInstallerFile`
+   * updates. Null for any other text.
    */
   readonly file: string | null
   /**
    * The position of the values in the text. Null if they are not written there as YAML, or were converted.
    */
   readonly valuesOrigin: TextOrigin | null
-  /** Whether Helm can be given the text as it is: it is a values file. */
+  /** Whether the imported text as a whole is a values file, so that Helm can be given it as it is. */
   readonly isValuesFile: boolean
   /** The defects that keep Helm from reading a values file. They are repaired in `valuesFileText`. */
   readonly syntaxDefects: readonly (PasteProblem & Pick<ImportNote, 'file'>)[]
@@ -223,8 +227,8 @@ export interface ImportedRelease {
  * Why nothing was imported:
  * - `unreadable`: the text cannot be parsed.
  * - `unrecognised`: the text has no format that the import knows.
- * - `ambiguous`: the values are from before 0.20, and fit several distributions.
- * - `several`: the text installs more than one virtual cluster.
+ * - `ambiguous`: the distribution is unclear, because the values are from before 0.20 and fit more than one.
+ * - `several`: the release is unclear, because the text installs more than one virtual cluster.
  *
  * In the last two cases, the caller can retry with one of `options`.
  */
@@ -265,7 +269,7 @@ export interface ImportOptions {
   readonly isKnownToBeVcluster?: boolean
   /** The version of vCluster in the `Chart.yaml` beside a values file. */
   readonly dependencyVersion?: string | undefined
-  /** The path of the text among the other files. */
+  /** The file path of the text, if it is imported with other files. */
   readonly path?: string | undefined
   /** Objects of other files, from which the text may take values. */
   readonly objectsFromOtherFiles?: readonly JsonObject[]

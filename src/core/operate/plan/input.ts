@@ -13,9 +13,11 @@ import type { JsonObject } from '../../text/json.ts'
 import { type RunbookContext, collectRunbookContext } from '../runbook/runbook-context.ts'
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
-// The types that all parts of an upgrade plan share, and helpers that read the plan's input. A plan leads
-// from `runningRelease` to `newRelease`, through intermediate versions if necessary. A "state" is any of
-// these as a `RenderedRelease`: a chart version with its values and rendered objects.
+// The types that all parts of an upgrade plan share, and helpers that read the plan's input.
+//
+// A plan leads through "states": `runningRelease`, any intermediate versions, and `newRelease`. Each is a
+// `RenderedRelease`: a chart version with its values and rendered objects. In contrast, a plain `release` is
+// the name and namespace under which the states are installed.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -57,7 +59,10 @@ export interface LockedChart {
 
 /** The change to the user's own files for one upgrade. */
 export interface FilePatch {
-  /** The file for `git apply`; null if the user has to follow `instructions`. */
+  /**
+   * The name of the patch file for `git apply`. Null if there is none, and the user has to follow
+   * `instructions`.
+   */
   readonly name: string | null
   /** The files that change. */
   readonly files: readonly string[]
@@ -75,10 +80,13 @@ export interface PlanInput {
   readonly config: Config
   readonly runningRelease: RenderedRelease
   readonly newRelease: RenderedRelease
-  /** The new chart. Its fields also hold the running chart and the versions between the two. */
+  /**
+   * The chart of the new state. The charts of the other states are in its `runningChart` and
+   * `intermediateCharts`.
+   */
   readonly chart: LoadedChart
   readonly installer: InstallerDetails
-  /** Faster implementations of the encodings that rendering the chart needs. */
+  /** Optional encoders, such as for base64, that render the chart faster than the built-in ones. */
   readonly codec?: ChartRenderEncoders | undefined
   /** The date and the team's rules with which a state is linted. */
   readonly getLintEnvironment?: (state: RenderedRelease) => DeriveOptions
@@ -179,8 +187,9 @@ export function getReleaseForCommands({ config, assumedReleaseFields = [] }: Pla
 }
 
 /**
- * Returns the installer for printed commands. If the installer's object, such as a HelmRelease, has the same
- * name or namespace as the release, it gets the same NAME or NAMESPACE placeholder.
+ * Returns the installer for printed commands, with the file of the new state as its file, if there is one. If
+ * the installer's object, such as a HelmRelease, has the same name or namespace as the release, it gets the
+ * same NAME or NAMESPACE placeholder.
  */
 export function getInstallerForCommands(input: PlanInput): InstallerDetails {
   const { installer, config } = input
@@ -200,8 +209,8 @@ export function renderStateForCommands(
   release = getReleaseForCommands(input),
 ): RenderedRelease {
   const { name, namespace } = input.config.release
-  const isSameRelease = release.name === name && release.namespace === namespace
-  return isSameRelease
+  const hasSameNames = release.name === name && release.namespace === namespace
+  return hasSameNames
     ? state
     : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
 }
@@ -220,8 +229,10 @@ export function findRunbookContextOfState(
   const stateForCommands = renderStateForCommands(input, state, release)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
-  const isGitOpsPaused =
-    getInstallerOperations(installer).automaticRollbackOrSync?.turningOffPausesInstaller === true
+  // A plan turns off the installer's automatic rollback or sync. For some installers, that also stops them
+  // from undoing manual changes, so the runbook need not pause them again.
+  const { automaticRollbackOrSync } = getInstallerOperations(installer)
+  const isGitOpsPaused = automaticRollbackOrSync?.turningOffPausesInstaller === true
   // The runbook reads the installer from `config.cluster.previous`, which describes the running release. If
   // the config lacks that field, a stand-in carries the installer.
   const standInForPrevious = { chart: runningRelease.catalog.minor, values: {} }

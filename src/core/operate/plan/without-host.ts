@@ -73,9 +73,10 @@ export function buildHostlessApplyBlocks(
 ): readonly RunbookBlock[] {
   const { deploymentMode } = input.runningRelease
   const blocks: RunbookBlock[] = []
-  // The upgrade commands of Standalone and Docker are inferred, not tested. They are printed only if the
-  // installer is that same tool.
-  if (changesVersion(change) && deploymentMode === input.installer.tool) {
+  // The installers `standalone` and `docker` have the same IDs as their deployment modes. Their upgrade
+  // commands are inferred, not tested, so they need a warning. Any other installer prints its own commands.
+  const isInstalledByModeTool = deploymentMode === input.installer.tool
+  if (isInstalledByModeTool && changesVersion(change)) {
     blocks.push(buildUntestedUpgradeWarning({ deploymentMode }))
   }
   return [
@@ -99,18 +100,15 @@ function buildInstallerBlocks(
   filesAndVersion: FilesAndVersion,
 ): readonly RunbookBlock[] {
   const { catalog, overrides } = change.newRelease
-  const {
-    valuesFile = 'values.yaml',
-    overridingValuesFiles = [],
-    chartVersionVariable = catalog.chartVersion,
-  } = filesAndVersion
+  const { valuesFile = 'values.yaml', overridingValuesFiles = [], chartVersionVariable } = filesAndVersion
   const installer = getInstallerForCommands(input)
   const release = getReleaseForCommands(input)
-  const chart = { chartVersion: chartVersionVariable }
+  const chart = { chartVersion: chartVersionVariable ?? catalog.chartVersion }
+  const installerSupport = installerSupportById[installer.tool]
 
   // With Standalone, `apply` only replaces the settings, so a new version needs the upgrade command instead.
-  const standaloneInstaller =
-    installer.tool === 'standalone' ? findHostlessInstaller(installerSupportById[installer.tool]) : null
+  const isStandalone = installer.tool === 'standalone'
+  const standaloneInstaller = isStandalone ? findHostlessInstaller(installerSupportById.standalone) : null
   if (standaloneInstaller && changesVersion(change)) {
     const { steps: mergeSteps, file: mergedFile } = mergeStandaloneValuesFiles(
       valuesFile,
@@ -122,7 +120,7 @@ function buildInstallerBlocks(
       runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
     ]
   }
-  const { operations } = installerSupportById[installer.tool]
+  const { operations } = installerSupport
   return convertInstallerStepsToBlocks(
     operations.apply({ installer, release, chart, file: valuesFile, overridingValuesFiles, isPaused: false }),
   )
@@ -140,8 +138,9 @@ function findHostlessCluster(
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
   const config = { ...input.config, release: getReleaseForCommands(input) }
-  // The machines are planned as for a new installation. Its installer has the same ID as the deployment mode.
-  const newCluster = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
+  // The machines are planned as for a new installation, with the installer `standalone` or `docker`.
+  const installerId = input.runningRelease.deploymentMode
+  const newCluster = { ...config.cluster, previous: null, tool: installerId }
   const machines = planMachines({ ...config, cluster: newCluster, overrides })
   return machines ? { config, catalog, machines } : null
 }

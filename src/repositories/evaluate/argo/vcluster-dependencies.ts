@@ -34,6 +34,7 @@ import {
 export interface VclusterDependency {
   readonly version: TracedString | null
   readonly values: TracedMap
+  /** `key` is the path of vCluster's values within the values of the outermost chart. */
   readonly wrapperChart: NonNullable<TracedCluster['wrapperChart']>
 }
 
@@ -75,7 +76,8 @@ export function findVclusterDependencies(
     const { name, valuesKey, values, localSubchart } = dependency
     if (localSubchart && mayWrapVcluster(repository, name, localSubchart)) {
       for (const nestedVcluster of findVclusterDependencies(repository, localSubchart, depth + 1)) {
-        const valuesPath = [valuesKey, ...nestedVcluster.wrapperChart.key]
+        const nestedValuesPath = nestedVcluster.wrapperChart.key
+        const valuesPath = [valuesKey, ...nestedValuesPath]
         vclusters.push({ ...nestedVcluster, wrapperChart: { key: valuesPath, valuesFile } })
       }
     } else if (isVclusterChart(name)) {
@@ -152,14 +154,18 @@ function listTopLevelKeys(condition: string): readonly string[] {
   return condition.split(',').map((dottedPath) => dottedPath.trim().split('.')[0] ?? '')
 }
 
-/** Even a subchart that is named `vcluster` only wraps the real chart if it has dependencies of its own. */
+/**
+ * Any subchart may have vCluster as a dependency. The exception is one that is named like vCluster's chart
+ * and has no dependencies: it counts as vCluster itself.
+ */
 function mayWrapVcluster(repository: Repository, name: string, subchart: RepositoryChart): boolean {
-  return !isVclusterChart(name) || listChartDependencies(repository, subchart.folder).length > 0
+  if (!isVclusterChart(name)) return true
+  return listChartDependencies(repository, subchart.folder).length > 0
 }
 
 /**
- * Returns the exact version of a dependency in the lock file. A version that the chart does not allow is
- * reported and left out, because the next lock file cannot have it.
+ * Returns the version of a dependency in the lock file. A version that the chart does not allow is reported
+ * and left out, because the next lock file cannot have it.
  */
 function findLockedVersion(
   repository: Repository,
@@ -172,9 +178,10 @@ function findLockedVersion(
   const entriesWithName = lockEntries.filter((lockEntry) => getStringOrEmpty(lockEntry, ['name']) === name)
   const lockedVersion = getTracedString(entriesWithName[occurrenceIndex], ['version'])
   const requiredVersion = getTracedString(declaration, ['version'])
-  // If the lock file only repeats Chart.yaml, the version is decided there. That also happens with a range,
-  // for a chart without a Helm repository.
-  if (lockedVersion?.value === requiredVersion?.value) return requiredVersion
+  // The lock file may only repeat Chart.yaml. For a dependency without a Helm repository, it even repeats a
+  // range such as `0.30.x`. Chart.yaml then decides, so its entry is returned, with its file and line.
+  const repeatsChartYaml = lockedVersion?.value === requiredVersion?.value
+  if (repeatsChartYaml) return requiredVersion
   if (!lockedVersion || !requiredVersion) return lockedVersion
   if (satisfiesVersionConstraint(requiredVersion.value, lockedVersion.value)) return lockedVersion
   repository.reportGap({

@@ -34,7 +34,8 @@ import { mergeHelmReleaseValues } from './release-values.ts'
 import { isDigestTrackingEnabled } from './sources.ts'
 
 // Evaluates a Flux HelmRelease: finds its chart, merges its values, and works out which virtual clusters it
-// installs.
+// installs. The chart is either local (a folder of this repository), the official chart of vCluster, or a
+// third-party chart.
 
 /** The chart that a HelmRelease asks for. */
 interface RequestedChart {
@@ -69,19 +70,18 @@ export function evaluateHelmRelease(
   const folder = toNormalizedPath(chart.name.value)
   const isLocalChart =
     readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
-  // A gap is a part of the repository that cannot be evaluated. Gaps in the values are reported only below,
-  // because they do not matter for the chart of other software.
+  // Gaps in the values do not matter for a third-party chart, so they are held back until that is ruled out.
   const [mergedValues, valuesGaps] = repository.captureGaps(() =>
     mergeHelmReleaseValues(release, store, repository),
   )
-  const isExternalChart = !isLocalChart && !isVclusterChart(chart.name.value)
-  if (isExternalChart) {
-    return evaluateExternalChart(chart, mergedValues.values, repository)
+  const isThirdPartyChart = !isLocalChart && !isVclusterChart(chart.name.value)
+  if (isThirdPartyChart) {
+    return evaluateThirdPartyChart(chart, mergedValues.values, repository)
   }
   for (const gap of valuesGaps) repository.reportGap(gap)
 
   const cluster = createCluster(release, chart, mergedValues)
-  if (!isLocalChart) return evaluatePublishedChart(cluster, release, chart, repository)
+  if (!isLocalChart) return evaluateOfficialChart(cluster, release, chart, repository)
   installedPaths.add(folder)
   return evaluateLocalChart(cluster, folder, chart, repository)
 }
@@ -122,10 +122,11 @@ function createCluster(
   mergedValues: ReturnType<typeof mergeHelmReleaseValues>,
 ): TracedCluster {
   const releaseFields = readFluxReleaseSettings(createTracedFieldReader(release))
+  const emptyName: TracedString = { kind: 'scalar', value: '', location: release.location }
   const cluster: TracedCluster = {
     tool: 'flux',
     ...releaseFields,
-    name: releaseFields.name ?? { kind: 'scalar', value: '', location: release.location },
+    name: releaseFields.name ?? emptyName,
     ...toVersionOrRangeFields(chart.version),
     ...mergedValues,
     file: release.location.file,
@@ -139,7 +140,7 @@ function createCluster(
 /**
  * Handles a chart that is neither vCluster's nor in this repository, so that we cannot see what it installs.
  */
-function evaluateExternalChart(
+function evaluateThirdPartyChart(
   { name, chartSpec }: RequestedChart,
   values: TracedMap,
   repository: Repository,
@@ -151,8 +152,8 @@ function evaluateExternalChart(
   return nothingInstalled
 }
 
-/** Handles the chart that vCluster publishes. */
-function evaluatePublishedChart(
+/** Handles the official chart of vCluster. */
+function evaluateOfficialChart(
   cluster: TracedCluster,
   release: TracedMap,
   chart: RequestedChart,
@@ -160,14 +161,12 @@ function evaluatePublishedChart(
 ): InstalledContent {
   reportUnknownValuesFiles(chart, repository)
   const isFromOciRepository = getStringOrEmpty(release, ['spec', 'chartRef', 'kind']) === 'OCIRepository'
-  const installerObject =
-    isFromOciRepository && isDigestTrackingEnabled(repository)
-      ? { ...cluster.installerObject, tracksDigest: true as const }
-      : { ...cluster.installerObject }
+  const installerObject = { ...cluster.installerObject }
+  if (isFromOciRepository && isDigestTrackingEnabled(repository)) installerObject.tracksDigest = true
   return { clusters: [{ ...cluster, installerObject }], objects: [] }
 }
 
-/** The `valuesFiles` are inside the published chart, of whose files we only know values.yaml. */
+/** The `valuesFiles` are inside the official chart, of whose files we only know values.yaml. */
 function reportUnknownValuesFiles({ chartSpec }: RequestedChart, repository: Repository): void {
   for (const { value: filePath, location } of getTracedStringList(chartSpec, ['valuesFiles'])) {
     if (defaultValuesFilePattern.test(filePath)) continue
@@ -189,23 +188,31 @@ function evaluateLocalChart(
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
-  // The folder may hold a copy of vCluster's chart or any other chart, so the values are prepared for both
-  // cases. A copy of vCluster's chart needs only the overrides, so its values.yaml with the chart defaults is
-  // left out.
-  const overrideFilePaths = valuesFilePaths.filter(
-    (filePath) => filePath !== toNormalizedPath(folder, 'values.yaml'),
-  )
-  const clusterWithOverrides = {
+  // The folder may hold a copy of vCluster's chart or any other chart. Only `evaluateRepositoryChart` finds
+  // out which, so it gets the values for both cases.
+  const clusterForVclusterCopy = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
+  // Any other chart is rendered with exactly the listed files, which replace its values.yaml.
+  const otherChart = { folder, values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values) }
+  return evaluateRepositoryChart(repository, folder, clusterForVclusterCopy, otherChart)
+}
+
+/**
+ * Puts the values files below the values of a cluster. The chart's own values.yaml is left out, because it
+ * has the chart defaults, and no overrides.
+ */
+function addOverrideFiles(
+  cluster: TracedCluster,
+  chartFolder: string,
+  valuesFilePaths: readonly string[],
+  repository: Repository,
+): TracedCluster {
+  const defaultsFilePath = toNormalizedPath(chartFolder, 'values.yaml')
+  const overrideFilePaths = valuesFilePaths.filter((filePath) => filePath !== defaultsFilePath)
+  return {
     ...cluster,
     values: mergeFilesThenOverrides(repository, overrideFilePaths, cluster.values),
     gitOpsValuesFiles: [...overrideFilePaths, ...(cluster.gitOpsValuesFiles ?? [])],
   }
-  // Any other chart is rendered with exactly the listed files, which replace its values.yaml.
-  const chartWithListedValues = {
-    folder,
-    values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values),
-  }
-  return evaluateRepositoryChart(repository, folder, clusterWithOverrides, chartWithListedValues)
 }
 
 function requireValuesFiles(filePaths: readonly string[], repository: Repository): void {
