@@ -46,11 +46,12 @@ export function diagnoseWithoutFailure(
     fitsRequestedCluster(cluster, parsedOutput),
   )
   const stateSentences = summariseClusterState(parsedOutput, { shouldListAllGroups: true })
-  const proofSentences = [...describeReadyControlPlanes(objects, stateSentences)]
+  const proofSentences = [...listReadinessProof(objects, stateSentences)]
   if (hasSuccessfulStartInLog(symptomMatches, parsedOutput)) {
     proofSentences.push(t`The control plane has started, and no line reports a failure.`)
   }
   if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
+    // The state of the cluster is always shown, but only once if it is the proof already.
     const uniqueSentences = new Set([...proofSentences, ...stateSentences])
     return { kind: 'healthy', proofSentences: [...uniqueSentences], harmlessSymptoms }
   }
@@ -64,9 +65,10 @@ function explainMissingProof(
   harmlessSymptoms: readonly SeenSymptom[],
 ): InconclusiveDiagnosis {
   const { objects } = parsedInput.parsedOutput.evidence
+  // A diagnosis lists the further symptoms that it has seen under `also`.
   const diagnosis = { ...buildInconclusiveDiagnosis(parsedInput), also: harmlessSymptoms }
   if (objects.length === 0 && harmlessSymptoms.length === 0) return diagnosis
-  // Only Helm releases have revisions.
+  // For example, `helm history` shows a failed revision of a release, and then a deployed one.
   const hasOnlyRecoveredReleases =
     objects.length > 0 && objects.every((object) => object.hasFailedRevision && object.isReady)
   if (hasOnlyRecoveredReleases) {
@@ -96,14 +98,16 @@ function fitsRequestedCluster(
   return cluster?.name === requestedCluster.name && mayBeInNamespace(requestedCluster, cluster.namespace)
 }
 
-/** Returns the sentences that show a ready control plane; empty if there is none. */
-function describeReadyControlPlanes(
+/** Returns the sentences that prove that a control plane is ready; empty if none is. */
+function listReadinessProof(
   objects: readonly ObjectWithCluster[],
   stateSentences: readonly string[],
 ): readonly string[] {
   const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
-  // The state sentences count pods and the rows of `vcluster list`, but no StatefulSets or Deployments.
-  if (controlPlanes.some(isRunningPod) || controlPlanes.some(isRunningVirtualCluster)) return stateSentences
+  // The state sentences already count running pods and the rows of `vcluster list`. A StatefulSet or
+  // Deployment needs a sentence of its own.
+  const isProvenByState = controlPlanes.some(isRunningPod) || controlPlanes.some(isRunningVirtualCluster)
+  if (isProvenByState) return stateSentences
   return controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
 }
 
@@ -129,6 +133,7 @@ function hasSuccessfulStartInLog(
   symptomMatches: readonly SymptomMatch[],
   parsedOutput: OutputWithClusters,
 ): boolean {
+  // These are all pasted lines, except for configuration and outdated events.
   const lines = parsedOutput.evidence.faultCandidateLines
   const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false

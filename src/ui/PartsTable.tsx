@@ -7,7 +7,7 @@ export interface PartsColumn {
   readonly id: string
   readonly title: string
   /**
-   * A subtitle. If the cells have several inputs, it has a heading for each, separated by commas:
+   * Small text below the title. If the cells have several inputs, it names each, separated by commas:
    * `request, limit`.
    */
   readonly note?: string | undefined
@@ -26,7 +26,7 @@ interface PartsRowProps {
   readonly id: string
   readonly columns: readonly PartsColumn[]
   readonly title: React.ReactNode
-  /** A subtitle. */
+  /** Small text below the title. */
   readonly subtitle?: React.ReactNode
   /** The content of each cell, by the ID of its column. */
   readonly cells: Readonly<Record<string, React.ReactNode>>
@@ -38,7 +38,7 @@ interface PartsRowProps {
   readonly isChosen?: boolean
 }
 
-/** A table with a column for each question. If it is narrow, its rows become blocks. */
+/** Renders the table with its header. If the table is narrow, its rows become blocks. */
 export function PartsTable({
   caption,
   firstColumnTitle,
@@ -53,7 +53,7 @@ export function PartsTable({
             <th scope="col">{firstColumnTitle}</th>
             {columns.map(({ id, title, note }) => (
               <th key={id} scope="col">
-                {title} {note && <InputHeadings subtitle={note} />}
+                {title} {note && <ColumnNote note={note} />}
               </th>
             ))}
           </tr>
@@ -94,10 +94,11 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
   )
 }
 
-function InputHeadings({ subtitle }: { readonly subtitle: string }): React.JSX.Element {
+/** Splits a note such as `request, limit` into one heading for each input of the column. */
+function ColumnNote({ note }: { readonly note: string }): React.JSX.Element {
   return (
     <small className={styles['headings']}>
-      {subtitle.split(', ').map((heading) => (
+      {note.split(', ').map((heading) => (
         <span key={heading}>{heading} </span>
       ))}
     </small>

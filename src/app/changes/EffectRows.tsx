@@ -50,13 +50,15 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
   const findings = useWizard(({ view }) => view.findings)
   if (rows.length === 0) return null
   const groupTitle = formatEffectGroupTitle(group, analysis.effects)
-  // The note holds for the whole group, such as "The API is unavailable for 20 seconds to 2 minutes".
+  // The note holds for the whole group, such as "The API is unavailable for 20 seconds to 2 minutes". If some
+  // values are missing, the effects may be incomplete, so no note is shown.
   const groupNote = analysis.hasMissingValues ? '' : formatEffectGroupNote(group, analysis.effects)
   const doesHelmFail = analysis.newRelease.helmRejections.length > 0
 
-  // If Helm fails, its errors replace the refused rows, because the errors explain why and offer fixes.
-  const shouldShowErrors = group === 'refused' && doesHelmFail
-  const errors = shouldShowErrors ? listFirstErrorPerSetting(findings) : []
+  // If Helm fails, the findings that are errors replace the refused rows, because they explain why and offer
+  // fixes.
+  const isRefusedByHelm = group === 'refused' && doesHelmFail
+  const errors = isRefusedByHelm ? listFirstErrorPerSetting(findings) : []
   if (errors.length > 0) {
     return (
       <tbody aria-label={groupTitle}>
@@ -107,8 +109,9 @@ function listFirstErrorPerSetting(findings: readonly Finding[]): readonly Findin
 }
 
 function buildRowKey({ path, isMigratedSetting }: ChangedValueRow): string {
+  // The row for the vCluster version has no path.
   const pathText = path?.join('.') ?? ''
-  return isMigratedSetting ? `moved ${pathText}` : pathText
+  return isMigratedSetting ? `migrated ${pathText}` : pathText
 }
 
 interface SettingRowProps {
@@ -125,7 +128,8 @@ interface SettingRowProps {
 function SettingRow(props: SettingRowProps): React.JSX.Element {
   const { row } = props
   const effect = <EffectCell {...props} />
-  // For a setting that the new version has renamed or removed, the explanation takes the whole row.
+  // A migrated setting is one that the new version has renamed or removed. Its explanation takes the whole
+  // row.
   if (row.isMigratedSetting) return <WideRow>{effect}</WideRow>
   return (
     <ChangeRow name={<SettingLink path={row.path} />} before={row.before} after={row.after} effect={effect} />

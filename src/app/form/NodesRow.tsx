@@ -51,25 +51,25 @@ interface NodeSituation {
   /** The node counts before and after the user adds nodes; null unless they have decided to. */
   readonly plannedGrowth: ReturnType<typeof readPlannedNodeGrowth>
   /** The number of nodes that the user has entered for the host cluster, if any. */
-  readonly statedNodeCount: number | null
+  readonly enteredNodeCount: number | null
 }
 
 export function NodesRow(): React.JSX.Element | null {
   const solvableShortage = useDeepEqualSelector(findSolvableShortage)
   const plannedGrowth = useDeepEqualSelector(({ config }) => readPlannedNodeGrowth(config))
-  const statedNodeCount = useDeepEqualSelector(({ config }) => config.cluster.nodes)
+  const enteredNodeCount = useDeepEqualSelector(({ config }) => config.cluster.nodes)
   const hasShortageOrPlan = solvableShortage !== null || plannedGrowth !== null
   // The row stays on the page once it has been shown, so that a decision does not move the form.
   const [isShown, setShown] = useState(hasShortageOrPlan)
   if (hasShortageOrPlan && !isShown) setShown(true)
   if (!isShown) return null
 
-  const availableNodeCount = solvableShortage?.shortage.existingNodeCount ?? statedNodeCount
-  const questionOrDecision = renderQuestionOrDecision({ solvableShortage, plannedGrowth, statedNodeCount })
+  const existingNodeCount = solvableShortage?.shortage.existingNodeCount ?? enteredNodeCount
+  const questionOrDecision = renderQuestionOrDecision({ solvableShortage, plannedGrowth, enteredNodeCount })
   return (
     <Panel className={styles['panel']}>
       <LabelledRow title={messages.title()} below={questionOrDecision}>
-        {availableNodeCount}
+        {existingNodeCount}
         <Button size="small" onClick={() => openDialog({ name: 'host' })}>
           {messages.editHostCluster()}
         </Button>
@@ -89,7 +89,7 @@ function findSolvableShortage({ view }: WizardState): SolvableShortage | null {
 function renderQuestionOrDecision({
   solvableShortage,
   plannedGrowth,
-  statedNodeCount,
+  enteredNodeCount,
 }: NodeSituation): React.ReactNode {
   if (solvableShortage) {
     const { shortage } = solvableShortage
@@ -97,7 +97,7 @@ function renderQuestionOrDecision({
     return (
       <ShortageDecision
         text={messages.decidedToStartWithFewer(shortage)}
-        nodeCountAfterUndo={statedNodeCount}
+        nodeCountAfterUndo={enteredNodeCount}
       />
     )
   }
@@ -115,12 +115,12 @@ function renderQuestionOrDecision({
 
 /** Offers to add nodes or, if the API starts without the waiting pods, to start with fewer nodes. */
 function ShortageQuestion({ shortage, neededNodeCount }: SolvableShortage): React.JSX.Element {
-  const { existingNodeCount: availableNodeCount, canApiStart: canStartWithFewer } = shortage
-  const missingNodeCount = neededNodeCount - availableNodeCount
+  const { existingNodeCount, canApiStart } = shortage
+  const missingNodeCount = neededNodeCount - existingNodeCount
   const decideToAddNodes = (): void =>
-    dispatchEdit((config) => planToAddNodes(config, availableNodeCount, neededNodeCount))
+    dispatchEdit((config) => planToAddNodes(config, existingNodeCount, neededNodeCount))
   const decideToStartWithFewer = (): void =>
-    dispatchEdit((config) => acceptNodeShortage(config, availableNodeCount, neededNodeCount))
+    dispatchEdit((config) => acceptNodeShortage(config, existingNodeCount, neededNodeCount))
   return (
     <div className={styles['below']}>
       <Icon name="warning" />
@@ -131,9 +131,9 @@ function ShortageQuestion({ shortage, neededNodeCount }: SolvableShortage): Reac
         <Button size="small" onClick={decideToAddNodes}>
           {messages.addNodesButton(missingNodeCount)}
         </Button>
-        {canStartWithFewer && (
+        {canApiStart && (
           <Button size="small" onClick={decideToStartWithFewer}>
-            {messages.startWithFewerButton(availableNodeCount)}
+            {messages.startWithFewerButton(existingNodeCount)}
           </Button>
         )}
       </span>

@@ -65,6 +65,7 @@ async function chooseAndRunSimulation(
   input: WhatifInput,
   io: ReadingIo,
 ): Promise<WhatifSuccess | { readonly ok: false }> {
+  // The fields are named after the repeatable flags `--file` and `--cluster`, so each holds a list of files.
   const firstValuesFile = input.file?.[0]
   const teamFile = await loadTeamFile(io, input, firstValuesFile)
   const options = addTeamDefaults(input, 'whatif', teamFile)
@@ -114,8 +115,8 @@ function simulatePods(
   options: WhatifInput,
 ): WhatifSuccess {
   const { effectiveValues } = deriveValuesOnly(config, loadedRelease.chart.catalog)
-  const taintedNodeCount = options.tainted ?? (hostFacts && countTaintedNodes(hostFacts))
-  // The model also gets the nodes without pods, which are otherwise left out for speed.
+  const taintedNodeCount = options.tainted ?? (hostFacts ? countTaintedNodes(hostFacts) : null)
+  // The user can let any node fail, so the model also needs the nodes without pods.
   const installation = buildInstallationModel(
     config,
     { manifests, effectiveValues },
@@ -128,7 +129,10 @@ function simulatePods(
   return { ok: true, kind: 'pods', report: addHeaderVersion(podsReport, loadedRelease), rows }
 }
 
-/** A report mentions the chart version if only a comment at the top of the file gives it. */
+/**
+ * If the chart version was taken from a comment at the top of the values file, the report says so in its
+ * field `headerVersion`.
+ */
 function addHeaderVersion<Report extends object>(
   report: Report,
   { versionFromComment }: LoadedRelease,

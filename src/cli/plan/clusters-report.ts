@@ -34,7 +34,7 @@ interface ReportContent {
   readonly rows: readonly (readonly string[])[]
   /** Each sentence starts with the names of the virtual clusters that it is about. */
   readonly clusterSentences: readonly string[]
-  readonly unreadableFileMessages: readonly string[]
+  readonly importProblemMessages: readonly string[]
   readonly generalSentences: readonly string[]
 }
 
@@ -62,7 +62,7 @@ function formatMarkdownParagraphs(content: ReportContent): readonly string[] {
     separatorLine,
     ...content.rows.map(formatMarkdownTableRow),
   ].join('\n')
-  const lists = [content.clusterSentences, content.unreadableFileMessages]
+  const lists = [content.clusterSentences, content.importProblemMessages]
     .filter((items) => items.length > 0)
     .map((items) => items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n'))
   return [`### ${content.title}`, table, ...lists, ...content.generalSentences]
@@ -72,7 +72,7 @@ function formatTextParagraphs(content: ReportContent): readonly string[] {
   const body = [
     formatColumns([content.headerRow, ...content.rows]).trimEnd(),
     content.clusterSentences.map(toPrintableLine).join('\n'),
-    content.unreadableFileMessages.map(toPrintableLine).join('\n'),
+    content.importProblemMessages.map(toPrintableLine).join('\n'),
   ]
   return [content.title, ...body.filter((paragraph) => paragraph !== ''), ...content.generalSentences]
 }
@@ -90,7 +90,7 @@ function collectContent(assessment: ClustersAssessment, format: PlanFormat): Rep
     headerRow: hasRunningColumn ? [...columnTitles, 'Running'] : columnTitles,
     rows: clusters.map(formatRow),
     clusterSentences: listClusterSentences(clusters, format),
-    unreadableFileMessages: importProblems.flatMap(({ file, ...problem }) =>
+    importProblemMessages: importProblems.flatMap(({ file, ...problem }) =>
       describeRejection(file.name, problem),
     ),
     generalSentences: listGeneralSentences(assessment),
@@ -130,17 +130,19 @@ function formatInstallerCell({ installerTool, importedRelease }: AssessedCluster
 
 function listClusterSentences(clusters: readonly AssessedCluster[], format: PlanFormat): readonly string[] {
   const sharedVersionSentences = describeSharedVersions(clusters)
-  const sentencesOfEachCluster = clusters.map((cluster) => {
+  const labelledSentences = clusters.map((cluster) => {
     const sentences = describeCluster(cluster, format)
     const sharedVersionSentence = sharedVersionSentences.get(cluster)
     if (sharedVersionSentence !== undefined) sentences.push(sharedVersionSentence)
     return { label: cluster.uniqueLabel, texts: sentences }
   })
-  return mergeClusterSentences(sentencesOfEachCluster)
+  return mergeClusterSentences(labelledSentences)
 }
 
 function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[] {
-  const sentences = format === 'text' ? cluster.blockers.map(({ text }) => text) : []
+  // The table has the title of each blocker in both formats. Only the text format adds the full explanation.
+  const shouldExplainBlockers = format === 'text'
+  const sentences = shouldExplainBlockers ? cluster.blockers.map(({ text }) => text) : []
   sentences.push(...cluster.laterUpgradeNotes)
   if (cluster.versionFromComment) {
     sentences.push(

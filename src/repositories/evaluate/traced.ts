@@ -160,6 +160,7 @@ export function getTracedItems(root: TracedValue | undefined, path: Path): reado
   return node?.kind === 'list' ? node.items : []
 }
 
+/** Returns the items of the list at a path that are maps. */
 export const getTracedMaps = (root: TracedValue | undefined, path: Path): readonly TracedMap[] =>
   getTracedItems(root, path).filter(isTracedMap)
 
@@ -167,6 +168,7 @@ export const getTracedMaps = (root: TracedValue | undefined, path: Path): readon
 export const getTracedStringList = (root: TracedValue | undefined, path: Path): readonly TracedString[] =>
   getTracedItems(root, path).flatMap((item) => getTracedString(item, []) ?? [])
 
+/** Like `getTracedStringList`, but without the lines. */
 export const getStringList = (root: TracedValue | undefined, path: Path): readonly string[] =>
   getTracedStringList(root, path).map(({ value }) => value)
 
@@ -191,20 +193,25 @@ export const listTracedChildren = (node: TracedValue): Entries =>
 /** A path whose steps are keys of maps, or indexes of lists. */
 export type PathWithIndexes = readonly (string | number)[]
 
+const unknownLocation: FileLine = { file: '', line: 1 }
+
 /**
  * Returns a copy of the tree with one value set, or removed if `value` is undefined. As with Helm's `--set`,
  * missing parents are created, other values on the way are replaced, and lists are filled with nulls.
  */
 export function setTraced(
   root: TracedValue | undefined,
-  [step, ...remainingSteps]: PathWithIndexes,
+  steps: PathWithIndexes,
   value: TracedValue | undefined,
 ): TracedValue {
-  // The line for the parents and nulls that are created. The empty file name stands for an unknown place.
-  const location = value?.location ?? root?.location ?? { file: '', line: 1 }
+  // This is the line for the parents and nulls that are created.
+  const location = value?.location ?? root?.location ?? unknownLocation
+  const [step, ...remainingSteps] = steps
   const isEndOfPath = step === undefined
   if (isEndOfPath) return value ?? { kind: 'scalar', value: null, location }
-  const shouldRemoveChild = remainingSteps.length === 0 && value === undefined
+
+  const isRemoval = value === undefined
+  const shouldRemoveChild = isRemoval && remainingSteps.length === 0
   if (typeof step === 'number') {
     const items = root?.kind === 'list' ? [...root.items] : []
     if (shouldRemoveChild) {

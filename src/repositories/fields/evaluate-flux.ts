@@ -66,9 +66,10 @@ export function isChartRenamed(oldAddress: string, newAddress: string): boolean 
  * merged over the old ones.
  */
 export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
-  // A side that has only values keeps the installer of the other side.
-  const installer = after.definition ?? before.definition
-  return installer && preservesValues(installer) ? mergeValues(before.values, after.values) : after.values
+  // `definition` is null on a side that has only values. It is then taken to be the same as on the other
+  // side.
+  const definition = after.definition ?? before.definition
+  return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }
 
 /**
@@ -80,15 +81,17 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   const newField = findChartField(after.definition)
   if (!oldField || !newField) return null
 
-  // If the change has only new values or a new version, both sides share one installer. The user still has to
-  // rename the chart, because no supported version has the old name.
-  const isRenameImplied = before.definition === after.definition && triggersHelmUpgrade(comparison)
+  // If the change has only new values or a new version, both sides have the very same definition. The user
+  // still has to rename a chart such as `vcluster-k8s`, because no supported version has that name.
+  const hasSharedDefinition = before.definition === after.definition
+  const isRenameImplied = hasSharedDefinition && triggersHelmUpgrade(comparison)
   const oldName = getBaseName(oldField.chartAddress)
   const newName = isRenameImplied
     ? oldName.replace(distroSuffixPattern, '')
     : getBaseName(newField.chartAddress)
   // The name of an archive changes with each version, although its chart stays the same.
-  const isArchive = (newName || oldName).endsWith('.tgz')
+  const latestKnownName = newName === '' ? oldName : newName
+  const isArchive = latestKnownName.endsWith('.tgz')
   if (oldName === newName || isArchive) return null
 
   const reportRename = (verdict: Verdict): InstallerChange =>
@@ -101,6 +104,8 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
     })
   const strategy = readHelmReleaseField(after.definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
   if (strategy !== 'InPlaceUpdate') return reportRename(createEffectVerdict('chart-renamed'))
+  // With `InPlaceUpdate`, the release stays. Only the expected rename, such as `vcluster-k8s` to `vcluster`,
+  // is called harmless; this check says nothing about any other.
   const dropsDistroSuffix = isRenameImplied || isChartRenamed(oldField.chartAddress, newField.chartAddress)
   if (!dropsDistroSuffix) return null
   return reportRename(
@@ -147,10 +152,10 @@ function checkRemediation(comparison: InstallerComparison): InstallerChange | nu
   )
 }
 
-function uninstallsAfterFailure(installer: InstallerDefinition): boolean {
-  const readRemediation = (key: string): string => readHelmReleaseField(installer, [...remediationPath, key])
+function uninstallsAfterFailure(definition: InstallerDefinition): boolean {
+  const readRemediation = (key: string): string => readHelmReleaseField(definition, [...remediationPath, key])
   if (readRemediation('strategy') !== 'uninstall') return false
-  const upgradeStrategy = readHelmReleaseField(installer, ['spec', 'upgrade', 'strategy', 'name'])
+  const upgradeStrategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'strategy', 'name'])
   if (upgradeStrategy === 'RetryOnFailure') return false
   // Flux remediates only if it has retries left, or is told to remediate the last failure. A field that is
   // not set reads as an empty string.

@@ -38,14 +38,14 @@ const maxOpeningLength = 500
  * @param call null if no other folder calls the folder of the release as a module
  */
 export function collectTerraformBlocks(
-  declaration: TerraformDefinition,
+  definition: TerraformDefinition,
   releaseFile: NamedFile,
   call: TerraformCall | null,
   allFiles: readonly NamedFile[],
 ): TerraformBlocks {
   const releaseFolder = readTerraformFolder(releaseFile, allFiles)
   if (!call) {
-    const release = convertRelease(declaration, releaseFile, releaseFolder.variables)
+    const release = convertRelease(definition, releaseFile, releaseFolder.variables)
     const provider = findProvider(releaseFolder, getProviderName(release, 'helm'), release)
     return {
       objects: provider ? [release, provider] : [release],
@@ -55,7 +55,7 @@ export function collectTerraformBlocks(
 
   const callingFolder = readTerraformFolder(call.file, allFiles)
   const variables = applyInputs(call.inputs, releaseFolder, callingFolder)
-  const release = convertRelease(declaration, releaseFile, variables)
+  const release = convertRelease(definition, releaseFile, variables)
   const moduleBlock = convertModuleCall(call, callingFolder.variables)
   const providerName = getProviderName(release, 'helm')
   let provider = findProvider(releaseFolder, providerName, release)
@@ -71,8 +71,9 @@ export function collectTerraformBlocks(
 }
 
 /**
- * Returns the variables of a called folder. The inputs of the call override its own variables, and the
- * caller's variables fill in for names that it does not define.
+ * Returns the variables of a called folder. The inputs of the call override its own variables. The caller's
+ * variables are included with the lowest priority, because an input that is not fully resolved still refers
+ * to them.
  */
 function applyInputs(
   inputs: JsonObject,
@@ -91,40 +92,39 @@ function applyInputs(
  * repository.
  */
 function convertRelease(
-  declaration: TerraformDefinition,
+  definition: TerraformDefinition,
   file: NamedFile,
   variables: TerraformVariableMap,
 ): InstallerObject {
-  const isRemoteModule = declaration.type === 'module'
-  const body = isRemoteModule ? buildRemoteModuleBody(declaration) : declaration.body
+  const isRemoteModule = definition.type === 'module'
+  const body = isRemoteModule ? buildRemoteModuleBody(definition) : definition.body
   return {
-    kind: declaration.type,
-    name: declaration.label,
+    kind: definition.type,
+    name: definition.label,
     pairingKey: 'release',
     fieldRoles: isRemoteModule ? terraformFieldRoles.remoteModule : terraformFieldRoles.release,
     content: traceTerraformBlock(body, {
       fileName: file.name,
-      fileText: declaration.text,
-      lineIndex: declaration.line,
+      fileText: definition.text,
+      lineIndex: definition.line,
       variables,
     }),
   }
 }
 
 /**
- * Combines the arguments of a release with the `source`, `providers` and `version` of its `module` block. The
- * arguments of the release may be only one map in that block, as in `module "apps" { source = "…", shop = {
- * chart = "vcluster" } }`. An argument that is itself such a map is left out.
+ * Returns the arguments that affect one release of a remote module. One `module` block can have several
+ * releases, each as a map: `module "apps" { source = "…", shop = { chart = "vcluster" } }`. So the `source`,
+ * `providers` and `version` of the block are added, and the maps of releases are left out.
  */
-function buildRemoteModuleBody({ body, text, line }: TerraformDefinition): HclBody {
-  const {
-    source = null,
-    providers = null,
-    version = null,
-  } = parseModuleBlock(text, line)?.body.attributes ?? {}
+function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
+  const moduleArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
+  const { source = null, providers = null, version = null } = moduleArguments
   const releaseArguments = Object.entries(body.attributes).filter(([, value]) => !isReleaseMap(value))
-  // If the release already has this `version` among its arguments, it is not listed a second time.
-  const moduleVersion = version === body.attributes['version'] ? null : version
+  // The block's `version` gets the name `module_version`, because a release may have a `version` of its own.
+  // If both are equal, a change is to be reported only once.
+  const isVersionListed = version === body.attributes['version']
+  const moduleVersion = isVersionListed ? null : version
   return {
     attributes: { ...Object.fromEntries(releaseArguments), source, providers, module_version: moduleVersion },
     blocks: body.blocks,

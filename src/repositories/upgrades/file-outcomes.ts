@@ -12,8 +12,8 @@ export type FileOutcome = CheckedFileOutcome | UncheckedFileOutcome
 interface FileOutcomeBase {
   readonly file: NamedFile
   /**
-   * This is false if we found no installer for any virtual cluster that uses the file. Otherwise it is left
-   * out.
+   * False if we found no installer for any virtual cluster that uses the file. The JSON output has the field
+   * only in that case.
    */
   readonly isInstalled?: false
 }
@@ -51,15 +51,17 @@ export function listFileOutcomes(
   valuesSourceFiles: ReadonlySet<NamedFile>,
   importProblems: readonly ImportProblem[],
 ): readonly FileOutcome[] {
-  const tracedClusters = clusters.filter(({ tracedCluster }) => tracedCluster !== null)
+  const multiFileClusters = clusters.filter(({ tracedCluster }) => tracedCluster !== null)
   const singleFileClusters = clusters.filter(({ tracedCluster }) => tracedCluster === null)
+  // `isInstallerFound` is null if the installer may be in a part of the repository that we cannot evaluate.
   const possiblyInstalledClusters = clusters.filter(({ isInstallerFound }) => isInstallerFound !== false)
   const possiblyInstalledFiles = new Set([
     ...possiblyInstalledClusters.flatMap(listCheckedFiles),
     ...valuesSourceFiles,
   ])
 
-  // A later outcome of a file replaces an earlier one.
+  // A file can have several outcomes. They are recorded from weakest to strongest, and the last one stays:
+  // `unchecked`, then `alone`, then `cluster`.
   const outcomesByFileName = new Map<string, FileOutcome>()
   const recordChecked = (file: NamedFile, state: CheckedFileOutcome['state']): void => {
     const outcome: FileOutcome = possiblyInstalledFiles.has(file)
@@ -72,7 +74,7 @@ export function listFileOutcomes(
     outcomesByFileName.set(file.name, { file, state: 'unchecked', reason: message })
   }
   for (const { file } of singleFileClusters) recordChecked(file, 'alone')
-  for (const file of tracedClusters.flatMap(listCheckedFiles)) recordChecked(file, 'cluster')
+  for (const file of multiFileClusters.flatMap(listCheckedFiles)) recordChecked(file, 'cluster')
   for (const file of valuesSourceFiles) recordChecked(file, 'cluster')
   return [...outcomesByFileName.values()]
 }

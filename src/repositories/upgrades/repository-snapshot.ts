@@ -60,7 +60,7 @@ export interface ClusterSnapshot extends Pick<
   readonly unreadableValueNames: ReadonlySet<string>
   /** The parts of its script or module that we could not evaluate. */
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
-  /** The files that its values are read from. */
+  /** The files that its values are read from, if it was traced through the repository. Otherwise empty. */
   readonly evaluatedFilePaths: readonly string[]
 }
 
@@ -114,6 +114,8 @@ export async function createRepositorySnapshot({
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
   const importProblems = batches.flatMap((batch) => batch.importProblems)
+  // A problem in a template or in a copy of the chart is irrelevant, because no virtual cluster is missed.
+  const relevantProblems = importProblems.filter((problem) => !problem.hidesNoCluster)
 
   const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
   const context: RepositoryContext = {
@@ -124,7 +126,7 @@ export async function createRepositorySnapshot({
   }
   return {
     clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
-    importProblems: importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
+    importProblems: relevantProblems,
     filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
@@ -203,7 +205,7 @@ function selectUnevaluatedInputs(
   { file, importedRelease, tracedCluster }: ImportedCluster,
   context: RepositoryContext,
 ): readonly UnevaluatedInputs[] {
-  // For a script or module, the comparison key is the path of its file.
+  // Only scripts and modules have unevaluated inputs. Their comparison key is just the path of their file.
   const installerFile = tracedCluster
     ? tracedCluster.getFile(tracedCluster.comparisonKey ?? tracedCluster.file)
     : file
@@ -224,9 +226,9 @@ function isNamespacePrunable(
 ): boolean | undefined {
   if (tracedCluster?.namespaceObject) return isNamespaceObjectPrunable(tracedCluster.namespaceObject)
   // Without a Kustomization that applies the HelmRelease, we do not know which files Flux applies. A
-  // Namespace in any file then counts.
-  const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0
-  const isBareHelmRelease = importedRelease.installer?.tool === 'flux' && ownerCount <= 1
+  // Namespace in any file then counts. The first owner of a cluster is its own HelmRelease.
+  const isAppliedByOtherObject = (tracedCluster?.gitOpsOwners?.length ?? 0) > 1
+  const isBareHelmRelease = importedRelease.installer?.tool === 'flux' && !isAppliedByOtherObject
   return isBareHelmRelease ? isPrunableByNamespace.get(importedRelease.release.namespace ?? '') : undefined
 }
 

@@ -29,14 +29,17 @@ interface EditEffects {
   readonly removedObjects: readonly DisplayedManifest[]
 }
 
+const noEditEffects: EditEffects = { addedIds: [], changedIds: [], removedObjects: [] }
+
 export function ObjectOutline(props: OutlineProps): React.JSX.Element {
   const { objects, objectsBeforeEdit } = props
-  const editEffects = compareObjects(objectsBeforeEdit, objects)
+  const hasBeenEdited = objectsBeforeEdit.length > 0
+  const editEffects = hasBeenEdited ? compareObjects(objectsBeforeEdit, objects) : noEditEffects
   const sortedObjects = sortAndAddGroupTitles(objects)
   const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.groupTitle)
   return (
     <div className={styles['outline']}>
-      {objectsBeforeEdit.length > 0 && <EditSummary {...editEffects} />}
+      {hasBeenEdited && <EditSummary {...editEffects} />}
       {[...objectsByGroupTitle].map(([groupTitle, objectsInGroup]) => (
         <Fragment key={groupTitle}>
           <h2>{groupTitle}</h2>
@@ -58,8 +61,6 @@ function compareObjects(
 ): EditEffects {
   const addedIds: string[] = []
   const changedIds: string[] = []
-  if (oldObjects.length === 0) return { addedIds, changedIds, removedObjects: [] }
-
   const oldTextsById = new Map(oldObjects.map(({ id, text }) => [id, text]))
   for (const { id, text } of newObjects) {
     if (!oldTextsById.has(id)) addedIds.push(id)
@@ -115,9 +116,10 @@ function ClusterRoleRules({
   onGoToLine,
 }: ObjectItemProps): React.JSX.Element {
   const catalog = useWizard((state) => state.catalog)
-  const { object: manifestContent, source, kind } = clusterRole
+  const { source, kind } = clusterRole
+  const roleJson = clusterRole.object
   const roleLines = explanation?.lines.filter((line) => line.object.id === clusterRole.id) ?? []
-  const rules = asList(getAtPath(manifestContent, ['rules'])).map((rule, ruleIndex) => {
+  const rules = asList(getAtPath(roleJson, ['rules'])).map((rule, ruleIndex) => {
     const roleWithOnlyThisRule = { source, object: { kind, rules: [rule] } }
     return {
       ruleIndex,
@@ -147,9 +149,11 @@ function isLineOfRule(line: ExplainedLine, ruleIndex: number): boolean {
   return topLevelField === 'rules' && listIndex === String(ruleIndex)
 }
 
-/** Names the settings that cause a line. It returns an ellipsis while a cause may still be found. */
+/** Names the settings that cause a line. */
 function describeCause(line: ExplainedLine | undefined, explanation: ManifestExplanation | null): string {
   const settingTitles = line?.origins.map(({ settingPath }) => formatOriginTitle(settingPath)) ?? []
   if (settingTitles.length > 0) return t`Because of: ${settingTitles.join('; ')}`
-  return explanation?.areDefaultsTraced ? t`From the chart` : '…'
+  // The user's values are traced first, and the chart defaults later. Until then, a cause may still be found.
+  const isTracingFinished = explanation?.areDefaultsTraced
+  return isTracingFinished ? t`From the chart` : '…'
 }

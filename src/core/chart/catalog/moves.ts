@@ -41,9 +41,11 @@ const dnsKeyPattern = /coredns/i
 export function findSettingMove(overrides: JsonObject, path: Path, catalog: Catalog): SuggestedMove | null {
   const value = getAtPath(overrides, path)
   if (value === undefined) return null
-  const migration = migrateValues(overrides, catalog)
-  const moves = migration.moves.filter((move) => isPathPrefix(path, move.oldPath))
-  const firstDroppedPath = migration.droppedPaths.find((droppedPath) => isPathPrefix(path, droppedPath))
+  const migrationOfAllValues = migrateValues(overrides, catalog)
+  const moves = migrationOfAllValues.moves.filter((move) => isPathPrefix(path, move.oldPath))
+  const firstDroppedPath = migrationOfAllValues.droppedPaths.find((droppedPath) =>
+    isPathPrefix(path, droppedPath),
+  )
   const isFromOlderChart = moves.length > 0 || firstDroppedPath !== undefined
   if (isFromOlderChart) return suggestMigration(path, { moves, firstDroppedPath }, catalog)
   return suggestMoveToSubsection(overrides, { path, value }, catalog)
@@ -111,9 +113,10 @@ export function findSuccessors(catalog: Catalog, removedPath: Path): readonly Pa
         isSameJson(oldPath, sectionPath) && successorPaths.some((path) => supportsSetting(catalog, path)),
     )
     if (!entry) continue
-    // Of several successors, prefer the one with the same key: `platform.apiKey` for
-    // `external.platform.apiKey`.
-    const keyInSection = removedPath[depth]
+    // Of the successors of a section, prefer the one that ends with the user's key in that section:
+    // `platform.apiKey` for `external.platform.apiKey`. If the entry is for the setting itself, there is no
+    // such key.
+    const keyInSection = removedPath.at(depth)
     const sameKeySuccessors = entry.successorPaths.filter((path) => path.at(-1) === keyInSection)
     return sameKeySuccessors.length > 0 ? sameKeySuccessors : entry.successorPaths
   }
@@ -151,6 +154,8 @@ function findKeyInSubsections(catalog: Catalog, unknownPath: Path): Path | null 
   const siblingPaths = listChildPaths(parentPath)
   if (siblingPaths.some(endsInSameKey)) return null
 
+  // A key such as `sync.secrets` matches in both directions of the sync. That does not count as ambiguous,
+  // because `syncDirectionPaths` lists the preferred direction first.
   const isParentSyncSection = parentPath.join('.') === 'sync'
   let pathsOfLevel = isParentSyncSection ? syncDirectionPaths : siblingPaths
   for (let level = 0; level < maxSearchedLevels; level++) {

@@ -65,18 +65,18 @@ export function validateObjects(
   const decodedObjects: DecodedManifest[] = []
   const originalsByDecodedObject = new Map<DecodedManifest, JsonObject>()
   for (const object of objects) {
-    const result = validateWithCache(object, kubeMinor)
-    for (const rejection of result.rejections) rejections.push(rejection)
-    if (!result.decodedObject) continue
-    decodedObjects.push(result.decodedObject)
-    // Equal objects share one cached result, and the first of them stands for all.
-    if (!originalsByDecodedObject.has(result.decodedObject))
-      originalsByDecodedObject.set(result.decodedObject, object)
+    const { rejections: objectRejections, decodedObject } = validateWithCache(object, kubeMinor)
+    for (const rejection of objectRejections) rejections.push(rejection)
+    if (!decodedObject) continue
+    decodedObjects.push(decodedObject)
+    // The cache returns the same decoded object for equal objects. Its rejections then name the first object.
+    if (!originalsByDecodedObject.has(decodedObject)) originalsByDecodedObject.set(decodedObject, object)
   }
   if (rejections.length > 0) return rejections
   return listAdmissionRejections(decodedObjects, originalsByDecodedObject)
 }
 
+/** Admission is simulated on the decoded objects, but each rejection must name the original object. */
 function listAdmissionRejections(
   decodedObjects: readonly DecodedManifest[],
   originalsByDecodedObject: ReadonlyMap<DecodedManifest, JsonObject>,
@@ -84,8 +84,8 @@ function listAdmissionRejections(
   const rejections: ApiServerRejection[] = []
   const createReporter = (decodedObject: DecodedManifest): FaultReporter =>
     new FaultReporter((stage, path, reason) => {
-      const object = originalsByDecodedObject.get(decodedObject)
-      if (object) rejections.push({ stage, object, path, reason })
+      const originalObject = originalsByDecodedObject.get(decodedObject)
+      if (originalObject) rejections.push({ stage, object: originalObject, path, reason })
     })
   simulateAdmission(decodedObjects, createReporter)
   return rejections
@@ -109,10 +109,11 @@ function validateObject(object: JsonObject, kubeMinor: number): ObjectResult {
   if (!isKindPossiblyServed(apiVersion, kind, kubeMinor)) {
     return rejectAsUndecodable(object, ['kind'], t`Kubernetes has no ${kind} in ${apiVersion}`)
   }
-  // Kinds such as ClusterRole are taken to be the only ones without a namespace.
   const context: ValidationContext = {
     kubeMinor,
+    // The validation starts at the top of the object, outside of any pod template.
     podTemplateLabels: {},
+    // Kinds such as ClusterRole are taken to be the only ones without a namespace.
     isNamespaced: !kind.startsWith('Cluster'),
   }
   if (isKnownKind(apiVersion, kind)) return validateKnownKind(object, kind, context)
@@ -144,13 +145,14 @@ function validateKnownKind(object: JsonObject, kind: string, context: Validation
   // Stop at a wrong type or an unknown field: that is usually a typo, which explains a missing field best. Go
   // on after a duplicate list item, which only Helm 4 rejects, because the object may also have a fault that
   // stops Helm 3.
-  const canValidateFields = decodingRejections.every(isListItemRejectedByApply)
-  if (!canValidateFields) return { rejections: decodingRejections, decodedObject: null }
+  const applyRejections = decodingRejections.filter(isListItemRejectedByApply)
+  const hasWrongTypeOrField = applyRejections.length < decodingRejections.length
+  if (hasWrongTypeOrField) return { rejections: decodingRejections, decodedObject: null }
 
   const decodedObject = prepareForValidation(struct as UntypedStruct, kind)
   const fieldRejections: ApiServerRejection[] = []
   validateFields(decodedObject, kind, new FaultReporter(createCollector(object, fieldRejections)), context)
-  return { rejections: selectMostSerious(decodingRejections, fieldRejections), decodedObject }
+  return { rejections: selectMostSeriousRejections(applyRejections, fieldRejections), decodedObject }
 }
 
 /** Returns a function that appends the rejections of an object to the given list. */
@@ -166,10 +168,10 @@ function isListItemRejectedByApply({ stage, path }: ApiServerRejection): boolean
 }
 
 /**
- * Invalid fields are the most serious faults. Then come those of server-side apply, and last those that only
- * keep pods from being created.
+ * Invalid fields are the most serious rejections. Server-side apply comes next, and the creation of pods
+ * last.
  */
-function selectMostSerious(
+function selectMostSeriousRejections(
   applyRejections: readonly ApiServerRejection[],
   fieldRejections: readonly ApiServerRejection[],
 ): readonly ApiServerRejection[] {
@@ -178,6 +180,9 @@ function selectMostSerious(
   return applyRejections.length > 0 ? applyRejections : fieldRejections
 }
 
+/**
+ * Validates the metadata of an object, the labels of its pod template if it has one, and all other fields.
+ */
 function validateFields(
   decodedObject: DecodedManifest,
   kind: string,

@@ -64,15 +64,19 @@ export function findWritesToFile(
   return isOnlyValuesFile && valuesBlocks.length === 1 ? valuesBlocks : []
 }
 
+/** Checks whether a write is the standard input of a command: its here-document, or a text piped into it. */
 function isInputOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
-  const isUnnamedText = write.name === null && !write.isCodeBlock
-  const lineAfterCommand = command.lastLineIndex + 1
-  if (!isUnnamedText || write.firstLineIndex > lineAfterCommand) return false
-  // A here-document starts below the first line of its command.
-  if (!write.isQuotedString) return write.firstLineIndex > command.firstLineIndex
-  // In `echo "…" | helm …`, the text must not end before the command's first line.
-  const lineAfterText = write.firstLineIndex + write.text.split('\n').length
-  return lineAfterText > command.firstLineIndex
+  const isPassedToSomeCommand = write.name === null && !write.isCodeBlock
+  if (!isPassedToSomeCommand) return false
+  // The here-document of `helm … <<EOF` starts in the next line at the latest.
+  const belongsToLaterCommand = write.firstLineIndex > command.lastLineIndex + 1
+  if (belongsToLaterCommand) return false
+
+  const isHereDocument = !write.isQuotedString
+  if (isHereDocument) return write.firstLineIndex > command.firstLineIndex
+  // In `echo "…" | helm …`, the quoted text reaches down to the line of the command.
+  const lastTextLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
+  return lastTextLineIndex >= command.firstLineIndex
 }
 
 /** Finds the writes to exactly this file, or else to files with the same name in any folder. */
@@ -167,6 +171,7 @@ export function listUnreadFileEditNotes(
     const isBetweenWriteAndCommand =
       firstWrite.firstLineIndex < lineIndex && lineIndex < command.firstLineIndex
     if (!isBetweenWriteAndCommand || !words.includes(fileName)) continue
+    // A line such as `echo "a: 1" >> values.yaml` is an edit, but also a write whose text we have read.
     const isKnownWrite = writes.some((write) => write.firstLineIndex === lineIndex)
     if (!isKnownWrite) messages.push(t`Line ${lineIndex + 1} changes ${fileName}. That change is not read.`)
   }

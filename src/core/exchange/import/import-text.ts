@@ -98,6 +98,7 @@ function recogniseFile(
   const { text, problems: helmYamlProblems } = repairForHelmCached(cleanedPaste.text)
   const result = recogniseRelease(text, knownSettings, options)
   if (!result.ok) return result
+  // In `text`, the removed lines are only blank, so that line numbers stay valid. A saved file omits them.
   const input = {
     text,
     textToSave: cleanedPaste.textWithoutRemovedLines,
@@ -138,7 +139,9 @@ function extractVcluster(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): VclusterInText {
-  const outerRelease = applyDependencyVersion(applyDefaultChartVersion(foundRelease), options)
+  // A version such as `${VERSION:-0.33.1}` becomes its default.
+  const releaseWithoutPlaceholder = applyDefaultChartVersion(foundRelease)
+  const outerRelease = applyVersionFromChartYaml(releaseWithoutPlaceholder, options)
   const subchart = findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
   const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
   return { outerRelease, subchart, release, chartVersion: findChartVersionInText(release, subchart) }
@@ -148,7 +151,10 @@ function extractVcluster(
  * Gives a values file without a version the one from the `Chart.yaml` beside it, if the caller has passed
  * that.
  */
-function applyDependencyVersion(release: FoundRelease, { dependencyVersion }: ImportOptions): FoundRelease {
+function applyVersionFromChartYaml(
+  release: FoundRelease,
+  { dependencyVersion }: ImportOptions,
+): FoundRelease {
   const isValuesWithoutVersion = release.kind === 'values' && release.chart.version === null
   if (dependencyVersion === undefined || !isValuesWithoutVersion) return release
   return { ...release, chart: { name: null, version: dependencyVersion, versionSource: 'Chart.yaml' } }
@@ -193,9 +199,10 @@ async function convertToOverrides(
     requestedLegacyDistro: options.distro,
     knownSettings,
   }
-  // Helm neither converts a values file nor asks which chart it was written for.
-  const shouldTakeValuesUnchecked = options.shouldReadLikeHelm && release.isValuesFile
-  if (shouldTakeValuesUnchecked) return reduceReleaseToOverrides(release, chartHints)
+  // A caller may want to know what Helm does with a values file. Helm takes the file as it is, even if it was
+  // written for a chart before 0.20, or for another chart.
+  const shouldSkipFormatDetection = options.shouldReadLikeHelm && release.isValuesFile
+  if (shouldSkipFormatDetection) return reduceReleaseToOverrides(release, chartHints)
 
   const format = detectValuesFormat(release.values, knownSettings)
   const hasNoVclusterSetting = format === 'unrelated'
@@ -213,6 +220,7 @@ async function convertToOverrides(
  * Checks whether the text names a chart before 0.20, or the caller names the distribution of such a chart.
  */
 function isMeantForLegacyChart({ release, subchart }: VclusterInText, options: ImportOptions): boolean {
+  // With a subchart, `release.chart` is the wrapper chart, whose version says nothing about vCluster.
   const hasLegacyChartInText = !subchart && isLegacyChart(release.chart)
   return hasLegacyChartInText || options.distro !== undefined
 }

@@ -6,7 +6,7 @@ import type { TextOrigin } from './embedded-text.ts'
 
 interface FileLine {
   readonly text: string
-  /** Empty for a last line without a line break, and for a new line that has none yet. */
+  /** Empty if the line has none: it ends the file, or it is new, and `joinLines` will give it one. */
   readonly lineBreak: string
 }
 
@@ -126,8 +126,13 @@ function appearsLiterallyInFile(
   // Blank lines around the content only pad the embedded text, and the file can have anything in their place.
   const firstContentIndex = oldLines.findIndex((line) => !isBlankLine(line))
   const lastContentIndex = oldLines.findLastIndex((line) => !isBlankLine(line))
-  const firstCheckedIndex = Math.max(firstContentIndex, startIndex - 1, 0)
-  const lastCheckedIndex = Math.min(lastContentIndex, oldEndIndex)
+  const hasContent = firstContentIndex !== -1
+  if (!hasContent) return true
+
+  const indexBeforeChange = startIndex - 1
+  const indexAfterChange = oldEndIndex
+  const firstCheckedIndex = Math.max(firstContentIndex, indexBeforeChange)
+  const lastCheckedIndex = Math.min(lastContentIndex, indexAfterChange)
   for (let index = firstCheckedIndex; index <= lastCheckedIndex; index++) {
     const oldLine = oldLines[index] ?? ''
     const fileLineText = embedding.getFileLine(index)?.text ?? ''
@@ -144,15 +149,19 @@ function appearsLiterallyInFile(
 function buildReplacementLines(change: LineChange, embedding: Embedding): readonly FileLine[] {
   const oldLinesUpToEnd = change.oldLines.slice(0, change.oldEndIndex)
   const replacementLines: FileLine[] = []
-  let searchStartIndex = change.startIndex
+  // Each old line is reused at most once, and in order.
+  let firstUnusedOldIndex = change.startIndex
   for (let newIndex = change.startIndex; newIndex < change.newEndIndex; newIndex++) {
     const newLine = change.newLines[newIndex] ?? ''
-    const oldIndex = oldLinesUpToEnd.indexOf(newLine, searchStartIndex)
-    const isKept = oldIndex !== -1
-    if (isKept) searchStartIndex = oldIndex + 1
-    const keptLine = isKept ? embedding.getFileLine(oldIndex) : undefined
     const indentedText = isBlankLine(newLine) ? '' : embedding.getPrefix(newIndex) + newLine
-    replacementLines.push(keptLine ?? { text: indentedText, lineBreak: '' })
+    const addedLine: FileLine = { text: indentedText, lineBreak: '' }
+    const equalOldIndex = oldLinesUpToEnd.indexOf(newLine, firstUnusedOldIndex)
+    if (equalOldIndex === -1) {
+      replacementLines.push(addedLine)
+    } else {
+      replacementLines.push(embedding.getFileLine(equalOldIndex) ?? addedLine)
+      firstUnusedOldIndex = equalOldIndex + 1
+    }
   }
   return replacementLines
 }

@@ -24,7 +24,7 @@ import { vclusterCliInstaller } from './vcluster/index.ts'
 // installer, and `name` and `namespace` are those of the object that defines the release, such as a
 // HelmRelease.
 
-/** After a change of this list or of an installer's `names`, run `npm run generate:tools`. */
+/** After a change of this list or of an installer's `traits`, run `npm run generate:tools`. */
 export const installerSupportById: Readonly<Record<InstallerId, InstallerSupport>> = {
   helm: helmTool,
   vcluster: vclusterCliInstaller,
@@ -61,9 +61,10 @@ export function findHelmRecordNamespace(
   installer: InstallerDetails,
   release: Pick<Release, 'namespace'>,
 ): string | null {
-  const { names: traits, operations } = installerSupportById[installer.tool]
+  const support = installerSupportById[installer.tool]
+  const { operations } = support
   // Argo CD never does more than render the chart. With another installer, Kustomize may render this release.
-  const isOnlyRendered = traits.onlyRenders || installer.isRendered
+  const isOnlyRendered = support.names.onlyRenders || installer.isRendered
   if (isOnlyRendered) return null
   const defaultNamespace = operations.storesHelmRecordInObjectNamespace
     ? installer.namespace
@@ -95,6 +96,7 @@ export const getConfiguredInstaller = memoizePerObject((config: Config): Install
     })
     return { ...installer, ...fleetFields }
   }
+  // Some installers cannot read secrets from a second file. Their whole file must then stay out of Git.
   const hasSecretsInGeneratedFile = isNewRelease && secrets !== null && keepsSecretsInMainFile
   if (!hasSecretsInGeneratedFile) return installer
   return { ...installer, fileName: `${secretsFolder}/${toYamlFileName(installer)}` }

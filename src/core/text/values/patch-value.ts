@@ -44,12 +44,15 @@ export function patchValue(state: PatchState, place: ValuePlace, oldValue: Json,
   // With aliases, even an unchanged value needs a visit: it may define an anchor, or use one that changes.
   if (isUnchanged && !state.document.hasAliases) return
   if (node.kind === 'alias') return patchAlias(state, place, oldValue, newValue)
+  // The caller can limit how deep a value is edited part by part. Below that, a changed value is written
+  // anew.
   const mustRewriteChange = depth >= state.wholeRewriteDepth || node.hasUnsupportedSyntax
   if (!isUnchanged && mustRewriteChange) return replaceWholeValue(state, place, newValue)
 
   const arePartsPatched = tryPatchChildren(state, place, oldValue, newValue)
   if (!isUnchanged && !arePartsPatched) return replaceWholeValue(state, place, newValue)
   if (node.anchor === null) return
+  // Aliases further down in the text must know which value their anchor will have.
   state.valuesByAnchor.set(node.anchor, newValue)
   if (!isUnchanged) state.hasChangedAnchors = true
 }
@@ -57,7 +60,10 @@ export function patchValue(state: PatchState, place: ValuePlace, oldValue: Json,
 /** Keeps an alias if its anchor will have the new value, and otherwise writes the value in its place. */
 function patchAlias(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
   const anchorName = place.node.anchor ?? ''
-  const anchorValue = state.valuesByAnchor.has(anchorName) ? state.valuesByAnchor.get(anchorName) : oldValue
+  // `patchValue` records the new value of each anchor that it visits, and `dropAnchors` records undefined for
+  // a removed anchor. An anchor without a record keeps its old value.
+  const isAnchorRecorded = state.valuesByAnchor.has(anchorName)
+  const anchorValue = isAnchorRecorded ? state.valuesByAnchor.get(anchorName) : oldValue
   const isAnchorRemoved = anchorValue === undefined
   if (isAnchorRemoved || !isSameJson(anchorValue, newValue)) replaceWholeValue(state, place, newValue)
 }
@@ -89,17 +95,18 @@ function canLoseAllEntries({ node, depth }: ValuePlace): boolean {
 /** Changes a list item by item. */
 function patchList(state: PatchState, place: ValuePlace, oldList: JsonArray, newList: JsonArray): void {
   const removedChildren = new Set<YamlChild>()
-  // The key undefined stands for the start of the list.
+  // Added items go after the last child that stays. At the start of the list, that child is undefined.
   const addedItemsByPreviousChild = new Map<YamlChild | undefined, Json[]>()
   let previousChild: YamlChild | undefined
   for (const { oldIndex, newIndex } of alignLists(oldList, newList)) {
     const oldChild = oldIndex === null ? undefined : place.node.children[oldIndex]
     const newItem = newIndex === null ? undefined : newList[newIndex]
     const isAddedItem = oldIndex === null || !oldChild
+    const isRemovedItem = newItem === undefined
     if (isAddedItem) {
       const addedItems = addedItemsByPreviousChild.get(previousChild) ?? []
       addedItemsByPreviousChild.set(previousChild, [...addedItems, newItem ?? null])
-    } else if (newItem === undefined) {
+    } else if (isRemovedItem) {
       dropAnchors(state, oldChild.value)
       removedChildren.add(oldChild)
     } else {
@@ -189,7 +196,9 @@ function renameKeys(
   newValue: JsonObject,
 ): ReadonlyMap<string, string> {
   const newKeysByOldKey = new Map<string, string>()
-  if (map.isFlow || map.children.some(({ isMerge }) => isMerge)) return newKeysByOldKey
+  // Only a plain block map is supported. With `<<`, the old key could be inherited again after its rename.
+  const isPlainBlockMap = !map.isFlow && !map.children.some(({ isMerge }) => isMerge)
+  if (!isPlainBlockMap) return newKeysByOldKey
   let unusedNewKeys = Object.keys(newValue).filter(
     (key) => !Object.hasOwn(oldValue, key) && simpleKeyPattern.test(key),
   )

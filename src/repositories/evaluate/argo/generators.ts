@@ -16,24 +16,25 @@ import { ExternalGeneratorError, NotEvaluatedError } from './not-evaluated.ts'
 import { type ArgoGeneratorContext, flattenParameterSet } from './parameter-sets.ts'
 import { compileLabelSelector } from './selector.ts'
 
-// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one set
-// of parameters for each Application. Each parameter knows the file and line that it comes from.
+// Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one
+// parameter set for each Application. Each parameter knows the file and line that it comes from.
 
 /** These count towards the limit on the work for a repository, in which one object counts as 1. */
 const workPerGenerator = 1
 const workPerParameterSet = 5
 
-/** The generators whose results are not in the repository, each with the explanation for the user. */
-const externalGeneratorReasons: Readonly<Record<string, () => string>> = {
-  clusters: () => t`Its Applications depend on the clusters that Argo CD knows.`,
-  pullRequest: () => t`Its Applications depend on open pull requests.`,
-  scmProvider: () => t`Its Applications depend on the repositories of an organisation.`,
-  plugin: () => t`Its Applications depend on a plugin.`,
-  clusterDecisionResource: () => t`Its Applications depend on an object in the cluster.`,
-}
+/** The generators whose data is not in the repository, each with the explanation for the user. */
+const externalGeneratorReasons: ReadonlyMap<string, () => string> = new Map([
+  ['clusters', () => t`Its Applications depend on the clusters that Argo CD knows.`],
+  ['pullRequest', () => t`Its Applications depend on open pull requests.`],
+  ['scmProvider', () => t`Its Applications depend on the repositories of an organisation.`],
+  ['plugin', () => t`Its Applications depend on a plugin.`],
+  ['clusterDecisionResource', () => t`Its Applications depend on an object in the cluster.`],
+])
 
 /**
- * Runs a generator, and applies its selector. Without Go templates, each result is a flat map of strings.
+ * Runs a generator, and applies its selector. Without Go templates, each parameter set is a flat map of
+ * strings.
  * @throws NotEvaluatedError
  */
 export function generateParameters(
@@ -50,9 +51,7 @@ export function generateParameters(
 
 function runGenerator(generator: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   for (const [kind, settings] of generator.entries) {
-    const describeReason = Object.hasOwn(externalGeneratorReasons, kind)
-      ? externalGeneratorReasons[kind]
-      : undefined
+    const describeReason = externalGeneratorReasons.get(kind)
     if (describeReason) throw new ExternalGeneratorError(describeReason(), settings.location)
     if (settings.kind !== 'map') continue
     if (kind === 'list') return runListGenerator(settings, context)
@@ -67,8 +66,8 @@ function runListGenerator(settings: TracedMap, { renderer }: ArgoGeneratorContex
   const elements = getTracedMaps(settings, ['elements'])
   const elementsFromYaml = parseElementsYaml(settings)
   const allElements = [...elements, ...elementsFromYaml]
-  const usesGoTemplates = renderer.usesGoTemplates
-  if (usesGoTemplates) return allElements
+  if (renderer.usesGoTemplates) return allElements
+  // Only `elements` must consist of strings. The elements of `elementsYaml` may have values of any type.
   for (const element of elements) {
     requireStringParameters(element)
   }
@@ -101,8 +100,8 @@ function requireStringParameters(element: TracedMap): void {
 }
 
 /**
- * Combines every result of the first generator with every result of the second. If both set a parameter, the
- * first wins.
+ * Combines every parameter set of the first generator with every one of the second. If both set a parameter,
+ * the first wins.
  */
 function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   const [firstGenerator, secondGenerator, ...extraGenerators] = getTracedMaps(settings, ['generators'])
@@ -113,11 +112,11 @@ function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext):
   const combinations: TracedMap[] = []
   for (const firstParameters of generateParameters(firstGenerator, context)) {
     const filledGenerator = fillSecondGenerator(secondGenerator, firstParameters, context)
-    const secondResults = generateParameters(filledGenerator, {
+    const secondParameterSets = generateParameters(filledGenerator, {
       ...context,
       matrixParameters: firstParameters,
     })
-    for (const secondParameters of secondResults) {
+    for (const secondParameters of secondParameterSets) {
       if (!usesGoTemplates) requireNoConflict(firstParameters, secondParameters, settings.location)
       combinations.push(mergeTraced(secondParameters, firstParameters))
     }
@@ -157,29 +156,29 @@ function requireNoConflict(
 }
 
 /**
- * Returns the results of the first generator, each merged with the results of the others that have the same
- * `mergeKeys`. Later generators win.
+ * Returns the parameter sets of the first generator. Each is merged with the sets of later generators that
+ * have the same values for `mergeKeys`, and later generators win.
  */
 function runMergeGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
   const mergeKeys = getStringList(settings, ['mergeKeys'])
   const generators = getTracedMaps(settings, ['generators'])
-  const [baseResults, ...laterResults] = generators.map((generator) =>
+  const [baseSetsById, ...laterSetsOfEachGenerator] = generators.map((generator) =>
     runAndIndexGenerator(generator, mergeKeys, context),
   )
-  if (!baseResults || laterResults.length === 0 || mergeKeys.length === 0) {
+  if (!baseSetsById || laterSetsOfEachGenerator.length === 0 || mergeKeys.length === 0) {
     throw new NotEvaluatedError(t`A merge must have mergeKeys and several generators.`, settings.location)
   }
-  return [...baseResults].map(([mergeId, baseParameters]) => {
+  return [...baseSetsById].map(([mergeId, baseParameters]) => {
     let mergedParameters = baseParameters
-    for (const results of laterResults) {
-      const laterParameters = results.get(mergeId)
+    for (const laterSetsById of laterSetsOfEachGenerator) {
+      const laterParameters = laterSetsById.get(mergeId)
       if (laterParameters) mergedParameters = mergeTraced(mergedParameters, laterParameters)
     }
     return mergedParameters
   })
 }
 
-/** Returns the results of a generator by their merge ID, which must be unique. */
+/** Returns the parameter sets of a generator by their merge ID, which must be unique. */
 function runAndIndexGenerator(
   generator: TracedMap,
   mergeKeys: readonly string[],

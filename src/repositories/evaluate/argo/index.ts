@@ -12,7 +12,6 @@ import { evaluateApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
 import { type NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import { guessApplicationFiles, guessInstalledPaths } from './possible-files.ts'
-import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 
 // The entry point for evaluating Argo CD's Applications and ApplicationSets.
 
@@ -70,12 +69,11 @@ function createErrorReporter(
   repository: Repository,
 ): (error: NotEvaluatedError) => void {
   // Guessing the files counts towards the work budget, so it happens only once, at the first error.
-  const guessUsedFilesOnce = memoizePerObject((object: TracedMap) =>
-    guessApplicationFiles(object, repository),
-  )
+  let usedFiles: readonly string[] | undefined
   return (error) => {
     const title = formatObjectTitle(argoObject)
-    const sharedFields = { ...getLimitationFields(error), usedFiles: guessUsedFilesOnce(argoObject) }
+    usedFiles ??= guessApplicationFiles(argoObject, repository)
+    const sharedFields = { ...getLimitationFields(error), usedFiles }
     const errorLocation: FileLine = error.location ?? argoObject.location
     repository.reportGap({
       ...errorLocation,

@@ -55,7 +55,9 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
   const hasInputProviders = getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0
   if (isPermuted || hasInputProviders) {
     reportGap(t`Inputs from providers, and combinations of inputs, are unknown.`, { isOurLimitation: true })
-    if (isPermuted || inputs.length === 0) return []
+    // Providers only add inputs, so the inputs that the ResourceSet lists itself can still be rendered.
+    const hasRenderableInputs = !isPermuted && inputs.length > 0
+    if (!hasRenderableInputs) return []
   }
   // Without inputs, the resources are rendered once.
   const inputsToRender = inputs.length > 0 ? inputs : [createTracedMap(resourceSet.location)]
@@ -143,6 +145,7 @@ function renderResource(resource: TracedValue, context: RenderContext): TracedVa
 function renderScalar(scalar: TracedScalar, context: RenderContext): TracedValue {
   const template = scalar.value
   if (typeof template !== 'string' || !template.includes(actionOpening)) return scalar
+  // YAML prints a string of several lines as a block, which stays a string whatever is filled in.
   if (template.includes('\n')) return renderText(scalar, context)
   const yamlTemplate = { ...scalar, value: printSingleLineYaml(template) }
   const renderedYaml = String(renderText(yamlTemplate, context).value)
@@ -173,7 +176,7 @@ function convertToGoTemplate(template: TracedScalar): TracedScalar {
   for (const part of partsAfterOpening) {
     const actionEnd = part.indexOf(actionClosing)
     if (actionEnd < 0) throw new NotEvaluatedError(t`The template fails: ${'unclosed action'}`)
-    const action = part.slice(0, actionEnd).replaceAll(inputsWordPattern, () => '$')
+    const action = part.slice(0, actionEnd).replaceAll(inputsWordPattern, '$')
     const textAfterAction = part.slice(actionEnd + actionClosing.length)
     goTemplate += `{{${action}}}${escapeBraces(textAfterAction)}`
   }

@@ -31,8 +31,9 @@ interface PreparedFix {
 const oneFailureAnswer = 'one'
 
 /**
- * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. It does so
- * only for a new virtual cluster that has at most one store turned on.
+ * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. A running
+ * virtual cluster gets no answers, so that it changes no further than the fix says. Neither does a config
+ * with several stores turned on, because no answer describes that state.
  */
 export function answerQuestionsImpliedByFix(
   config: Config,
@@ -46,6 +47,7 @@ export function answerQuestionsImpliedByFix(
   const hasSeveralStores = oldTopology.enabledStores.length > 1 || newTopology.enabledStores.length > 1
   if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
 
+  // The answer "One node may fail" replaces SQLite with deployed etcd, which needs a host cluster.
   const hasHostCluster = resolveHostlessMode(config) === null
   if (hasHostCluster && replacesSqliteForReplicas(oldTopology, newTopology)) {
     return { answeredConfig: replaceSqlite(config, newTopology.declaredStore, charts), remainingPatch: patch }
@@ -89,8 +91,9 @@ function replaceSqlite(config: Config, newStore: Store, charts: LoadedCharts): C
 }
 
 /**
- * Answers "Backing store" with the store that the fix results in. The fix sets enough etcd replicas for one
- * node failure. If the answer results in more replicas than that, the fix's edit of the replicas is dropped.
+ * Answers "Backing store" with the store that the fix results in. The answer may give etcd more replicas than
+ * the fix does, such as 5 instead of 3 if two nodes may fail. The fix's edit of the replicas is then dropped,
+ * so that it does not lower them again.
  */
 function answerStoreQuestion(
   config: Config,

@@ -136,28 +136,33 @@ export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObj
 }
 
 /**
- * Sets one amount, and updates the amounts that depend on it. A dependent amount that the user has set stays,
- * unless it is a limit that would be below the changed request.
+ * Sets one amount, or removes it if `changedAmount` is undefined, and updates the amounts that depend on it.
+ * A dependent amount that the user has set stays, unless it is a limit below the changed request.
  */
 function withAmount(oldQuota: JsonObject, changedKey: QuotaKey, changedAmount: Json | undefined): JsonObject {
   const newQuota: Record<string, Json> = { ...oldQuota }
-  const setAmount = (key: QuotaKey, amount: Json | undefined): void => {
+  const setOrRemoveAmount = (key: QuotaKey, amount: Json | undefined): void => {
     if (amount === undefined) delete newQuota[key]
     else newQuota[key] = amount
   }
-  setAmount(changedKey, changedAmount)
-  const oldDependentAmounts = computeDependentAmounts(oldQuota)
-  for (const [key, newAmount] of computeDependentAmounts(newQuota)) {
-    const oldAmount = oldQuota[key]
-    const isCalculatedByWizard =
-      oldAmount === undefined || isSameJson(oldAmount, oldDependentAmounts.get(key))
+  setOrRemoveAmount(changedKey, changedAmount)
+
+  const oldCalculatedAmounts = computeDependentAmounts(oldQuota)
+  const newCalculatedAmounts = computeDependentAmounts(newQuota)
+  for (const [key, calculatedAmount] of newCalculatedAmounts) {
+    const storedAmount = oldQuota[key]
+    const isSetByUser = storedAmount !== undefined && !isSameJson(storedAmount, oldCalculatedAmounts.get(key))
     const isLimitOfChangedRequest = key === limitKeyByRequestKey.get(changedKey)
-    // Null removes an amount from the chart's quota, so nothing is capped.
-    const isBelowChangedAmount = oldAmount !== null && toNumber(oldAmount) < toNumber(changedAmount)
-    const wouldCapChangedRequest = isLimitOfChangedRequest && isBelowChangedAmount
-    if (isCalculatedByWizard || wouldCapChangedRequest) setAmount(key, newAmount)
+    const wouldCapChangedRequest = isLimitOfChangedRequest && isLimitBelowRequest(storedAmount, changedAmount)
+    if (!isSetByUser || wouldCapChangedRequest) setOrRemoveAmount(key, calculatedAmount)
   }
   return newQuota
+}
+
+function isLimitBelowRequest(limit: Json | undefined, request: Json | undefined): boolean {
+  // In Helm values, null removes a key from the chart's quota.
+  const isUnlimited = limit === null
+  return !isUnlimited && toNumberOrZero(limit) < toNumberOrZero(request)
 }
 
 /**
@@ -166,7 +171,8 @@ function withAmount(oldQuota: JsonObject, changedKey: QuotaKey, changedAmount: J
  * means that the default is enough.
  */
 function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json | undefined> {
-  const getGrowthFactor = (key: QuotaKey): number => toNumber(quota[key]) / getDefaultAmount(key)
+  // 60 pods instead of the default 20 give the factor 3. A key that is not set gives 0, and raises nothing.
+  const getGrowthFactor = (key: QuotaKey): number => toNumberOrZero(quota[key]) / getDefaultAmount(key)
   const podGrowth = getGrowthFactor('count/pods')
   const factorByKey = new Map<QuotaKey, number>([
     ['limits.cpu', Math.max(getGrowthFactor('requests.cpu'), podGrowth)],
@@ -194,9 +200,9 @@ function isQuotaKey(key: string): key is QuotaKey {
 }
 
 function getDefaultAmount(key: QuotaKey): number {
-  return toNumber(defaultQuota[key])
+  return toNumberOrZero(defaultQuota[key])
 }
 
-function toNumber(quantity: Json | undefined): number {
+function toNumberOrZero(quantity: Json | undefined): number {
   return quantityToNumber(quantity) ?? 0
 }

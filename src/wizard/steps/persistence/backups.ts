@@ -44,6 +44,9 @@ import {
 /** The method for an external store, which the user backs up with its own tools. */
 const externalToolsMethod = 'own'
 
+/** A chart version that cannot be parsed counts as older than any chart with snapshots. */
+const unknownChartMinor = 0
+
 const adviceByMethod: Readonly<Record<BackupMethod, () => string>> = {
   snapshot: () => t`The vCluster CLI takes a snapshot without a licence.`,
   volume: () => t`Take a snapshot of the volume instead.`,
@@ -93,10 +96,10 @@ export function findBackupQuestion(config: Config, view: DerivedView): QuestionE
   return questions.find(isShown)
 }
 
-/** Says how to take a manual backup. */
+/** Says how to take a manual backup, and why none can be scheduled if that is so. */
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
-  // Deployed etcd on a host cluster has its own backup job, so the lack of snapshots needs no explanation.
+  // Deployed etcd on a host cluster supports no snapshots, but its backup job can be scheduled instead.
   const canUseBackupJob = method === 'etcdctl' && !resolveHostlessMode(config)
   if (canUseBackupJob) return t`Take one with etcdctl, for example before an upgrade.`
   const obstacle = explainSchedulingObstacle(config, view)
@@ -106,7 +109,7 @@ export function getManualBackupAdvice(config: Config, view: DerivedView): string
 
 function getBackupMethod({ chart }: Config, { effectiveValues }: DerivedView): BackupMethod {
   const { store } = deriveTopology(effectiveValues, chart)
-  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? 0)
+  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? unknownChartMinor)
 }
 
 /**
@@ -129,7 +132,7 @@ function buildSnapshotQuestionRow(section: SnapshotSection): FormRow {
     title: 'Scheduled snapshots',
     when: section.appliesToChart,
     entries: [buildSnapshotQuestion(section)],
-    // The form shows the Platform tier by itself only for switches, so this question needs a note.
+    // The form names the required tier of vCluster Platform by itself only for switches, not for a question.
     note: () => (section.hasTierNote ? t`Platform tier: ${tierNames.prod} or higher.` : null),
   }
 }

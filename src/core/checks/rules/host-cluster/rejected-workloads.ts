@@ -80,8 +80,8 @@ function buildWorkloadEdits(context: RuleContext, workloadPath: Path): Edit[] {
  */
 function chooseUserId({ values, cluster }: RuleContext, securityPaths: readonly Path[]): number | null {
   for (const securityPath of securityPaths) {
-    const userId = read.number(values, [...securityPath, 'runAsUser'])
-    if (userId) return userId
+    const userId = read.number(values, [...securityPath, 'runAsUser']) || rootUserId
+    if (userId !== rootUserId) return userId
   }
   return cluster.platform === 'openshift' ? null : nonRootUserId
 }
@@ -92,9 +92,10 @@ function buildSecurityEdits(
   securityPath: Path,
   requiredFields: JsonObject,
 ): readonly Edit[] {
+  // The required fields have no user ID for the pod, and on OpenShift none for the containers either. A root
+  // user, which the chart sets by default, is then not overwritten, so the fix removes it with null.
   const runsAsRoot = read.number(values, [...securityPath, 'runAsUser']) === rootUserId
   const mustRemoveRoot = runsAsRoot && !('runAsUser' in requiredFields)
-  // Null removes the root user that the chart sets by default.
   const fields: JsonObject = mustRemoveRoot ? { ...requiredFields, runAsUser: null } : requiredFields
 
   const edits: Edit[] = []
@@ -108,14 +109,15 @@ function buildSecurityEdits(
 }
 
 /**
- * Checks whether a field of a security context differs from the fix in a way that "restricted" also accepts,
- * such as another non-root user ID. Each test below fits only one kind of field, so the field's name is not
- * needed.
+ * Checks whether a field of a security context has a value that "restricted" accepts, although the fix would
+ * set another one.
  */
 function hasOtherAcceptedValue(values: JsonObject, fieldPath: Path): boolean {
-  // The only numbers among the required fields are user and group IDs.
+  // `runAsUser`, `runAsGroup` and `fsGroup`, the only fields with a number, may be any ID except root.
   const isNonRootId = (read.number(values, fieldPath) ?? rootUserId) > rootUserId
+  // `capabilities` may have further entries, as long as it drops all.
   const dropsAllCapabilities = read.list(values, [...fieldPath, 'drop']).includes('ALL')
+  // `seccompProfile` may be a local profile instead of the runtime's default.
   const isLocalSeccompProfile = read.string(values, [...fieldPath, 'type']) === 'Localhost'
   return isNonRootId || dropsAllCapabilities || isLocalSeccompProfile
 }

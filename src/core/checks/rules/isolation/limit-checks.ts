@@ -63,12 +63,12 @@ export function starvesControlPlane(resource: string, amount: number): boolean {
  * have no limit of their own.
  */
 export function reportDefaultLimitsBelowRequests(context: RuleContext): readonly RawFinding[] {
-  return listContainerResources(context)
+  return listEachResourceOfEachContainer(context)
     .filter(({ container }) => container.componentName !== 'CoreDNS')
-    .flatMap((containerResource) => reportDefaultBelowRequest(context, containerResource))
+    .flatMap((containerResource) => checkRequestFitsDefaultLimit(context, containerResource))
 }
 
-function reportDefaultBelowRequest(
+function checkRequestFitsDefaultLimit(
   context: RuleContext,
   { container, resource }: ContainerResource,
 ): readonly RawFinding[] {
@@ -96,13 +96,13 @@ export function reportLowDefaultLimits(context: RuleContext): readonly RawFindin
   for (const container of listContainersWithResources(context)) {
     const recommendedLimitsByResource = recommendedLimits[container.componentName] ?? {}
     for (const [resource, recommendedLimit] of Object.entries(recommendedLimitsByResource)) {
-      findings.push(...reportDefaultBelowRecommendation(context, { container, resource }, recommendedLimit))
+      findings.push(...checkDefaultLimitSuffices(context, { container, resource }, recommendedLimit))
     }
   }
   return findings
 }
 
-function reportDefaultBelowRecommendation(
+function checkDefaultLimitSuffices(
   context: RuleContext,
   { container, resource }: ContainerResource,
   recommendedLimit: string,
@@ -170,15 +170,15 @@ function reportUnmetQuotaRequirements(
  */
 export function reportAmountsOutsideLimitRange(context: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
-  for (const containerResource of listContainerResources(context)) {
+  for (const containerResource of listEachResourceOfEachContainer(context)) {
     const finding =
-      findRequestBelowMin(context, containerResource) ?? findLimitAboveMax(context, containerResource)
+      checkRequestAgainstMin(context, containerResource) ?? checkLimitAgainstMax(context, containerResource)
     if (finding) findings.push(finding)
   }
   return findings
 }
 
-function findRequestBelowMin(
+function checkRequestAgainstMin(
   context: RuleContext,
   { container, resource }: ContainerResource,
 ): RawFinding | null {
@@ -197,7 +197,7 @@ function findRequestBelowMin(
   }
 }
 
-function findLimitAboveMax(
+function checkLimitAgainstMax(
   context: RuleContext,
   { container, resource }: ContainerResource,
 ): RawFinding | null {
@@ -214,7 +214,7 @@ function findLimitAboveMax(
 }
 
 /** Lists CPU, memory and ephemeral storage for each container of the virtual cluster itself. */
-function listContainerResources(context: RuleContext): readonly ContainerResource[] {
+function listEachResourceOfEachContainer(context: RuleContext): readonly ContainerResource[] {
   return listContainersWithResources(context).flatMap((container) =>
     computeResourceNames.map((resource) => ({ container, resource })),
   )

@@ -274,8 +274,10 @@ function findFewestPods(capacities: readonly KeyCapacity[]): number {
 
 /** Reminds a user who has changed the quota of the keys that still have their default. */
 function checkRemainingDefaultKeys(context: RuleContext): readonly RawFinding[] {
-  const differsFromDefaults = Object.keys(read.object(context.overrides, quotaPath)).length > 0
-  if (!isPolicyRendered(context, quotaEnabledPath) || !differsFromDefaults) return []
+  const hasChangedAmount = Object.keys(read.object(context.overrides, quotaPath)).length > 0
+  if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedAmount) return []
+  // The user's file may also repeat a default, such as `count/pods: 20`, which the overrides omit. The user
+  // knows of such a key, and needs no reminder.
   const userKeys = new Set(Object.keys(readQuotaInUserFile(context)))
   const defaultKeys = Object.keys(read.object(context.values, quotaPath)).filter((key) => !userKeys.has(key))
   if (defaultKeys.length === 0) return []

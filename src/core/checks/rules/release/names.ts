@@ -55,13 +55,13 @@ export const clusterRoleNameRule: Rule = {
   examples: {
     bad: [
       { release: exampleLongRelease, overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
-      namespaceLengthExample(49),
-      namespaceLengthExample(50),
+      combinedLengthExample(maxCombinedLength + 1),
+      combinedLengthExample(maxCombinedLength + 2),
     ],
     good: [
       ruleExample.syncFromHost({ nodes: { enabled: true } }),
       { release: exampleLongRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
-      namespaceLengthExample(48),
+      combinedLengthExample(maxCombinedLength),
     ],
   },
 }
@@ -187,7 +187,8 @@ export const releaseNameRules: readonly Rule[] = [
   {
     id: 'release-name-pattern',
     severity({ release, cluster }) {
-      // A valid DNS label is reported only for a leading digit, which newer versions of Kubernetes accept.
+      // A name such as `1st-cluster` is a valid DNS label, but Kubernetes accepts its leading digit only
+      // since 1.36. If the version of the host cluster is unknown, the name may therefore work.
       const mayBeAccepted = dnsLabelPattern.test(release.name) && cluster.kubeVersion === null
       return mayBeAccepted ? 'warning' : 'error'
     },
@@ -278,9 +279,9 @@ function buildShortenFix({ release }: RuleContext): Fix {
   return buildSetNamespaceFix(truncateName(release.namespace, maxCombinedLength - release.name.length))
 }
 
-/** Suggests a similar release name that passes the rules about release names. */
-function buildValidNameFix(invalidName: string, maxLength: number = alwaysValidNameLength): Fix {
-  const objectName = toValidObjectName(invalidName)
+/** Suggests a release name that is as close to `wantedName` as the rules about release names allow. */
+function buildValidNameFix(wantedName: string, maxLength: number = alwaysValidNameLength): Fix {
+  const objectName = toValidObjectName(wantedName)
   const isReserved = nonStringYamlPattern.test(objectName) || objectName === 'loft'
   const validName = isReserved ? `vc-${objectName}` : objectName
   return buildSetNameFix(truncateName(validName, maxLength))
@@ -306,9 +307,11 @@ function truncateName(name: string, maxLength: number): string {
   return name.slice(0, maxLength).replace(/-+$/, '')
 }
 
-function namespaceLengthExample(length: number): RuleExample {
+/** Builds an example with a ClusterRole, whose name and namespace have this many characters together. */
+function combinedLengthExample(combinedLength: number): RuleExample {
+  const name = 'payments1'
   return {
-    release: { name: 'payments1', namespace: 'n'.repeat(length) },
+    release: { name, namespace: 'n'.repeat(combinedLength - name.length) },
     ...ruleExample.syncFromHost({ nodes: { enabled: true } }),
   }
 }

@@ -5,10 +5,12 @@ import type { LegacyDistro } from '../result.ts'
 // Defines a row of the tables that convert values of the charts before 0.20, and the value conversions that
 // rows can use.
 
-/**
- * Converts an old value. Returns undefined if the old value had no effect, so that nothing needs to be set,
- * and null if it cannot be converted.
- */
+/** The result of a conversion if the old value had no effect, so that nothing needs to be set. */
+const noEffect = undefined
+/** The result of a conversion if the old value has no equivalent. */
+const notConvertible = null
+
+/** Converts an old value. Returns the new value, `noEffect` or `notConvertible`. */
 type Conversion = (value: Json) => Json | undefined
 
 /**
@@ -30,10 +32,11 @@ export interface LegacyRow {
   readonly distros?: readonly LegacyDistro[]
   /** The old chart used this key only if another key had this value. */
   readonly condition?: {
+    /** The other old key, with dots like `from`. */
     readonly path: string
     readonly requiredValue: Json
     readonly dropReason: () => string
-    /** The path that the note to the user names, if it is not `from`. */
+    /** The old key that the note to the user names, if it is not `from`. */
     readonly reportedPath?: string
   }
   /** Items are added to the existing list. */
@@ -67,12 +70,12 @@ function splitImage(image: string): JsonObject {
   return tag === '' ? imageFields : { ...imageFields, tag }
 }
 
-/** Parses `a=b,c=d` into a map; null if a part is not a pair. */
+/** Parses `a=b,c=d` into a map. Each part must be a pair. */
 function parseLabels(pairs: string): JsonObject | null {
   const map: Record<string, Json> = {}
   for (const pair of pairs.split(',')) {
     const equalsIndex = pair.indexOf('=')
-    if (equalsIndex < 1) return null
+    if (equalsIndex < 1) return notConvertible
     setOwnProperty(map, pair.slice(0, equalsIndex).trim(), pair.slice(equalsIndex + 1).trim())
   }
   return map
@@ -83,40 +86,39 @@ const createTrueConversion =
   (result: Json): Conversion =>
   (value) => {
     if (value === true || value === 'true') return result
-    return value === false || value === 'false' ? undefined : null
+    return value === false || value === 'false' ? noEffect : notConvertible
   }
 
 /** Creates a conversion that applies `convert` to a string, and cannot convert any other value. */
 const createTextConversion =
   (convert: (value: string) => Json | undefined): Conversion =>
   (value) =>
-    typeof value === 'string' ? convert(value) : null
+    typeof value === 'string' ? convert(value) : notConvertible
 
-/**
- * The conversions that rows can use. As for every `Conversion`, undefined means "no effect", and null "cannot
- * be converted".
- */
+/** The conversions that rows can use. */
 export const legacyConversions = {
   splitImage: createTextConversion(splitImage),
   parseLabels: createTextConversion(parseLabels),
   /**
    * Takes the Kubernetes version from the tag of an image: `kube-apiserver:v1.29.0-eks-1` gives `v1.29.0`.
    */
-  extractKubernetesVersion: createTextConversion((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
+  extractKubernetesVersion: createTextConversion(
+    (value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? notConvertible,
+  ),
   keepIfTrue: createTrueConversion(true),
   falseIfTrue: createTrueConversion(false),
   deletePolicyIfTrue: createTrueConversion('Delete'),
   baselineIfTrue: createTrueConversion('baseline'),
   keepIfPositive: (value) => {
     const isInteger = typeof value !== 'object' && /^-?\d+$/.test(String(value))
-    if (!isInteger) return null
-    return Number(value) > 0 ? Number(value) : undefined
+    if (!isInteger) return notConvertible
+    return Number(value) > 0 ? Number(value) : noEffect
   },
   removeTrailingSlash: createTextConversion((value) => value.replace(/\/$/, '')),
   /** A map that is written as a string. */
   parseYamlMap: createTextConversion((value) => {
     const result = parseYaml(value.replace(/^---\s*$/m, ''))
-    return result.ok && isObject(result.value) ? result.value : null
+    return result.ok && isObject(result.value) ? result.value : notConvertible
   }),
   /** The old charts listed the mount of their own volume in the values. Current ones add it themselves. */
   removeDataMount: (value) => {
@@ -124,13 +126,14 @@ export const legacyConversions = {
     const mounts = (value as readonly Json[]).filter(
       (mount) => !isObject(mount) || mount['name'] !== 'data' || mount['mountPath'] !== '/data',
     )
-    return mounts.length > 0 ? mounts : undefined
+    return mounts.length > 0 ? mounts : noEffect
   },
   // These two take apart a reference to a Secret, which is written as `namespace/name` or `name`.
   extractSecretName: createTextConversion((value) => value.split('/').at(-1)),
   extractSecretNamespace: createTextConversion((value) =>
-    value.includes('/') ? value.split('/')[0] : undefined,
+    value.includes('/') ? value.split('/')[0] : noEffect,
   ),
+  /** The old switch for OpenShift becomes an extra RBAC rule of the Role. */
   openShiftRule: createTrueConversion([
     { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] },
   ]),
