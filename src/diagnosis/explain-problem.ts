@@ -28,18 +28,19 @@ export interface ProblemExplanation {
   readonly recognizedMessage: DiagnosedMessage
   /** The command whose output would show more. */
   readonly nextCommand: string
-  /** The user's values file rules out the causes, or they are only guesses. */
+  /**
+   * The values file rules out the causes, they are only guesses, or the message alone does not point to one.
+   */
   readonly isCauseUnknown: boolean
   /** A warning that the pasted text is about another cluster than the user has named. */
   readonly conflict: string | null
 }
 
 interface SelectedCauses {
+  /** The cause of the first answer. If no cause can be named, this is a stand-in that has only a check. */
   readonly mainCause: LikelyCause
   readonly otherCauses: readonly LikelyCause[]
-  /**
-   * The best cause, if it is only a guess. `mainCause` is then a stand-in that has only its check command.
-   */
+  /** The likeliest cause, if it is only a guess. The user then sees only its check, through `mainCause`. */
   readonly guessedCause: Cause | null
   readonly isCauseUnknown: boolean
 }
@@ -65,18 +66,18 @@ export function explainProblem(
   const causes = selectCauses(investigation, fileFacts)
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
-  const fallbackCommand = suggestFallbackCommand(investigation)
-  const { evidence } = parsedInput.parsedOutput
+  const generalCommand = suggestGeneralCommand(investigation)
+  const pastedOutput = parsedInput.parsedOutput.evidence
   const { symptom, lineIndex, subject } = investigation.problemDetails.problem
   return {
     recognizedMessage: {
-      ...describeSymptom(symptom, lineIndex, evidence, subject),
+      ...describeSymptom(symptom, lineIndex, pastedOutput, subject),
       about: describeFaultyObject(investigation),
-      answers: [replaceCheckIfAlreadyPasted(mainAnswer, fallbackCommand, evidence), ...otherAnswers],
+      answers: [replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, pastedOutput), ...otherAnswers],
     },
     nextCommand: isMainCheckUseful(mainAnswer, causes, investigation)
       ? mainAnswer.check.command
-      : fallbackCommand,
+      : generalCommand,
     isCauseUnknown: causes.isCauseUnknown,
     conflict: warnIfAboutOtherCluster(investigation),
   }
@@ -86,7 +87,7 @@ export function explainProblem(
 export function describeSymptom(
   symptom: Symptom,
   lineIndex: number,
-  evidence: ParsedOutput,
+  pastedOutput: ParsedOutput,
   subject: ObjectOfLine,
 ): SeenSymptom {
   const names = resolvePlaceholderValues({
@@ -97,7 +98,7 @@ export function describeSymptom(
   return {
     symptom: symptom.id,
     means: fillNamePlaceholders(translate(symptom.meaning), names),
-    excerpt: extractExcerpt(lineIndex, symptom.patterns, evidence),
+    excerpt: extractExcerpt(lineIndex, symptom.patterns, pastedOutput),
   }
 }
 
@@ -122,34 +123,35 @@ function selectCauses(
   const { problem } = problemDetails
   const { symptom, subject } = problem
   const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
+  // There is no ranking if the values file rules out a cause, and the pasted text supports no other one.
   const areCausesRuledOut = rankedCauses === null
-  const [bestCause, ...otherCauses] = selectCausesForMode(
+  const [likeliestCause, ...otherCauses] = selectCausesForMode(
     parsedOutput.deploymentMode,
     rankedCauses ?? [],
     problem,
   )
-  if (bestCause === undefined) {
-    const mainCause = createFallbackCause(symptom, chooseGeneralCheck(subject))
+  if (likeliestCause === undefined) {
+    const mainCause = createFallbackCause(symptom, chooseCheckWithoutCause(subject))
     const isCauseUnknown = areCausesRuledOut || symptom.needsEvidenceToPickCause === true
     return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown }
   }
-  if (bestCause.isGuess) {
-    const mainCause = createFallbackCause(symptom, bestCause.cause.checkCommand)
-    return { mainCause, otherCauses: [], guessedCause: bestCause.cause, isCauseUnknown: true }
+  if (likeliestCause.isGuess) {
+    const mainCause = createFallbackCause(symptom, likeliestCause.cause.checkCommand)
+    return { mainCause, otherCauses: [], guessedCause: likeliestCause.cause, isCauseUnknown: true }
   }
-  return { mainCause: bestCause, otherCauses, guessedCause: null, isCauseUnknown: areCausesRuledOut }
+  return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: areCausesRuledOut }
 }
 
 /**
  * Returns the template of a check for a problem without a known cause, such as that of an object which does
  * not belong to vCluster.
  */
-function chooseGeneralCheck({ kind }: ObjectOfLine): string {
+function chooseCheckWithoutCause({ kind }: ObjectOfLine): string {
   return kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
 }
 
 /** Returns a command that shows more about the problem, whatever its cause is. */
-function suggestFallbackCommand({
+function suggestGeneralCommand({
   parsedOutput,
   problemDetails,
   diagnosedCluster,
@@ -171,19 +173,19 @@ function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInves
 
 /**
  * If the user has already pasted the output of the check, the answer says what to look for in that output,
- * and asks for the fallback command instead.
+ * and asks for the general command instead.
  */
 function replaceCheckIfAlreadyPasted(
   answer: CauseAnswer,
-  fallbackCommand: string,
-  evidence: ParsedOutput,
+  generalCommand: string,
+  pastedOutput: ParsedOutput,
 ): CauseAnswer {
   const { command, expected } = answer.check
-  if (!containsCommandOutput(command, evidence)) return answer
-  if (containsCommandOutput(fallbackCommand, evidence)) return answer
+  if (!containsCommandOutput(command, pastedOutput)) return answer
+  if (containsCommandOutput(generalCommand, pastedOutput)) return answer
   const notes = [...answer.notes]
   if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
-  return { ...answer, check: { command: fallbackCommand, expected: null }, notes }
+  return { ...answer, check: { command: generalCommand, expected: null }, notes }
 }
 
 /** Returns true if the check of the main cause is the best command to ask for next. */
@@ -199,8 +201,10 @@ function isMainCheckUseful(
   if (!isReadOnly) return false
   // An `argocd` command needs the name of the Argo CD Application, which is unknown.
   if (commandTemplate.startsWith('argocd ')) return false
-  const isOnlyForVirtualCluster = mainAnswer.condition?.includesCheck === true
-  if (isOnlyForVirtualCluster) return false
+  // The answer may show its check under the condition "Only if this belongs to a virtual cluster". The next
+  // command is shown without a condition, so it must work in any case.
+  const isCheckConditional = mainAnswer.condition?.includesCheck === true
+  if (isCheckConditional) return false
   if (containsCommandOutput(command, investigation.parsedOutput.evidence)) return false
   if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
   const isObjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined

@@ -18,10 +18,12 @@ interface Option {
   readonly label: string
 }
 
-/** The values that must have an option, even if the field does not list them. */
+/**
+ * The values that must have an option, even if the field does not list them. An empty string means "not set".
+ */
 interface RequiredValues {
   readonly defaultValue: string
-  readonly currentValue?: string
+  readonly currentValue: string
 }
 
 /** The options of a setting that takes a boolean or a string, if its field names no others. */
@@ -34,14 +36,8 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
   const { content: currentValue, error, onChange, onBlur, onReset } = useSettingInput(setting, codec, entry)
   const { tableCell } = use(FieldLayoutContext)
   const defaultValue = codec.toContent(setting.default)
-  const standardOptions = buildOptions(entry, { defaultValue })
-  const usesButtons = !tableCell && standardOptions.length <= maxButtonCount
-  // Buttons need no option for an empty value, because they show it by having nothing selected.
-  const isNothingSelected = usesButtons && currentValue === ''
-  const options = isNothingSelected ? standardOptions : buildOptions(entry, { defaultValue, currentValue })
-  // Several values can share a label, and only the first of them has an option.
-  const currentLabel = formatOptionLabel(currentValue, entry)
-  const selectedValue = options.find(({ label }) => label === currentLabel)?.value ?? currentValue
+  const { usesButtons, options } = planControl(entry, { defaultValue, currentValue }, Boolean(tableCell))
+  const selectedOptionValue = findOptionValue(options, currentValue, entry)
   const descriptionIds = ids.describedBy({ hasError: false })
   return (
     <SettingFrame
@@ -56,7 +52,7 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
         <SegmentedControl
           name={ids.control}
           options={options}
-          value={selectedValue}
+          value={selectedOptionValue}
           labelledBy={ids.title}
           describedBy={descriptionIds}
           isDefault={currentValue === defaultValue}
@@ -66,7 +62,7 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
       ) : (
         <SelectInput
           id={ids.control}
-          value={selectedValue}
+          value={selectedOptionValue}
           options={options.map((option) => markIfDefault(option, defaultValue))}
           aria-describedby={descriptionIds}
           onChange={(event) => onChange(event.target.value)}
@@ -77,18 +73,41 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
   )
 }
 
+/** Decides between buttons and a drop-down, and lists the options to show. */
+function planControl(
+  entry: FieldEntry,
+  { defaultValue, currentValue }: RequiredValues,
+  isInTable: boolean,
+): { readonly usesButtons: boolean; readonly options: readonly Option[] } {
+  // The kind of control must not change with the selection, so it depends on the options at the default.
+  const optionsAtDefault = buildOptions(entry, { defaultValue, currentValue: defaultValue })
+  const usesButtons = !isInTable && optionsAtDefault.length <= maxButtonCount
+  // Buttons need no option for "not set", because they show it by having nothing selected.
+  const isUnset = currentValue === ''
+  if (usesButtons && isUnset) return { usesButtons, options: optionsAtDefault }
+  return { usesButtons, options: buildOptions(entry, { defaultValue, currentValue }) }
+}
+
+/**
+ * Returns the value of the option that stands for `value`. It can differ, because values with the same label
+ * share one option.
+ */
+function findOptionValue(options: readonly Option[], value: string, entry: FieldEntry): string {
+  const label = formatOptionLabel(value, entry)
+  return options.find((option) => option.label === label)?.value ?? value
+}
+
 /**
  * Lists the options of a field. If the default or the current value is not among them, such as an unknown
  * value from a link or file, it is added at the end.
  */
-function buildOptions(
-  entry: FieldEntry,
-  { defaultValue, currentValue = defaultValue }: RequiredValues,
-): readonly Option[] {
+function buildOptions(entry: FieldEntry, { defaultValue, currentValue }: RequiredValues): readonly Option[] {
   const values = new Set([...(entry.options ?? booleanOrAutoValues), defaultValue, currentValue])
-  // The empty option would mean the same as the default, so it stays only while it is selected.
-  const isEmptyOptionRedundant = defaultValue !== '' && currentValue !== ''
-  if (isEmptyOptionRedundant) values.delete('')
+  // If the setting has a default, "not set" means the same as that default, so it is offered only while it is
+  // selected.
+  const hasDefault = defaultValue !== ''
+  const isSet = currentValue !== ''
+  if (hasDefault && isSet) values.delete('')
 
   // Values with the same label mean the same, so the first one stands for all of them.
   const optionsByLabel = new Map<string, Option>()

@@ -110,10 +110,10 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
       runningValue: null,
     }
   }
-  // A field that also writes other settings shows their findings too.
-  const otherWrittenPaths = entry.listMirroredPaths?.(config, view) ?? []
+  // A field may copy its value to other settings, its "mirrored" paths. It shows their findings too.
+  const mirroredPaths = entry.listMirroredPaths?.(config, view) ?? []
   return {
-    anchors: [fieldElementId, ...otherWrittenPaths],
+    anchors: [fieldElementId, ...mirroredPaths],
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
     acceptsTemplates,
     hostRequirements: findHostRequirements({ entry, setting }, view),
@@ -122,9 +122,9 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
 }
 
 /**
- * Returns what is needed to tell the user what the setting requires of the host cluster, including the edits
- * that would turn it off. Returns null for a switch that is off, and for any other setting that the user has
- * not set.
+ * Returns what is needed to tell the user what the setting requires of the host cluster. Its `turnOffEdits`
+ * serve to find the RBAC permissions that the setting adds. Returns null for a switch that is off, and for
+ * any other setting that the user has not set.
  */
 function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
   const { hostRequirementText } = entry
@@ -137,8 +137,7 @@ function findHostRequirements({ entry, setting }: SettingField, view: DerivedVie
   }
   const overriddenValue = getAtPath(view.minimalOverrides, path)
   if (overriddenValue === undefined) return null
-  // The edits serve to find the RBAC permissions that a setting adds. A text or number adds no permissions,
-  // so it needs no edits.
+  // A text or number adds no permissions, so there is no need to try turning it off.
   const canAddPermissions = typeof overriddenValue === 'object'
   return { hostRequirementText, turnOffEdits: canAddPermissions ? [{ op: 'unset', path }] : [] }
 }
@@ -190,7 +189,8 @@ function ResetButton({
 }: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
   // Under "All settings", this button is the way to remove any value.
   const isAlwaysShown = useIsAllSettingsView()
-  // The result does not depend on what is typed, so it is computed only once.
+  // The configuration after a reset is the same whatever the user types into this field, so its problems are
+  // computed only once.
   const [problemKeysAfterReset] = useState(() =>
     isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
   )

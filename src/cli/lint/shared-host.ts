@@ -21,7 +21,7 @@ import type { LintTarget } from './folder-targets.ts'
 /** Where a virtual cluster is installed, and what it occupies there. */
 interface Placement {
   readonly name: string
-  /** Empty if the files do not name it. */
+  /** This is `unknownNamespace` if the files do not name it. */
   readonly namespace: string
   /** The fixed node ports, each with the path of its setting. */
   readonly pathsByNodePort: ReadonlyMap<number, Path>
@@ -35,6 +35,8 @@ interface Placement {
   /** The line that sets the namespace, or else the name. */
   readonly filePosition: NonNullable<Finding['filePosition']>
 }
+
+const unknownNamespace = ''
 
 /** Matches `kustomization.yaml` or `kustomization.yml` in any folder. */
 const kustomizationFilePattern = /(?:^|\/)kustomization\.ya?ml$/
@@ -72,8 +74,12 @@ export function addSharedHostFindings(
 /** Returns null if the files do not tell for certain where the target is installed. */
 function findPlacement({ repository, cluster }: LintTarget, release: LintedRelease): Placement | null {
   if (!repository || cluster?.isInstallerFound !== true) return null
-  const { tool, name, namespace, comparisonKey, hostCluster, file, getFile } = repository.traced
-  if (comparisonKey === undefined || !isDeclarativeInstaller(tool, file)) return null
+  const tracedCluster = repository.traced
+  const { tool, name, namespace, hostCluster, file, getFile } = tracedCluster
+  // This key consists of the file in which the installation starts, followed by the host cluster. Releases
+  // that agree in both are certainly on one host cluster.
+  const certainHostKey = tracedCluster.comparisonKey
+  if (certainHostKey === undefined || !isDeclarativeInstaller(tool, file)) return null
   const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) =>
     hasExternalPlaceholder(text),
   )
@@ -81,10 +87,10 @@ function findPlacement({ repository, cluster }: LintTarget, release: LintedRelea
   const { location } = namespace ?? name
   return {
     name: name.value,
-    namespace: namespace?.value ?? '',
+    namespace: namespace?.value ?? unknownNamespace,
     pathsByNodePort: findNodePorts(release),
-    certainHostKey: comparisonKey,
-    likelyHostKey: toLikelyHostKey(comparisonKey, file),
+    certainHostKey,
+    likelyHostKey: toLikelyHostKey(certainHostKey, file),
     filePosition: { line: location.line, column: 1, file: getFile(location.file).name },
   }
 }
@@ -99,9 +105,9 @@ function isDeclarativeInstaller(tool: string, filePath: string): boolean {
 }
 
 /**
- * `certainHostKey` consists of the file in which the installation starts, followed by the host cluster. If
- * that file is the release's own file, nothing else in the repository applies it. All such files of a folder
- * then get one key: in the keys of `apps/shop.yaml` and `apps/blog.yaml`, a star replaces the file name.
+ * If an installation starts in the release's own file, nothing else in the repository applies that file, so
+ * the user does it by hand. Such files in one folder probably go to the same host cluster. They get the same
+ * key by replacing the file name with a star, as for `apps/shop.yaml` and `apps/blog.yaml`.
  */
 function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): string {
   const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
@@ -174,7 +180,7 @@ function needsOwnNamespace(release: LintedRelease): boolean {
 /** Releases with the same name are variants of one virtual cluster, and do not conflict. */
 function findNamespaceConflict(placement: Placement, hostPlacements: readonly Placement[]): Finding | null {
   const { name, namespace } = placement
-  if (namespace === '') return null
+  if (namespace === unknownNamespace) return null
   const conflictingPlacements = hostPlacements.filter(
     (other) => other.namespace === namespace && other.name !== name,
   )

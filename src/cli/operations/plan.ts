@@ -40,8 +40,8 @@ interface FileRequest {
   readonly isOnlyValues: boolean
 }
 
-/** An upgrade may go through several chart versions. This is one of them, with the values that it needs. */
-interface ChartWithValues {
+/** An upgrade may go through several chart versions. A step is one of them, with the values that it needs. */
+interface UpgradeStep {
   readonly catalog: Catalog
   readonly values: JsonObject
 }
@@ -100,16 +100,16 @@ export function createFileForUpgradeStep(
 }
 
 /** @throws UsageError if the upgrade does not go through that version */
-async function findUpgradeStep(change: LoadedChange, version: string): Promise<ChartWithValues> {
+async function findUpgradeStep(change: LoadedChange, version: string): Promise<UpgradeStep> {
   const { plan } = await planUpgrade(change)
-  const releases = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), plan.to]
+  const stepTargets = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), plan.to]
   const minor = stripVersionPrefix(version).replace(patchVersionPattern, '$<minor>')
-  const release = releases.find(({ catalog }) => catalog.minor === minor)
-  if (!release) {
-    const availableMinors = releases.map(({ catalog }) => catalog.minor).join(', ')
+  const stepTarget = stepTargets.find(({ catalog }) => catalog.minor === minor)
+  if (!stepTarget) {
+    const availableMinors = stepTargets.map(({ catalog }) => catalog.minor).join(', ')
     throw new UsageError(`${minor} is not a version of this upgrade; available: ${availableMinors}`)
   }
-  return { catalog: release.catalog, values: release.overrides }
+  return { catalog: stepTarget.catalog, values: stepTarget.overrides }
 }
 
 /**
@@ -118,24 +118,27 @@ async function findUpgradeStep(change: LoadedChange, version: string): Promise<C
  */
 async function rewriteRunningFile(
   change: LoadedChange,
-  step: ChartWithValues,
+  step: UpgradeStep,
   io: ReadingIo,
 ): Promise<FileResult> {
   const { runningSide } = change
-  const newFile = await createStepFile(change, step, runningSide.file)
+  const runningFileText = runningSide.file
+  const newFile = await createStepFile(change, step, runningFileText)
   const { text } = newFile
   const isInstallerFile = runningSide.installer !== null
   if (!isInstallerFile) return { ok: true, text }
 
-  const hasOnlyValues = newFile.kind === 'values'
-  if (hasOnlyValues) {
+  const couldNotEditFile = newFile.kind === 'values'
+  if (couldNotEditFile) {
     io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
     return { ok: true, text }
   }
-  // An installer's file gets committed, so it may only contain secrets that such a file already has.
+  // An installer's file gets committed, so the new text may only contain secrets that are already in such a
+  // file. The check therefore compares it with the texts of all installer files that the user gave us.
   const fileName = runningSide.sources[0]?.name ?? ''
-  const edit = { name: fileName, before: joinInstallerFileTexts(change), after: text }
-  if (addsSecretToCommittableFile(edit, listSecrets(step.values))) {
+  const existingInstallerTexts = joinInstallerFileTexts(change)
+  const comparison = { name: fileName, before: existingInstallerTexts, after: text }
+  if (addsSecretToCommittableFile(comparison, listSecrets(step.values))) {
     io.err(
       `The new values have a secret that ${fileName} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
     )
@@ -151,7 +154,7 @@ async function rewriteRunningFile(
  * Returns the original text with the step's version and values, or a plain values file if there is no such
  * text.
  */
-function createStepFile(change: LoadedChange, step: ChartWithValues, originalText: string | null) {
+function createStepFile(change: LoadedChange, step: UpgradeStep, originalText: string | null) {
   return createUpgradedFile(originalText, {
     releaseName: change.config.release.name,
     ...step,

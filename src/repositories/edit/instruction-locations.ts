@@ -43,10 +43,10 @@ export function findSettingLocation(
   chosenFile: NamedFile | undefined,
 ): string | null {
   if (!tracedCluster) return file.name
-  if (chosenFile) return findLocationInFile(tracedCluster, change, chosenFile)
+  if (chosenFile) return locateInChosenFile(tracedCluster, change, chosenFile)
   const isNewSetting = change.before === undefined
-  if (isNewSetting) return findNewSettingLocation(tracedCluster, change.path)
-  const settingLine = findSettingLine(tracedCluster, change.path)
+  if (isNewSetting) return suggestLocationForNewSetting(tracedCluster, change.path)
+  const settingLine = findConfirmedLine(tracedCluster, change.path)
   return settingLine ? formatLocation(tracedCluster, settingLine) : null
 }
 
@@ -85,13 +85,13 @@ function findVersionAssignment(cluster: TracedClusterWithFiles, variableUse: Fil
  * parent of a new setting. The setting may instead be in another file, such as a shared base that must stay
  * as it is.
  */
-function findLocationInFile(
+function locateInChosenFile(
   cluster: TracedClusterWithFiles,
   { path, before }: PathChange,
   chosenFile: NamedFile,
 ): string {
   const isNewSetting = before === undefined
-  const fileLine = isNewSetting ? findParentLine(cluster, path) : findSettingLine(cluster, path)
+  const fileLine = isNewSetting ? findParentLine(cluster, path) : findConfirmedLine(cluster, path)
   const isInChosenFile = fileLine !== null && cluster.getFile(fileLine.file) === chosenFile
   return isInChosenFile ? formatLocation(cluster, fileLine) : chosenFile.name
 }
@@ -100,24 +100,30 @@ function findLocationInFile(
  * Finds the location at which to add a setting. The last values file is best, even if a parent of the setting
  * is elsewhere, because it overrides the other files.
  */
-function findNewSettingLocation(cluster: TracedClusterWithFiles, path: Path): string {
+function suggestLocationForNewSetting(cluster: TracedClusterWithFiles, path: Path): string {
   const lastValuesFile = listValuesFiles(cluster).at(-1)
   if (lastValuesFile) return lastValuesFile.name
   const parentLine = findParentLine(cluster, path)
   if (parentLine) return formatLocation(cluster, parentLine)
   // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
   if (cluster.wrapperChart) return getRootFolderPrefix(cluster) + cluster.wrapperChart.valuesFile
+  // The values are written in the installer's own file, or there are none yet.
   return cluster.getFile(cluster.values.location.file).name
 }
 
-/** Finds the line that sets an existing setting. Returns null if nothing confirms the traced line. */
-function findSettingLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+/**
+ * Returns the traced line of an existing setting, if the file really has its key or its value there.
+ * Otherwise returns null.
+ */
+function findConfirmedLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   const lastKey = path.at(-1)
   const setting = getTracedValue(cluster.values, path)
   if (lastKey === undefined || !setting) return null
   const lineText = readLineText(cluster, setting.location)
-  const yamlBlockWithKey = findPlaceOfSetting(cluster, path)
-  const showsKey = yamlBlockWithKey !== null || lineText.includes(lastKey)
+  // In a YAML file, the parser confirms the key. Elsewhere, as in `--set a.b=1`, the text of the line must
+  // do.
+  const isWrittenAsYamlKey = findPlaceOfSetting(cluster, path) !== null
+  const showsKey = isWrittenAsYamlKey || lineText.includes(lastKey)
   const showsValue = setting.kind === 'scalar' && lineText.includes(String(setting.value))
   return showsKey || showsValue ? setting.location : null
 }
@@ -127,7 +133,7 @@ function findSettingLine(cluster: TracedClusterWithFiles, path: Path): FileLine 
  */
 function findParentLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   for (let parentLength = path.length - 1; parentLength > 0; parentLength--) {
-    const fileLine = findSettingLine(cluster, path.slice(0, parentLength))
+    const fileLine = findConfirmedLine(cluster, path.slice(0, parentLength))
     if (fileLine) return fileLine
   }
   return null

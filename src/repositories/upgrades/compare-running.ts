@@ -33,8 +33,8 @@ export const releaseSecretsCommand = formatInlineCommand(
   ['--output', 'yaml'],
 )
 
-/** Stands in for the file of a cluster that runs, but that no file installs. */
-const missingFileName = ''
+/** A cluster that runs, but that no file installs, gets a stand-in file with this name. */
+const standInFileName = ''
 
 /**
  * Lists the virtual clusters of the files, followed by those that run but are in no file. Sets the
@@ -47,29 +47,27 @@ export async function compareWithRunningClusters(
   facts: HostFacts | null,
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  let clustersWithFiles = clustersInFiles ?? []
-  if (clustersWithFiles.some(isLiveDump))
-    clustersWithFiles = assignUniqueLabels(await mergeLiveDumps(clustersWithFiles, options))
+  const fileClusters = await mergeLiveDumps(clustersInFiles ?? [], options)
 
   const runningClusters = facts?.virtualClusters
   if (!facts || !runningClusters) {
-    return clustersWithFiles.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
+    return fileClusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
   }
 
   const allClusters = assignUniqueLabels([
-    ...(await reassessCommentVersions(clustersWithFiles, { ...options, runningClusters })),
-    ...(await assessClustersWithoutFiles(runningClusters, clustersWithFiles, options)),
+    ...(await reassessClustersWithVersionComment(fileClusters, { ...options, runningClusters })),
+    ...(await assessClustersWithoutFiles(runningClusters, fileClusters, options)),
   ])
   const wereFilesRead = clustersInFiles !== null
   return allClusters.map((cluster) => {
-    if (isUnusedCopy(cluster, clustersWithFiles)) return cluster
+    if (isUnusedCopy(cluster, fileClusters)) return cluster
     const runningCluster = findRunningCluster(runningClusters, cluster)
     if (!runningCluster)
       return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
     const runningVersion = runningCluster.chart
     const runningHealth = getCurrentHealth(runningCluster, facts)
     return {
-      ...blockUnsafeUpgrade(assumeInstallerExists(cluster), runningVersion, runningHealth),
+      ...blockUnsafeUpgrade(clearMissingInstaller(cluster), runningVersion, runningHealth),
       runningHealth,
       driftDescription: describeDrift(cluster, runningVersion, wereFilesRead),
     }
@@ -87,7 +85,7 @@ export const describeRunningState = ({ runningHealth, driftDescription }: Assess
  * The version that runs overrides the one in a header comment. The files may have been assessed before the
  * host facts were known, so such clusters are assessed again.
  */
-function reassessCommentVersions(
+function reassessClustersWithVersionComment(
   clusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
@@ -113,7 +111,10 @@ function isLiveDump({ importedRelease, tracedCluster }: AssessedCluster): boolea
   return tracedCluster === null && isLiveClusterOutput(importedRelease)
 }
 
-/** `isInstallerFound` can also be null, which means that we do not know. */
+/**
+ * Checks whether we know that nothing in the files installs the cluster. If we cannot tell, the field is
+ * null.
+ */
 function hasNoInstaller({ isInstallerFound }: AssessedCluster): boolean {
   return isInstallerFound === false
 }
@@ -136,10 +137,10 @@ function isUnusedCopy(cluster: AssessedCluster, clusters: readonly AssessedClust
 }
 
 /**
- * A cluster that runs must have been installed by something. So if we found no installer, `isInstallerFound`
- * changes from false to null, which means unknown.
+ * Withdraws the claim that a cluster has no installer, and leaves that unknown. A cluster that runs must have
+ * been installed by something, even if we did not find it.
  */
-function assumeInstallerExists(cluster: AssessedCluster): AssessedCluster {
+function clearMissingInstaller(cluster: AssessedCluster): AssessedCluster {
   return hasNoInstaller(cluster) ? { ...cluster, isInstallerFound: null } : cluster
 }
 
@@ -148,32 +149,40 @@ async function mergeLiveDumps(
   clusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
+  if (!clusters.some(isLiveDump)) return clusters
   const unusedCopies = clusters.filter((cluster) => isUnusedCopy(cluster, clusters))
   const candidates = clusters.filter((cluster) => !unusedCopies.includes(cluster))
   const clustersByName = groupItems(candidates, ({ name }) => name)
   const mergedClusters: AssessedCluster[] = []
   for (const cluster of candidates) {
     const counterpart = findCounterpart(cluster, clustersByName.get(cluster.name) ?? [])
-    // The cluster of the files is listed in place of its dump.
-    if (counterpart && isLiveDump(cluster)) continue
-
-    const runningVersion = counterpart?.version
-    if (!runningVersion) {
-      mergedClusters.push(cluster)
-    } else if (cluster.version === null || cluster.versionFromComment) {
-      // The files have no reliable version, so the upgrade is planned from that of the dump.
-      mergedClusters.push(
-        await assessCluster(assumeInstallerExists(cluster), {
-          ...options,
-          fallbackChartVersion: runningVersion,
-        }),
-      )
+    if (isLiveDump(cluster)) {
+      // A dump is listed only if no cluster of the files takes its place.
+      if (!counterpart) mergedClusters.push(cluster)
     } else {
-      const unknownHealth = null
-      mergedClusters.push(blockUnsafeUpgrade(assumeInstallerExists(cluster), runningVersion, unknownHealth))
+      mergedClusters.push(await applyVersionOfDump(cluster, counterpart, options))
     }
   }
-  return [...mergedClusters, ...unusedCopies]
+  return assignUniqueLabels([...mergedClusters, ...unusedCopies])
+}
+
+/**
+ * If the files state the version of a cluster, the upgrade is blocked unless the live dump has the same one.
+ * Otherwise, the upgrade is planned from the version of the dump.
+ */
+async function applyVersionOfDump(
+  cluster: AssessedCluster,
+  liveDump: AssessedCluster | undefined,
+  options: AssessmentOptions,
+): Promise<AssessedCluster> {
+  const runningVersion = liveDump?.version
+  if (!runningVersion) return cluster
+  const installedCluster = clearMissingInstaller(cluster)
+  const hasReliableVersion = cluster.version !== null && !cluster.versionFromComment
+  if (!hasReliableVersion)
+    return assessCluster(installedCluster, { ...options, fallbackChartVersion: runningVersion })
+  const unknownHealth = null
+  return blockUnsafeUpgrade(installedCluster, runningVersion, unknownHealth)
 }
 
 /**
@@ -218,7 +227,7 @@ function describeDrift(
   runningVersion: string | null,
   wereFilesRead: boolean,
 ): string | null {
-  const hasFile = cluster.file.name !== missingFileName
+  const hasFile = cluster.file.name !== standInFileName
   if (!hasFile) return wereFilesRead ? t`runs, but is not in Git` : null
   if (!runsOtherVersion(cluster, runningVersion)) return null
   return t`runs ${runningVersion ?? ''}, Git says ${cluster.version ?? ''}`
@@ -253,15 +262,15 @@ function blockUpgrade(cluster: AssessedCluster, title: string, text: string): As
 /** Finds the next safe upgrade of each running virtual cluster that no file installs. */
 async function assessClustersWithoutFiles(
   runningClusters: readonly RunningVirtualCluster[],
-  clustersWithFiles: readonly AssessedCluster[],
+  fileClusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  const runningWithFiles = new Set(
-    clustersWithFiles.map((cluster) => findRunningCluster(runningClusters, cluster)),
+  const matchedRunningClusters = new Set(
+    fileClusters.map((cluster) => findRunningCluster(runningClusters, cluster)),
   )
   const assessedClusters: AssessedCluster[] = []
   for (const runningCluster of runningClusters) {
-    if (runningWithFiles.has(runningCluster)) continue
+    if (matchedRunningClusters.has(runningCluster)) continue
     const importedCluster = await importRunningCluster(runningCluster)
     if (!importedCluster) continue
     const fallbackChartVersion = runningCluster.chart ?? undefined
@@ -285,7 +294,7 @@ async function importRunningCluster(runningCluster: RunningVirtualCluster): Prom
   const { name, namespace } = runningCluster
   const installer = { tool: runningCluster.installer ?? ('helm' as const) }
   return {
-    file: { name: missingFileName, text: '', encoding: null },
+    file: { name: standInFileName, text: '', encoding: null },
     importedRelease: { ...importResult, exactChartVersion: null, release: { name, namespace }, installer },
     releaseIdInFile: null,
     tracedCluster: null,

@@ -54,7 +54,8 @@ export async function unzip(
   const folderEntries = listing.entries.map((entry): FolderEntry => {
     if (entry.isSymlink)
       return createSymlinkEntry(entry.name, unpacker.unpack(entry, maxSymlinkBytes), existingPaths)
-    return { name: entry.name, readerOrUnreadReason: async (maxBytes) => unpacker.unpack(entry, maxBytes) }
+    const readContent = async (maxBytes: number) => unpacker.unpack(entry, maxBytes)
+    return { name: entry.name, readerOrUnreadReason: readContent }
   })
   const files = await readRelevantEntries(folderEntries)
   if (unpacker.hasTooMuchText())
@@ -86,21 +87,23 @@ function listFileEntries(
 }
 
 /**
- * Creates an unpacker that stops when the total size of the entries exceeds the limit. It keeps one total for
- * normal files, and one for files that are too large to import. If the oversized files exceed the limit,
- * further ones are only skipped. If the normal files do, `hasTooMuchText` is true, and the whole zip file is
- * rejected.
+ * Creates an unpacker that adds up the sizes of what it unpacks, and stops at the limit. It keeps two totals,
+ * so that a few huge files do not cause the whole zip file to be rejected:
+ * - If the normal files exceed the limit, `isOverTotalLimit` is true, and the zip file is rejected.
+ * - If the files that are too large to import exceed it, further files of that size are skipped.
  */
 function createLimitedUnpacker(archive: ZipArchive) {
   const totalBytes = { normalFiles: 0, oversizedFiles: 0 }
   const unpack = (entry: ZipEntry, maxBytes: number): Uint8Array | UnreadReason => {
     const sizeClass = entry.claimedSize > zipLimits.singleFileBytes ? 'oversizedFiles' : 'normalFiles'
-    if (entry.claimedSize <= maxBytes) totalBytes[sizeClass] += entry.claimedSize
+    // An entry above `maxBytes` is refused without unpacking it, so it does not count.
+    const willBeUnpacked = entry.claimedSize <= maxBytes
+    if (willBeUnpacked) totalBytes[sizeClass] += entry.claimedSize
     if (totalBytes[sizeClass] > zipLimits.unpackedBytes) return 'too-large'
     return unpackZipEntry(archive, entry, maxBytes)
   }
-  const hasTooMuchText = (): boolean => totalBytes.normalFiles > zipLimits.unpackedBytes
-  return { unpack, hasTooMuchText }
+  const isOverTotalLimit = (): boolean => totalBytes.normalFiles > zipLimits.unpackedBytes
+  return { unpack, hasTooMuchText: isOverTotalLimit }
 }
 
 /** Creates the folder entry for a symbolic link, whose content is the path of its target. */
@@ -110,7 +113,7 @@ function createSymlinkEntry(
   existingPaths: ReadonlySet<string>,
 ): FolderEntry {
   const isUnreadable = typeof content === 'string'
-  if (isUnreadable) return { name, readerOrUnreadReason: 'damaged' }
+  if (isUnreadable) return createAlwaysReportedEntry(name, 'damaged')
   const writtenTarget = decodeUtf8(content)
   const targetPath = toNormalizedPath(name, '..', writtenTarget)
   const leavesArchive = writtenTarget.startsWith('/') || targetPath.split('/')[0] === '..'
@@ -118,11 +121,16 @@ function createSymlinkEntry(
     // A folder may contain anything, so a link to one is always reported.
     const mayBeFolder = !fileExtensionPattern.test(name)
     return mayBeFolder
-      ? { name, readerOrUnreadReason: 'outside' }
+      ? createAlwaysReportedEntry(name, 'outside')
       : createEntryThatFailsOnRead(name, 'outside')
   }
   if (!existingPaths.has(targetPath)) return createEntryThatFailsOnRead(name, 'broken-link')
-  return { name, readerOrUnreadReason: 'link', symlinkTarget: targetPath }
+  return { ...createAlwaysReportedEntry(name, 'link'), symlinkTarget: targetPath }
+}
+
+/** Creates an entry that is not read, and whose `reason` is passed on even if the file is of no interest. */
+function createAlwaysReportedEntry(name: string, reason: UnreadReason): FolderEntry {
+  return { name, readerOrUnreadReason: reason }
 }
 
 /** Creates an entry whose `reason` is reported only if the file turns out to be needed. */

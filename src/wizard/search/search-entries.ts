@@ -13,7 +13,12 @@ import { buildCatalogTree, type TreeNode } from './catalog-tree.ts'
 import { findHelpText } from '../help/index.ts'
 import { findTranslatedSettingTitle } from '../help/setting-title.ts'
 import { wizardStepOutlines } from '../steps/index.ts'
-import { findQuestionByPath, findFirstFormLocation, lensFieldsByElementId } from '../steps/field-index.ts'
+import {
+  findQuestionByPath,
+  findFirstFormLocation,
+  type FormLocation,
+  lensFieldsByElementId,
+} from '../steps/field-index.ts'
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 
@@ -35,6 +40,10 @@ export interface Guide {
 
 /** Something that the search can find: a setting, a section or a guide. */
 export interface SearchEntry {
+  /**
+   * The path of the setting. It is empty for a guide, and is the ID of the field's element for a part of a
+   * setting.
+   */
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
   readonly pathText: string
@@ -44,7 +53,10 @@ export interface SearchEntry {
    * The path of the value to edit: the `enabled` switch of a section that has one, or else the path itself.
    */
   readonly editedPath: Path
-  /** The title of the wizard step that edits it; null if only "All settings" has it. */
+  /**
+   * The title of the wizard step that edits the setting, or of the place of a guide. It is null if only "All
+   * settings" has the setting.
+   */
   readonly stepTitle: string | null
   readonly needsLicence: boolean
   readonly isDeprecated: boolean
@@ -110,21 +122,29 @@ function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]):
 function findStepTitle(path: Path): string | null {
   const fieldLocation = findFirstFormLocation(path)
   if (!fieldLocation) return null
-  // For a mere section, the lookup returns the first field inside it. A made-up child of the path tells the
-  // two apart, because only a field at or above the path also edits that child.
-  const madeUpChildPath = [...path, '']
-  // The locations of synced kinds, such as `sync.toHost.pods`, are built anew on each lookup, so they cannot
-  // be compared by identity.
-  const isSyncedKind = Boolean(parseSyncedKind(path))
-  const hasField = isSyncedKind || findFirstFormLocation(madeUpChildPath) === fieldLocation
-  if (!hasField) return null
+  if (!isEditedByField(path, fieldLocation)) return null
   const step = wizardStepOutlines.find(({ id }) => id === fieldLocation.stepId)
   return translate(step?.title ?? '')
 }
 
+/**
+ * Tells a setting that has a field from a section that merely contains one. `findFirstFormLocation` returns a
+ * location for both.
+ */
+function isEditedByField(path: Path, fieldLocation: FormLocation): boolean {
+  // A synced kind, such as `sync.toHost.pods`, has a cell in the table of synced kinds. Its location is built
+  // anew on each lookup, so the comparison below would fail.
+  if (parseSyncedKind(path)) return true
+  // A field edits everything below its path, so even a key that does not exist leads to the same field. Below
+  // a section, such a key does not lead to the section's first field.
+  const nonexistentChildPath = [...path, '']
+  return findFirstFormLocation(nonexistentChildPath) === fieldLocation
+}
+
 /** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */
 function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime | null = null): SearchEntry {
-  const setting = otherVersions ? null : findChartSetting(catalog, path)
+  const isInSelectedVersion = !otherVersions
+  const setting = isInSelectedVersion ? findChartSetting(catalog, path) : null
   const pathText = formatFullPath(path)
   const isSection = setting?.hasFixedKeys === true
   const switchPath = [...path, 'enabled']
@@ -138,7 +158,7 @@ function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime
     pathText,
     title: title ?? '',
     help: findHelpText(path) ?? setting?.description ?? '',
-    stepTitle: otherVersions ? null : findStepTitle(editedPath),
+    stepTitle: isInSelectedVersion ? findStepTitle(editedPath) : null,
     needsLicence: (switchSetting ?? setting)?.needsLicence ?? false,
     isDeprecated: (setting?.isDeprecated ?? false) || (setting?.isRejectedByChart ?? false),
     onlyInOtherVersions: otherVersions,

@@ -40,15 +40,19 @@ export const valueEditingSteps: readonly Step[] = [
   isolationStep,
 ]
 
+/** A cell of a table has no title of its own. */
+const tableCellTitle = ''
+
 /** A field set with its ID and the conditions under which it is shown. */
 interface PlacedFieldSet {
   /** The group's title, followed by the set's title or by row and column: `Pods/Security context`. */
   readonly id: string
-  /** Empty for a cell of a table. */
+  /** For a cell of a table, this is `tableCellTitle`. */
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
-   * The set is shown only if all of these conditions hold. A level without a condition contributes undefined.
+   * The `when` of the set and of each part around it, such as its group; undefined for a part that has none.
+   * The set is shown only if all of them hold.
    */
   readonly conditions: readonly (ConfigCondition | undefined)[]
 }
@@ -59,24 +63,28 @@ export const buildFieldSetId = (group: FieldGroup, ...idParts: readonly string[]
 
 /** Lists the field sets of a group in page order, including hidden ones. */
 export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
-  for (const { title, entries, followUpEntries = [], when } of group.rows ?? [])
+  for (const { title, entries, followUpEntries = [], when } of group.rows ?? []) {
     yield {
       id: buildFieldSetId(group, title),
       title,
       entries: [...entries, ...followUpEntries],
       conditions: [group.when, when],
     }
-  for (const { id, ...cell } of listTableCells(group.table))
-    yield { ...cell, id: buildFieldSetId(group, id), conditions: [group.when, ...cell.conditions] }
+  }
+  for (const { id: cellId, ...cell } of listTableCells(group.table)) {
+    yield { ...cell, id: buildFieldSetId(group, cellId), conditions: [group.when, ...cell.conditions] }
+  }
   const tabsAndSections: readonly CollapsibleSection[] = [
     ...(group.tabs ?? []),
     ...(group.collapsibleSections ?? []),
   ]
   for (const { title, entries, when, table } of tabsAndSections) {
-    const id = buildFieldSetId(group, title)
-    for (const cell of listTableCells(table))
-      yield { ...cell, id, conditions: [group.when, when, ...cell.conditions] }
-    yield { id, title, entries, conditions: [group.when, when] }
+    const sectionId = buildFieldSetId(group, title)
+    // These cells get the ID of their tab or section, because a link must open that to show them.
+    for (const cell of listTableCells(table)) {
+      yield { ...cell, id: sectionId, conditions: [group.when, when, ...cell.conditions] }
+    }
+    yield { id: sectionId, title, entries, conditions: [group.when, when] }
   }
 }
 
@@ -84,7 +92,7 @@ export const listTableCells = (table: FormTable | undefined): readonly PlacedFie
   (table?.rows ?? []).flatMap((row) =>
     Object.entries(row.cells).map(([column, cell]) => ({
       id: `${row.id}/${column}`,
-      title: '',
+      title: tableCellTitle,
       entries: cell.entries,
       conditions: [row.when, cell.when],
     })),
@@ -116,9 +124,9 @@ export const getEntryElementId = (entry: StepEntry): string => {
   return entry.lens ? `${entry.path}/${entry.lens.partName}` : entry.path
 }
 
-/** The field sets of all steps in page order. */
-export const allFieldSets = valueEditingSteps.flatMap(({ id: step, groups }) =>
-  groups.flatMap((group) => [...listFieldSets(group)]).map((fieldSet) => ({ ...fieldSet, step })),
+/** The field sets of all steps in page order, each with the ID of its step. */
+export const allFieldSets = valueEditingSteps.flatMap(({ id: stepId, groups }) =>
+  groups.flatMap((group) => [...listFieldSets(group)]).map((fieldSet) => ({ ...fieldSet, step: stepId })),
 )
 
 /** The fields that edit a whole setting rather than a part of it, in page order. */
@@ -135,7 +143,7 @@ export const lensFieldsByElementId: ReadonlyMap<string, LensField> = indexLensFi
 function indexLensFields(): ReadonlyMap<string, LensField> {
   const fieldsById = new Map<string, LensField>()
   for (const { title, entries } of allFieldSets) {
-    const isTableCell = title === ''
+    const isTableCell = title === tableCellTitle
     if (isTableCell) continue
     for (const entry of entries) {
       if ('path' in entry && entry.lens) fieldsById.set(getEntryElementId(entry), { rowTitle: title, entry })
@@ -161,8 +169,10 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
   const index = new Map<string, readonly FormLocation[]>()
   const addLocation = (path: string, location: FormLocation): void => {
     const knownLocations = index.get(path) ?? []
-    const isPlainField = location.anchor === path
-    const comesFirst = isPlainField && isPartlyCoveredByQuestions(path)
+    // If questions cover only some values of a setting, a link prefers the field that can edit any value. The
+    // anchor of such a field is its path.
+    const isFieldForWholeSetting = location.anchor === path
+    const comesFirst = isFieldForWholeSetting && isPartlyCoveredByQuestions(path)
     index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
   }
   for (const store of backingStores) {
@@ -173,11 +183,11 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
       conditions: [],
     })
   }
-  for (const { step, id: fieldSetId, entries, conditions } of allFieldSets) {
+  for (const { step: stepId, id: fieldSetId, entries, conditions } of allFieldSets) {
     for (const entry of putAlwaysVisibleFieldsFirst(entries)) {
       const anchor = getEntryElementId(entry)
       for (const path of listLookupPaths(entry))
-        addLocation(path, { stepId: step, fieldSetId, anchor, entry, conditions })
+        addLocation(path, { stepId, fieldSetId, anchor, entry, conditions })
     }
   }
   return index
@@ -194,15 +204,14 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
 
 /**
  * Lists the dotted paths that lead to an entry. A field for one flag or variable is not found by the path of
- * the whole setting. It is found by its element ID, such as `extraArgs/--oidc-client-id`, and as if it were a
- * key: `extraArgs.--oidc-client-id`.
+ * the whole setting. It is found by its element ID, such as `extraArgs/--v` or `env/SCHEDULE`, and as if its
+ * part were a key: `extraArgs.--v` or `env.SCHEDULE`.
  */
 function listLookupPaths(entry: StepEntry): Iterable<string> {
   if ('questionId' in entry) return entry.paths
   const elementId = getEntryElementId(entry)
-  const flagAsKeyPath = elementId.replace('/--', '.--')
-  const flagOrVariableAsKeyPath = elementId.replace(slashBeforePartPattern, '.')
-  return new Set([elementId, flagAsKeyPath, flagOrVariableAsKeyPath])
+  const pathWithPartAsKey = elementId.replace(slashBeforePartPattern, '.')
+  return new Set([elementId, pathWithPartAsKey])
 }
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets

@@ -14,6 +14,7 @@ type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'
 
 /** The JSON that the build embeds in the page. */
 export interface VisitorDefaults {
+  /** The configuration, of which the Helm values are one field. */
   readonly values: DefaultConfigFields
   /** The text of the values file, with its header. */
   readonly file: string
@@ -38,15 +39,20 @@ let embeddedValuesFile: string | null = null
  * default chart version. Otherwise, the config is computed.
  */
 export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
-  const isForDefaultChart = defaults?.values.chart === initialConfig.chart
-  embeddedValuesFile = isForDefaultChart ? defaults.file : null
+  const { values: embeddedConfigFields, file: embeddedFileText, verdict: checkResults } = defaults ?? {}
+  const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
+  embeddedValuesFile = isForDefaultChart ? (embeddedFileText ?? null) : null
 
-  setPrecomputedResults(defaults?.verdict)
+  // Hydration must see the results with which the HTML was built, so even unreliable ones are set. Discarding
+  // hides them after hydration.
+  setPrecomputedResults(checkResults)
   const areResultsReliable =
     isForDefaultChart && !globalThis.document?.querySelector(unreliableResultsSelector)
   if (!areResultsReliable) discardPrecomputedResults()
 
-  const configFields = isForDefaultChart ? defaults.values : await computeDefaultConfigFields(initialConfig)
+  const configFields = isForDefaultChart
+    ? embeddedConfigFields
+    : await computeDefaultConfigFields(initialConfig)
   setInitialConfig({ ...initialConfig, ...configFields })
 }
 
@@ -58,8 +64,9 @@ export async function computeDefaultConfigFields(config: Config): Promise<Defaul
   const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
   const highlyAvailable = { presetId: 'ha', presetOptions: [] }
   const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
-  // `isGiven` records that the page chose this starting point, and not the user.
-  return { chart: config.chart, overrides, text, start: { ...highlyAvailable, text, isGiven: true } }
+  const isChosenByPage = true
+  const start = { ...highlyAvailable, text, isGiven: isChosenByPage }
+  return { chart: config.chart, overrides, text, start }
 }
 
 /**

@@ -50,14 +50,16 @@ export function modelHostCluster(
   // This is the real replica count, not limited by `maxSimulatedReplicas`.
   const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
   // A host that adds nodes on demand grows until each replica has its own.
-  const minNodeCount = hasAutomaticNodeProvisioning(hostKnowledge.host) ? maxReplicas : 0
+  const growsOnDemand = hasAutomaticNodeProvisioning(hostKnowledge.host)
   const realNodes = listRealNodesForWorkloads(hostKnowledge, workloads)
-  if (realNodes && realNodes.length >= minNodeCount) return modelRealNodes(realNodes)
+  if (realNodes) {
+    const willGrow = growsOnDemand && realNodes.length < maxReplicas
+    if (!willGrow) return modelRealNodes(realNodes)
+  }
 
-  // A count that the user has not stated is as large as the pods need.
   const { nodes: statedNodeCount, zones: statedZoneCount } = hostKnowledge.cluster
-  const assumedNodeCount = Math.max(minAssumedNodeCount, maxReplicas, statedZoneCount ?? 0)
-  const nodeCount = Math.max(1, minNodeCount, statedNodeCount ?? assumedNodeCount)
+  const currentNodeCount = Math.max(1, statedNodeCount ?? assumeNodeCount(maxReplicas, statedZoneCount))
+  const nodeCount = growsOnDemand ? Math.max(currentNodeCount, maxReplicas) : currentNodeCount
 
   // Each zone needs a node and a name.
   const wantedZoneCount = statedZoneCount ?? countNeededZones(workloads, maxReplicas)
@@ -77,6 +79,11 @@ export function modelHostCluster(
   }
 }
 
+/** If the user has not stated the number of nodes, we assume one for each replica and for each zone. */
+function assumeNodeCount(maxReplicas: number, statedZoneCount: number | null): number {
+  return Math.max(minAssumedNodeCount, maxReplicas, statedZoneCount ?? 0)
+}
+
 /**
  * Finds the nodes that a workload's selectors, tolerations and requests allow. If all nodes are allowed, the
  * result has no `allowedNodeNames`.
@@ -88,7 +95,8 @@ export function findAllowedNodes(
 ): Pick<PodConstraints, 'allowedNodeNames'> {
   if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
   const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
-  // A pod that is pinned to one node gets the first node that fits, whatever its name.
+  // The pods of a workload may be pinned to one node by its name. Modelled nodes can have made-up names such
+  // as `1`, so the first node that fits stands in for that node.
   const isPinned = findPinnedNodeName(workload) !== null
   const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
   return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
@@ -112,7 +120,10 @@ function listRealNodesForWorkloads(
   return allNodes.filter(({ name }) => usableNames.has(name)).map(({ name, zone = null }) => ({ name, zone }))
 }
 
-/** Returns null if no nodes were read, or if the user has stated other node or zone counts. */
+/**
+ * Lists the real nodes that take ordinary pods. Returns null if the real nodes do not apply: none were read,
+ * or the user has stated other node or zone counts, which then take precedence.
+ */
 function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly SchedulableNode[] | null {
   const realCounts = host && summariseHostCluster(host)
   if (!realCounts) return null
@@ -128,8 +139,8 @@ function listFittingNodeNames(
   { cluster, host }: HostKnowledge,
   workload: Workload,
 ): readonly string[] | null {
-  const areRealNodesKnown = listNodesForOrdinaryPods({ cluster, host }) !== null
-  if (!host || !areRealNodesKnown || hasAutomaticNodeProvisioning(host)) return null
+  const doRealNodesApply = listNodesForOrdinaryPods({ cluster, host }) !== null
+  if (!host || !doRealNodesApply || hasAutomaticNodeProvisioning(host)) return null
   return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
 }
 

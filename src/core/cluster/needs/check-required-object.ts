@@ -31,6 +31,7 @@ export function checkRequiredHostObject(
   const isAnyObjectEnough = kind.endsWith('List')
   if (isAnyObjectEnough) return checkAnyObjectExists(host, requiredObject)
   if (kind === 'Node') return checkNodes(host, requiredObject)
+  // A required storage class without a name is the one that claims get by default.
   const isDefaultStorageClass = kind === 'StorageClass' && name === ''
   if (isDefaultStorageClass) return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
   return listObjectNames(host, kind)?.includes(name) ?? null
@@ -47,6 +48,9 @@ function checkNamespacedObject(host: HostFacts, namespace: string, releaseNamesp
   return isNamespaceMissing ? false : null
 }
 
+/**
+ * Checks whether the host cluster has any object of a kind, such as any storage class for `StorageClassList`.
+ */
 function checkAnyObjectExists(
   host: HostFacts,
   { kind: listKind, labels }: RequiredHostObject,
@@ -54,6 +58,7 @@ function checkAnyObjectExists(
   const kind = listKind.replace(/List$/, '')
   const names = listObjectNames(host, kind)
   if (!names) return null
+  // Every cluster has priority classes such as `system-node-critical`, so these do not count.
   const isBuiltIn = (name: string): boolean => kind === 'PriorityClass' && name.startsWith('system-')
   const hasObject = names.some((name) => !isBuiltIn(name))
   if (labels) {
@@ -67,8 +72,8 @@ function checkAnyObjectExists(
 }
 
 /**
- * Checks whether enough nodes, or all nodes, have the required labels. With `isByZone`, their zones are
- * counted instead of the nodes.
+ * Checks whether enough nodes, or all nodes, match one of the required label selectors. With `isByZone`,
+ * their zones are counted instead of the nodes.
  */
 function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null
@@ -82,7 +87,8 @@ function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): bo
   }
   if (isForAll) {
     if (matchingNodes.length === nodes.length) return true
-    // The check only fails if no node can match. A mix of matching and other nodes is left undecided.
+    // If only some nodes have a label, such as a topology key, the pods can still run on those nodes. So the
+    // check fails only if no node can match.
     return possiblyMatchingNodes.length === 0 ? false : null
   }
   const countNodesOrZones = (countedNodes: readonly HostNode[]): number =>

@@ -21,15 +21,16 @@ const crdNamesByKind: Readonly<Record<string, string>> = {
 const apiGroupPattern = /^(?<group>.+)\//
 
 /**
- * Built-in API groups have no dot or end in `.k8s.io`, except for the Gateway API, which must be installed.
+ * Checks whether the objects of an API group get a check for their CRD. Built-in groups need none: they have
+ * no dot, as in `apps`, or end in `.k8s.io`.
  */
-function isBuiltInGroup(group: string): boolean {
-  if (!group.includes('.')) return true
+function shouldCheckGroup(group: string): boolean {
+  if (!group.includes('.')) return false
   const isGatewayGroup = group.startsWith('gateway.')
-  if (group.endsWith('.k8s.io')) return !isGatewayGroup
-  // Other groups that start with `gateway.`, such as `gateway.envoyproxy.io`, count as built in although they
-  // are not, and get no check.
-  return isGatewayGroup
+  // The Gateway API ends in `.k8s.io` too, but must be installed.
+  if (group.endsWith('.k8s.io')) return isGatewayGroup
+  // Known limit: groups such as `gateway.envoyproxy.io` get no check, although they need a CRD.
+  return !isGatewayGroup
 }
 
 /**
@@ -38,9 +39,10 @@ function isBuiltInGroup(group: string): boolean {
  */
 export function listCustomKindChecks(object: JsonObject): readonly HostCheck[] {
   const group = apiGroupPattern.exec(read.string(object, ['apiVersion']))?.groups?.['group'] ?? ''
-  if (isBuiltInGroup(group)) return []
+  if (!shouldCheckGroup(group)) return []
   const kind = read.string(object, ['kind'])
   const crdName = Object.hasOwn(crdNamesByKind, kind) ? crdNamesByKind[kind] : undefined
+  // Another project may have a kind with the same name, so the group must match as well.
   if (crdName?.endsWith(`.${group}`)) return [{ ...buildCrdCheck(crdName), id: `kind/${kind}` }]
   // The name of the CRD is not known, so the command lists the resources of the API group.
   return [
@@ -69,7 +71,7 @@ const isSwitchOn = (values: JsonObject, path: Path): boolean => read.switchAsStr
 export function listSyncedKindChecks(values: JsonObject): readonly HostCheck[] {
   if (isSwitchOn(values, ['privateNodes', 'enabled'])) return []
   const syncedCrdNames = new Set([...listIntegrationCrdNames(values), ...listCustomSyncCrdNames(values)])
-  return [...syncedCrdNames].filter((name) => name !== '').map(buildCrdCheck)
+  return [...syncedCrdNames].map(buildCrdCheck)
 }
 
 function listIntegrationCrdNames(values: JsonObject): readonly string[] {
@@ -91,5 +93,7 @@ function listCustomSyncCrdNames(values: JsonObject): readonly string[] {
     )
   })
   // The part before the slash is the name of the CRD, as in `certificates.cert-manager.io/v1`.
-  return enabledKeys.map((key) => key.split('/', 1)[0] ?? '')
+  const crdNames = enabledKeys.map((key) => key.split('/', 1)[0] ?? '')
+  // A malformed key such as `/v1` names no CRD.
+  return crdNames.filter((name) => name !== '')
 }

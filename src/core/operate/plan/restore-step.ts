@@ -40,14 +40,18 @@ export function buildRestoreSteps(
   upgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
   const canRollBackAll = upgrades.every(({ undoMethod }) => undoMethod.kind === 'roll-back')
-  const changesVersion = upgrades.some(({ targetVersionLabel }) => targetVersionLabel !== '')
-  if (canRollBackAll && !changesVersion) return []
-  const blocks = buildBlocksForAllBackups(input, listUpgradesWithBackup(input, upgrades))
+  const changesOnlyValues = upgrades.every(hasNoTargetVersion)
+  if (canRollBackAll && changesOnlyValues) return []
+  const blocks = explainAllRestores(input, listUpgradesWithBackup(input, upgrades))
   if (blocks.length === 0) return []
   const title = canRollBackAll
     ? t`Only if the rollback does not help: restore the backup`
     : t`Only if an upgrade fails and cannot be rolled back: restore the backup`
   return [{ id: 'restore', title, blocks }]
+}
+
+function hasNoTargetVersion({ targetVersionLabel }: PlannedUpgrade): boolean {
+  return targetVersionLabel === ''
 }
 
 function listUpgradesWithBackup(
@@ -65,28 +69,26 @@ function listUpgradesWithBackup(
 }
 
 /** Covers first the upgrades that need a second installation, and then all others together. */
-function buildBlocksForAllBackups(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-): readonly RunbookBlock[] {
+function explainAllRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
   const upgradesToReinstall = upgrades.filter(({ undoMethod }) => undoMethod.kind === 'reinstall')
   const upgradesToRestoreInPlace = upgrades.filter((upgrade) => shouldRestoreInPlace(input, upgrade))
   const blocks: RunbookBlock[] = []
   for (const upgrade of upgradesToReinstall) {
     if (upgrades.length > 1) blocks.push(buildWhichBackupIntroduction([upgrade]))
-    blocks.push(...buildSecondInstallationBlocks(input, upgrade))
+    blocks.push(...explainSecondInstallation(input, upgrade))
   }
   if (upgradesToRestoreInPlace.length === 0) return blocks
   if (upgradesToReinstall.length > 0)
     blocks.push(runbookBlock.warning(t`The rest of this step is only for the other backups.`))
-  return [...blocks, ...buildInPlaceBlocks(input, upgradesToRestoreInPlace)]
+  return [...blocks, ...explainRestoreInPlace(input, upgradesToRestoreInPlace)]
 }
 
 /** An upgrade that can be rolled back gets a restore as a last resort, if its data can be restored at all. */
 function shouldRestoreInPlace(input: PlanInput, upgrade: PlannedUpgrade): boolean {
   const { kind } = upgrade.undoMethod
-  if (kind === 'roll-back') return buildDataBlocks(input, upgrade).length > 0
-  return kind === 'restore'
+  if (kind !== 'roll-back') return kind === 'restore'
+  const isDataRestorable = explainDataRestore(input, upgrade).length > 0
+  return isDataRestorable
 }
 
 function buildWhichBackupIntroduction(upgrades: readonly PlannedUpgrade[]): RunbookBlock {
@@ -97,15 +99,20 @@ function buildWhichBackupIntroduction(upgrades: readonly PlannedUpgrade[]): Runb
  * Returns the instructions to go back to the older chart, and then restore the data. The restore runs with
  * the installed image, and the newer version would otherwise start on the restored data.
  */
-function buildInPlaceBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
-  const dataBlocks = buildDistinctDataBlocks(input, upgrades)
+function explainRestoreInPlace(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+): readonly RunbookBlock[] {
+  const dataBlocks = explainDataRestoreVariants(input, upgrades)
   const blocks: RunbookBlock[] = []
   const upgradesNeedingRestore = upgrades.filter(({ undoMethod }) => undoMethod.kind === 'restore')
   if (upgradesNeedingRestore.length > 0) {
     const reasons = summariseUndoEffects(upgradesNeedingRestore)
     blocks.push(runbookBlock.warning(`${t`A rollback alone cannot undo a point of no return.`} ${reasons}`))
   }
-  blocks.push(...buildOlderChartBlocks(input, upgrades, { needsOlderCli: dependsOnCliVersion(dataBlocks) }))
+  blocks.push(
+    ...explainReturnToOlderChart(input, upgrades, { needsOlderCli: dependsOnCliVersion(dataBlocks) }),
+  )
   const hasRestoreCommands = dataBlocks.some(({ kind }) => kind === 'command')
   if (hasRestoreCommands) {
     blocks.push(
@@ -117,7 +124,7 @@ function buildInPlaceBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[
   return [...blocks, ...dataBlocks]
 }
 
-function buildOlderChartBlocks(
+function explainReturnToOlderChart(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
   { needsOlderCli }: { readonly needsOlderCli: boolean },
@@ -144,11 +151,11 @@ function buildOlderChartBlocks(
  * Returns the instructions that restore the data for each upgrade, without duplicates. If they differ, each
  * variant is introduced by the upgrades that it is for.
  */
-function buildDistinctDataBlocks(
+function explainDataRestoreVariants(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
-  const restores = upgrades.map((upgrade) => ({ upgrade, blocks: buildDataBlocks(input, upgrade) }))
+  const restores = upgrades.map((upgrade) => ({ upgrade, blocks: explainDataRestore(input, upgrade) }))
   const restoresByContent = groupItems(restores, (restore) => JSON.stringify(restore.blocks))
   const blocks: RunbookBlock[] = []
   for (const equalRestores of restoresByContent.values()) {
@@ -159,15 +166,20 @@ function buildDistinctDataBlocks(
   return blocks
 }
 
-/** Returns the instructions that put the data from before an upgrade back into the backing store. */
-function buildDataBlocks(input: PlanInput, { from, undoMethod }: PlannedUpgrade): readonly RunbookBlock[] {
+/**
+ * Returns the instructions that put the data from before an upgrade back into the backing store. If the data
+ * cannot be restored, as with an `emptyDir`, there are none for an upgrade that can be rolled back, and only
+ * a warning for any other.
+ */
+function explainDataRestore(input: PlanInput, { from, undoMethod }: PlannedUpgrade): readonly RunbookBlock[] {
   const runbookContext = findRunbookContextOfState(input, from)
   // Only a virtual cluster on a host cluster has a runbook context.
   const blocks = runbookContext
     ? buildDataRestoreBlocks(runbookContext)
     : buildHostlessRestoreBlocks(input, from)
-  const canUndoUpgrade = blocks.length > 0 || undoMethod.kind === 'roll-back'
-  if (canUndoUpgrade) return blocks
+  const isDataRestorable = blocks.length > 0
+  if (isDataRestorable) return blocks
+  if (undoMethod.kind === 'roll-back') return []
   return [
     runbookBlock.warning(
       t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
@@ -177,9 +189,10 @@ function buildDataBlocks(input: PlanInput, { from, undoMethod }: PlannedUpgrade)
 
 /**
  * Returns the instructions to install a second release with Helm in a new namespace, and restore the backup
- * there. The first release and its workloads stay as they are.
+ * there. The first release and its workloads stay as they are. If we have no safe commands for that, only a
+ * warning describes the task.
  */
-function buildSecondInstallationBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
+function explainSecondInstallation(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const warning = runbookBlock.warning(
     t`After the upgrade to ${formatUpgradeTargets([upgrade])}, this virtual cluster cannot run its previous store or distribution. Restore the backup in a second one, and move the volumes of the workloads there.`,
   )
@@ -187,13 +200,16 @@ function buildSecondInstallationBlocks(input: PlanInput, upgrade: PlannedUpgrade
   const secondRelease = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
   const inputWithHelm = { ...input, installer: { tool: 'helm', ...secondRelease } } as const
   const runbookContext = findRunbookContextOfState(inputWithHelm, previousRelease, secondRelease)
+  // Without a host cluster, there is no runbook context, and no namespace to install into.
   if (!runbookContext) return [warning]
+  // With the same values, the second release would use the same external store as the first.
   const { store } = runbookContext.topology
   const hasExternalStore = store === 'external-database' || store === 'external-etcd'
   if (hasExternalStore) return [warning]
   // The guards make the commands stop unless kubectl points to the host cluster.
   const dataBlocks = addWrongClusterGuards(runbookContext, buildDataRestoreBlocks(runbookContext))
-  if (dataBlocks.length === 0) return [warning]
+  const isDataRestorable = dataBlocks.length > 0
+  if (!isDataRestorable) return [warning]
 
   const previousChart = toChartWithRepositoryUrl(previousRelease, previousRelease.catalog)
   const installCommand = buildHelmInstallOrUpgrade(

@@ -42,8 +42,8 @@ export interface AppliedChange extends DeploymentGoal {
 
 /** Returns the instructions that apply a change, and prove that the expected version runs and works. */
 export function buildApplyAndVerifyBlocks(change: AppliedChange): readonly RunbookBlock[] {
-  // The text asks about errors, because a rejected upgrade may have changed the workload, but not all other
-  // objects.
+  // A rejected upgrade may have changed the workload, but not all other objects, and so can look healthy. The
+  // user is therefore also told to continue only if the deployment had no error.
   const expectedResult = change.shouldCheckPodAge
     ? t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error and AGE shows that it has replaced the pods.`
     : t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error.`
@@ -76,14 +76,17 @@ export function buildInstallerApplyBlocks(change: AppliedChange): readonly Runbo
 }
 
 /**
- * Turns an installer's step into an introduction and its commands. A step without a note gets `defaultNote`,
- * and a step whose note is empty gets none.
+ * Turns an installer's step into an introduction and its commands. `defaultNote` is for a step that has no
+ * note of its own.
  */
 function buildApplyStepBlocks(step: InstallerStep, defaultNote: string | undefined): readonly RunbookBlock[] {
-  const { note = defaultNote, ...stepWithoutNote } = step
   const introduction = runbookBlock.introduction(step.text)
   if (step.commands.length === 0) return [introduction]
-  return [introduction, buildInstallerCommandBlock(note ? { ...step, note } : stepWithoutNote)]
+  const { note: ownNote, ...stepWithoutNote } = step
+  const note = ownNote ?? defaultNote
+  // A step declines the default note by setting an empty one.
+  const hasNote = note !== undefined && note !== ''
+  return [introduction, buildInstallerCommandBlock(hasNote ? { ...step, note } : stepWithoutNote)]
 }
 
 /**

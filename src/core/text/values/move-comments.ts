@@ -9,7 +9,7 @@ import { isSameJson, formatPath, getAtPath } from './tree.ts'
 // When an edit moves a value to another path, for example in an upgrade, this file moves its comments with
 // it: the comments above its keys, and the comment at the end of its line.
 
-interface TextEdit {
+interface PatchRequest {
   readonly oldText: string
   /** The parsed form of `oldText`. */
   readonly oldDocument: ValuesDocument
@@ -24,27 +24,32 @@ interface CommentMove {
   readonly comments: readonly YamlComment[]
 }
 
+/** The depth of the document itself. Its top-level keys have the depth 1. */
+const rootDepth = 0
+
 /**
  * Patches a text, and moves the comments of each moved value with it. Where that is not possible, it returns
  * the text as `patchText` leaves it.
  */
-export function patchAndMoveComments(edit: TextEdit): string {
-  const { oldText, oldDocument, newValues, patchText } = edit
+export function patchAndMoveComments(request: PatchRequest): string {
+  const { oldText, oldDocument, newValues, patchText } = request
   const hasComments = oldDocument.comments.length > 0
   const valueMoves = hasComments ? findMovedValues(oldDocument.values, newValues) : []
-  const commentMoves = planCommentMoves(valueMoves.filter(isPlausibleMove), edit)
-  let newText = patchWithCommentMoves(commentMoves, edit) ?? patchText(oldText)
+  // Two unrelated `enabled: true` can look like a move. The comments above keys follow only the moves that
+  // are more than such a coincidence.
+  const commentMoves = planCommentMoves(valueMoves.filter(isPlausibleMove), request)
+  let newText = patchWithCommentMoves(commentMoves, request) ?? patchText(oldText)
   for (const valueMove of valueMoves) newText = restoreTrailingComment(newText, valueMove, oldDocument)
   return newText
 }
 
 /** Finds the comments above each key that the moves remove, and the new key for them. */
-function planCommentMoves(valueMoves: readonly MovedValue[], edit: TextEdit): readonly CommentMove[] {
-  const { oldDocument } = edit
+function planCommentMoves(valueMoves: readonly MovedValue[], request: PatchRequest): readonly CommentMove[] {
+  const { oldDocument } = request
   const commentsByNextLineStart = indexCommentsByNextLine(oldDocument)
   const commentMovesByOldPath = new Map<string, CommentMove>()
   for (const valueMove of valueMoves) {
-    for (const { oldPath, newPath } of pairRemovedWithAddedKeys(valueMove, edit)) {
+    for (const { oldPath, newPath } of pairRemovedWithAddedKeys(valueMove, request)) {
       const oldPathText = formatPath(oldPath)
       if (commentMovesByOldPath.has(oldPathText)) continue
       const comments = findCommentsAbove(oldDocument, oldPath, commentsByNextLineStart)
@@ -65,7 +70,7 @@ function planCommentMoves(valueMoves: readonly MovedValue[], edit: TextEdit): re
  */
 function pairRemovedWithAddedKeys(
   { from: oldValuePath, to: newValuePath }: MovedValue,
-  { oldDocument, newValues }: TextEdit,
+  { oldDocument, newValues }: PatchRequest,
 ): readonly { readonly oldPath: Path; readonly newPath: Path }[] {
   const firstRemovedDepth = findFirstMissingDepth(newValues, oldValuePath)
   const firstAddedDepth = findFirstMissingDepth(oldDocument.values, newValuePath)
@@ -81,11 +86,14 @@ function pairRemovedWithAddedKeys(
 }
 
 /**
- * Returns the depth, from 1, of the first key of a path that the values lack. The result is 0 if they have
- * all keys.
+ * Returns the depth of the first key of a path that the values lack: 2 for `a.b.c` if they have `a`, but not
+ * `a.b`. If they have the whole path, it returns the depth of the root.
  */
 function findFirstMissingDepth(values: JsonObject, path: Path): number {
-  return path.findIndex((_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined) + 1
+  for (let depth = 1; depth <= path.length; depth++) {
+    if (getAtPath(values, path.slice(0, depth)) === undefined) return depth
+  }
+  return rootDepth
 }
 
 /** Indexes the comments that have a line of their own by the offset of the line below them. */
@@ -140,7 +148,7 @@ function findKeyLine(
  */
 function patchWithCommentMoves(
   commentMoves: readonly CommentMove[],
-  { oldDocument, newValues, patchText }: TextEdit,
+  { oldDocument, newValues, patchText }: PatchRequest,
 ): string | null {
   const movingComments = commentMoves.flatMap(({ comments }) => comments)
   if (movingComments.length === 0) return null
@@ -162,8 +170,8 @@ function patchWithCommentMoves(
 }
 
 /**
- * Builds the edit that inserts comments from `oldSource` above their new key. Returns null if that key does
- * not start a line.
+ * Builds the insertion of comments from `oldSource` above their new key. Returns null if that key does not
+ * start a line.
  */
 function buildCommentInsertion(
   { newPath, comments }: CommentMove,

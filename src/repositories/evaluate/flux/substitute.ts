@@ -17,9 +17,7 @@ import {
 } from './expand-variables.ts'
 import { parseYamlFieldValue, printSingleLineYaml } from './yaml-scalars.ts'
 
-// Replaces the `${name}` variables in a Kubernetes object, as a Flux Kustomization does after its build. A
-// variable from an encrypted or absent Secret cannot be read, so its value is a placeholder, and it has an
-// `encryptedText`.
+// Replaces the `${name}` variables in a Kubernetes object, as a Flux Kustomization does after its build.
 
 const optOutKey = 'kustomize.toolkit.fluxcd.io/substitute'
 
@@ -63,7 +61,8 @@ function substituteSingleLine(template: string, scalar: TracedScalar, variables:
       `${formatFileLine(scalar.location)} is not valid YAML after the substitution of variables`,
     )
   }
-  // A value that consists of one readable variable is changed on the line of that variable.
+  // To change `replicas: ${count}`, the user edits the line that defines `count`, so the value is traced to
+  // that line. This does not apply to a variable that we cannot read, such as an encrypted one.
   const singleVariable = isSingleVariable ? usedVariables[0] : undefined
   const isOneReadableVariable = singleVariable !== undefined && singleVariable.encryptedText === undefined
   const location = isOneReadableVariable ? singleVariable.location : scalar.location
@@ -80,8 +79,9 @@ function expandWithinSizeLimit(template: string, { location }: TracedScalar, var
 }
 
 /**
- * Keeps the encrypted texts of the variables in a value, so that a change of them is noticed although their
- * placeholders stay the same.
+ * A variable from an encrypted or absent Secret cannot be read, so it expands to a placeholder, which stays
+ * the same when the Secret changes. To make such a change visible, this copies the `encryptedText` of the
+ * variables into the value that uses them.
  */
 function addEncryptedTexts(scalar: TracedScalar, usedVariables: readonly FluxVariable[]): TracedScalar {
   const encryptedText = usedVariables

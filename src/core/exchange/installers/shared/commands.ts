@@ -58,8 +58,8 @@ export const buildValuesFileOptions = (...valuesFiles: readonly ShellWord[]): re
   valuesFiles.map((file) => ['--values', markAsReadFile(file)] as const)
 
 /**
- * Builds the command that installs a new release or upgrades an existing one, with values files (default:
- * `values.yaml`; later ones win).
+ * Builds the command of `buildHelmInstallOrUpgradeWithOptions` for values that are in files. Later files win,
+ * and the default is `values.yaml`.
  */
 export function buildHelmInstallOrUpgrade(
   release: Release,
@@ -112,8 +112,8 @@ function buildUpgradeArguments(
 }
 
 /**
- * Builds the command that upgrades an existing release. It omits `--install`, with which a wrong name would
- * create an empty virtual cluster.
+ * Builds the command that only upgrades, and fails if the release does not exist. It omits `--install`, with
+ * which a wrong name would create an empty virtual cluster.
  */
 export const buildHelmUpgradeCommand = (
   release: Release,
@@ -158,10 +158,11 @@ export function buildVclusterCreateCommand(
 }
 
 /**
- * An option that installers can pass to `buildVclusterCreateCommand`. Without this option, `vcluster create`
- * does not reject a name that is in use, but connects to the existing virtual cluster as if it were new.
- * After an upgrade, the command would also switch the kubectl context, and may never exit (loft-sh/vcluster
- * pkg/cli/create_helm.go@v0.20.0,v0.36.1).
+ * Keeps `vcluster create` from connecting to the virtual cluster, which would do harm in two cases:
+ * - If the name is in use, the command would not fail, but connect to the existing virtual cluster.
+ * - After an upgrade, it would switch the kubectl context, and may never exit.
+ *
+ * Source: loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1.
  */
 export const noConnectOption: ShellOption = ['--connect', 'false']
 
