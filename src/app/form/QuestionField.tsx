@@ -23,7 +23,7 @@ interface QuestionStatus {
   /** Why other settings make the question unavailable; null if they do not. */
   readonly disabledReason: string | null
   readonly offeredAnswers: readonly AnswerOption[]
-  /** The answer that matches the values, or "custom" if none does. */
+  /** The answer that matches the values. It is "custom" if none does. */
   readonly appliedAnswer: string | null
   readonly hostRequirements: HostRequirements | null
   readonly chartDefaultAnswer: string | null
@@ -39,8 +39,10 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
   const stepId = use(StepIdContext)
   const status = useDeepEqualSelector((state) => readQuestionStatus(question, state))
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  // The reason is reliable only once the chart has loaded.
-  const disabledReason = areRulesLoaded ? status.disabledReason : null
+  // The reason may depend on rendered objects or findings, which exist only once the rules and templates have
+  // loaded. Until then, the usual help is shown.
+  const helpWhileDisabled = areRulesLoaded ? status.disabledReason : null
+  // An inline cell stands beside other fields, but outside of a table.
   const isInTable = tableCell !== null && !tableCell.isInline
   const controlKind = chooseAnswerControl(question, { isInTable })
   return (
@@ -49,7 +51,7 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
       anchors={[question.questionId]}
       path={question.paths[0]?.split('.') ?? []}
       title={translate(question.title)}
-      help={disabledReason || translate(question.help)}
+      help={helpWhileDisabled || translate(question.help)}
       runningValue={status.runningAnswerTitle}
       hostRequirements={status.hostRequirements}
       contentBelow={<AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />}

@@ -11,9 +11,9 @@ import { createUnmountedSettingField } from './setting-field.ts'
 const savedInputSchema = z.object({
   /** What the user typed: a text, or rows of cells. */
   content: z.union([z.string(), z.array(z.looseObject({ cells: z.array(z.string()) }))]),
-  /** The value that the config had at the time. */
+  /** The value that the config had at the time, and kept because the input was invalid. */
   value: z.optional(z.custom<Json>()),
-  /** Describes the error and its field. */
+  /** Reminds the user of the invalid input: the error `message`, and the title and place of the field. */
   reminder: z.object({
     title: z.string(),
     message: z.string(),
@@ -35,18 +35,20 @@ export function restoreInvalidInputs(savedInputsByFieldName: JsonObject): void {
 
 /** Recreates the state that the form had after the user typed the invalid input and left the field. */
 function restoreInput(fieldName: string, savedInput: SavedInput): void {
-  const { content: typedContent, value: configValue, reminder: savedError } = savedInput
-  const field = findField(fieldName, savedError)
+  const { content, value, reminder } = savedInput
+  const field = findField(fieldName, reminder)
   if (!field) return
+  // The form compares this state with the current config, to notice if the value or chart changes later.
+  const configAfterEdit = { value, chart: getWizardState().config.chart }
   lastEditsByFieldName.set(fieldName, {
     field,
     isWrittenToConfig: false,
-    suggestion: savedError.suggestion,
-    configAfterEdit: { value: configValue, chart: getWizardState().config.chart },
+    suggestion: reminder.suggestion,
+    configAfterEdit,
   })
   pageForm.register(fieldName)
-  pageForm.setValue(fieldName, typedContent, { shouldTouch: true })
-  pageForm.setError(fieldName, { message: savedError.message })
+  pageForm.setValue(fieldName, content, { shouldTouch: true })
+  pageForm.setError(fieldName, { message: reminder.message })
 }
 
 /**

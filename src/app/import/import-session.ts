@@ -15,6 +15,7 @@ import { showClusters } from './show-clusters.ts'
 
 /** The user's answers to what the text does not specify. */
 interface ImportAnswers {
+  /** A minor version of the chart, such as `0.36`. */
   readonly chart: string | null
   readonly distro: LegacyDistro | null
   /** The virtual cluster that the user has selected, if the text contains several. */
@@ -44,7 +45,7 @@ export type ImportSource =
   | { readonly ok: false; readonly message: string }
 
 const noAnswers: ImportAnswers = { chart: null, distro: null, release: null }
-const noResult: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
+const emptyParseState: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
 
 /** Matches the line `kind: HelmRelease` of Flux, or `kind: Application` of Argo CD. */
 const gitOpsKindPattern = /^kind: (?:HelmRelease|Application)$/m
@@ -54,18 +55,18 @@ export const useImportState = create<ImportState>()(() => ({
   text: '',
   helmListReleases: [],
   ...noAnswers,
-  ...noResult,
+  ...emptyParseState,
 }))
 
 /** Replaces the text while the user types, and parses it without opening the release. */
 export function setTypedImportText(text: string): void {
-  useImportState.setState({ text, ...noAnswers, ...noResult })
-  if (text.trim() !== '') void parseAgain()
+  useImportState.setState({ text, ...noAnswers, ...emptyParseState })
+  if (text.trim() !== '') void parseAndShowResult()
 }
 
 export function setImportAnswers(answers: Partial<ImportAnswers>): void {
   useImportState.setState(answers)
-  void parseAgain()
+  void parseAndShowResult()
 }
 
 /**
@@ -81,13 +82,13 @@ export function openImportSource(source: ImportSource): void {
 /** Opens the release in a text that was pasted or dropped as a whole. Asks first if facts are missing. */
 export function openImportText(text: string, file: NamedFile | null = null): void {
   const helmListReleases = parseHelmList(text)
-  useImportState.setState({ text, ...noAnswers, ...noResult, file })
+  useImportState.setState({ text, ...noAnswers, ...emptyParseState, file })
   navigate('open')
   if (helmListReleases.length > 0) {
     // The text area is emptied, so that the user can paste the output of the next commands.
     useImportState.setState({ text: '', helmListReleases })
   } else if (text.trim() !== '') {
-    void parseAgain({ shouldOpen: true })
+    void parseAndShowResult({ shouldOpen: true })
   }
 }
 
@@ -100,14 +101,15 @@ export function openFromFiles(
   { importedRelease: imported, uniqueLabel }: ImportedCluster,
 ): void {
   const minor = suggestImportMinor(imported, getWizardState().config.chart)
+  // The row is already parsed. It is stored with its label, by which `isFromClusterTable` recognises it.
   useImportState.setState({
     text: imported.valuesFileText ?? dumpYamlFragment(imported.values),
     ...noAnswers,
-    ...noResult,
+    ...emptyParseState,
     parsedRelease: { imported, chartMinor: minor, files, label: uniqueLabel },
   })
   if (!canOpenWithoutQuestions(imported)) navigate('open')
-  void parseAgain({ shouldOpen: true })
+  void parseAndShowResult({ shouldOpen: true })
 }
 
 /**
@@ -120,10 +122,11 @@ export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRe
 }
 
 /**
- * Parses the text again, and keeps the previous result until then. Only the last call takes effect. With
- * `shouldOpen`, it leaves this view if there is nothing to ask.
+ * Parses the current text and stores the result. The previous result stays until then, and the new one is
+ * discarded if the input has changed meanwhile. With `shouldOpen`, it leaves this view if there is nothing to
+ * ask, and shows the release or the table of virtual clusters instead.
  */
-async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
+async function parseAndShowResult({ shouldOpen = false } = {}): Promise<void> {
   const stateAtStart = useImportState.getState()
   // The parser and `open-release.ts` are loaded over the network on first use, which may fail.
   const loadResults = await Promise.all([parseText(stateAtStart), import('./open-release.ts')]).catch(
@@ -131,7 +134,8 @@ async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
   )
   const hasInputChanged = !hasSameInput(useImportState.getState(), stateAtStart)
   if (hasInputChanged) return
-  if (!loadResults) return useImportState.setState({ ...noResult, readError: messages.importCodeNotLoaded() })
+  if (!loadResults)
+    return useImportState.setState({ ...emptyParseState, readError: messages.importCodeNotLoaded() })
 
   const [outcome, { openRunningRelease }] = loadResults
   if (shouldOpen && outcome.parsedRelease && canOpenWithoutQuestions(outcome.parsedRelease.imported)) {
@@ -149,12 +153,19 @@ async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
   useImportState.setState(outcome)
 }
 
+/** Only a release that `openFromFiles` took from the table of virtual clusters has a label. */
+function isFromClusterTable(release: ParsedImport): boolean {
+  return release.label !== undefined
+}
+
+/**
+ * Parses the text. A release from the table of virtual clusters is already parsed, and only gets the answered
+ * version.
+ */
 async function parseText(state: ImportState): Promise<Partial<ParseState>> {
-  const { text, file, parsedRelease: lastRelease, chart: answeredMinor } = state
-  // Only a release from the table of virtual clusters has a label. It is already parsed.
-  const isFromClusterTable = lastRelease?.label !== undefined
-  if (isFromClusterTable)
-    return { parsedRelease: { ...lastRelease, chartMinor: answeredMinor ?? lastRelease.chartMinor } }
+  const { text, file, parsedRelease: storedRelease, chart: answeredMinor } = state
+  if (storedRelease && isFromClusterTable(storedRelease))
+    return { parsedRelease: { ...storedRelease, chartMinor: answeredMinor ?? storedRelease.chartMinor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)

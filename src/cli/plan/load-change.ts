@@ -91,35 +91,33 @@ type ChangeSides = Pick<
 >
 
 /** What the files and options say about where and how the release runs. */
-type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
+type ReleaseEnvironment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
 
 /**
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null.
  * @throws UsageError
  */
-export async function loadChange(
-  io: ReadingIo,
-  commandLineOptions: PlanChangeOptions,
-): Promise<LoadedChange | null> {
-  const explicitOptions = await normaliseChartOptions(io, commandLineOptions)
-  const firstNewFilePath = explicitOptions.to?.[0]
-  const teamFile = await loadTeamFile(io, explicitOptions, firstNewFilePath)
+export async function loadChange(io: ReadingIo, rawOptions: PlanChangeOptions): Promise<LoadedChange | null> {
+  // The options are completed in steps: by the defaults of the team, and then by the versions in the files.
+  const userOptions = await normaliseChartOptions(io, rawOptions)
+  const firstNewFilePath = userOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
   const team = teamFile?.team ?? null
-  const options = addTeamDefaults(explicitOptions, 'plan', teamFile)
+  const options = addTeamDefaults(userOptions, 'plan', teamFile)
 
   const sides = await readSides(io, options)
   if (!sides) return null
-  const optionsWithVersions = addChartVersions(options, explicitOptions.chart, sides)
+  const optionsWithVersions = addChartVersions(options, userOptions.chart, sides)
   const { runningChart, newChart } = await loadSideCharts(
     optionsWithVersions,
     sides.runningSide,
     sides.newSideWithSetFlags,
   )
   const charts: ChangeCharts = { runningChart, newChart }
-  const deployment = await loadDeployment(io, options, { sides, charts, team })
+  const environment = await loadReleaseEnvironment(io, options, { sides, charts, team })
 
   const renderedRunningSide = {
-    ...deployment.render(runningChart, sides.runningSide.values),
+    ...environment.render(runningChart, sides.runningSide.values),
     firstInstalledMinor: options.created ?? null,
   }
   if (renderedRunningSide.helmRejections.length > 0) {
@@ -133,7 +131,7 @@ export async function loadChange(
     team,
     ...sides,
     charts,
-    ...deployment,
+    ...environment,
     renderedRunningSide,
     missing: listMissingValuesNotes(sides),
     newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
@@ -184,7 +182,7 @@ function addChartVersions(
 }
 
 /** Decides the release name, the host cluster and the installer, which both sides share. */
-async function loadDeployment(
+async function loadReleaseEnvironment(
   io: ReadingIo,
   options: PlanChangeOptions,
   {
@@ -192,7 +190,7 @@ async function loadDeployment(
     charts,
     team,
   }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: TeamConfig | null },
-): Promise<Deployment> {
+): Promise<ReleaseEnvironment> {
   const { runningSide, newSideWithSetFlags: newSide } = sides
   const release = resolveRelease(options, runningSide, newSide)
   const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
@@ -204,6 +202,7 @@ async function loadDeployment(
   )
   const runningWithInstaller = {
     ...runningSide,
+    // The output of the running release may not reveal a wrapper chart that the new files have.
     wrapperKey: runningSide.wrapperKey ?? newSide.wrapperKey,
     installer: chooseInstaller(options.installer, runningSide.installer),
   }
@@ -214,16 +213,16 @@ async function loadDeployment(
     team?.cluster?.installer,
   )
 
-  // Installer and deployment mode (Standalone or Docker) hold for both sides, even if only one file shows
-  // them. So they are decided from both.
-  const bothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveHostlessMode(bothSides) ?? undefined
+  // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one file
+  // shows them. So they are decided from a config that has the running release and the new values.
+  const configOfBothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
+  const deploymentMode = resolveHostlessMode(configOfBothSides) ?? undefined
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
     ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
-  return { config, installer: resolveInstaller(bothSides), render }
+  return { config, installer: resolveInstaller(configOfBothSides), render }
 }
 
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {

@@ -45,11 +45,8 @@ export async function listDesiredStates(
 }
 
 /**
- * Returns all values that the files must have after an upgrade.
- *
- * A plan omits settings that equal a chart default. So for the upgrade that reaches the final release, the
- * overrides of the form are used instead. If the user has typed a default into the form, its line in the file
- * then gets that value instead of being removed.
+ * Returns all values that the files must have after one upgrade of a plan, which results in
+ * `upgradedRelease`.
  */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,
@@ -59,10 +56,11 @@ export function computeValuesToWrite(
   const reachesFinalRelease =
     upgradedRelease.catalog.minor === finalRelease.catalog.minor &&
     isSameJson(upgradedRelease.overrides, finalRelease.overrides)
-  const releaseToWrite = reachesFinalRelease
-    ? { ...upgradedRelease, overrides: config.overrides }
-    : upgradedRelease
-  return mergeKeepingWrittenDefaults(valuesInFiles, releaseToWrite)
+  if (!reachesFinalRelease) return mergeKeepingWrittenDefaults(valuesInFiles, upgradedRelease)
+  // The releases of a plan omit settings that equal a chart default, but the form keeps them. If the user has
+  // changed `replicas` from 3 to the default 1, the file must get `replicas: 1` instead of losing that line.
+  const overridesInForm = config.overrides
+  return mergeKeepingWrittenDefaults(valuesInFiles, { ...upgradedRelease, overrides: overridesInForm })
 }
 
 /** Returns `upgradedVersion`, or undefined if the files need no new chart version. */

@@ -230,33 +230,38 @@ function resolveNameAndVersion(
   const { release, installer } = cluster.importedRelease
   const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
-  const runningVersion =
+  const versionOutsideFiles =
     findRunningCluster(runningClusters, { name, namespace })?.chart ?? fallbackChartVersion
   // A version that runs, or that the user has given, replaces the version in a header comment.
   const importedRelease =
-    runningVersion === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
-  return { ...cluster, importedRelease, name, namespace, ...decideVersion(importedRelease, runningVersion) }
+    versionOutsideFiles === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
+  return {
+    ...cluster,
+    importedRelease,
+    name,
+    namespace,
+    ...decideVersion(importedRelease, versionOutsideFiles),
+  }
 }
 
 /**
  * Returns the chart version as exactly as we know it, and its minor version. The files take precedence over
- * `runningVersion`.
+ * `versionOutsideFiles`.
  */
 function decideVersion(
-  importedRelease: ImportedRelease,
-  runningVersion: string | undefined,
+  { declaredChart, unsupportedMinor, exactChartVersion }: ImportedRelease,
+  versionOutsideFiles: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  const minorInFiles = importedRelease.declaredChart?.minor ?? importedRelease.unsupportedMinor
+  // The files have a supported version, or an unsupported range such as `0.19.*`.
+  const minorInFiles = declaredChart?.minor ?? unsupportedMinor
   if (minorInFiles !== undefined) {
-    return {
-      version: importedRelease.exactChartVersion ?? minorInFiles,
-      chartMinor: toMinorVersion(minorInFiles),
-    }
+    return { version: exactChartVersion ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
   }
-  if (importedRelease.exactChartVersion === null && runningVersion !== undefined) {
-    return { version: runningVersion, chartMinor: toMinorVersion(runningVersion) }
-  }
-  return { version: importedRelease.exactChartVersion, chartMinor: null }
+  // The files have an exact version that is not supported, such as `0.19.3`. No upgrade is planned from it.
+  if (exactChartVersion !== null) return { version: exactChartVersion, chartMinor: null }
+  // The files have no version.
+  if (versionOutsideFiles === undefined) return { version: null, chartMinor: null }
+  return { version: versionOutsideFiles, chartMinor: toMinorVersion(versionOutsideFiles) }
 }
 
 /** Matches a version such as `v0.35.3`, whose minor version is `0.35`. */
@@ -282,7 +287,7 @@ async function assessUpgrade(
   const hasLegacyValues = importedRelease.convertedFromDistro !== null
   if (chartMinor === null || hasUnsupportedMinor || hasLegacyValues) {
     return {
-      blockers: [createUnsupportedVersionBlocker(importedRelease, versionFile, tracedCluster)],
+      blockers: [createNoUpgradePlanBlocker(importedRelease, versionFile, tracedCluster)],
       nextUpgrade: null,
       laterUpgradeNotes: [],
     }
@@ -326,7 +331,7 @@ function chooseUpgradeState(
 /**
  * Explains why no upgrade can be planned: the values are too old, or the chart version is unknown or missing.
  */
-function createUnsupportedVersionBlocker(
+function createNoUpgradePlanBlocker(
   importedRelease: ImportedRelease,
   versionFile: NamedFile | undefined,
   tracedCluster: TracedClusterWithFiles | null,

@@ -20,8 +20,8 @@ import {
 } from './repository-snapshot.ts'
 
 // Compares the virtual clusters in two versions of a repository, such as the base and the head of a pull
-// request. Each version is first evaluated into a snapshot. A "gap" is a part that we cannot evaluate, and
-// that may hide a virtual cluster.
+// request. Each version is first evaluated into a repository snapshot, which has a cluster snapshot for each
+// virtual cluster. A "gap" is a part that we cannot evaluate, and that may hide a virtual cluster.
 
 /** The change of one virtual cluster, with what only the whole repository can tell about it. */
 export interface ClusterDifference extends ClusterChange {
@@ -50,7 +50,7 @@ interface SnapshotPair {
 
 /**
  * Lists the virtual clusters that differ between two versions of a repository, whichever file causes it.
- * @param ignoresHeaders ignores a chart version that only the header comment of a values file states
+ * @param ignoresHeaders ignores a chart version that only a comment at the top of a values file states
  */
 export async function compareRepositories(
   oldVersion: RepositoryVersion,
@@ -66,9 +66,11 @@ export async function compareRepositories(
   const changedGaps = findChangedGaps(oldSnapshot, newSnapshot)
   const { changes, unchangedClusters } = compareAllClusters({ oldSnapshot, newSnapshot, changedGaps })
 
+  // `latestSnapshot` is the cluster after the change or, if it is removed, before the change.
+  const changedClusters = changes.map((change) => change.latestSnapshot)
   // Unchanged clusters get labels too, so that one with the same name is not mistaken for a cluster that
   // changes.
-  const allClusters = [...changes.map((change) => change.latestSnapshot), ...unchangedClusters]
+  const allClusters = [...changedClusters, ...unchangedClusters]
   const labels = createUniqueLabels(
     allClusters.map((cluster) => ({ ...cluster, host: cluster.identity.destination })),
   )
@@ -115,13 +117,15 @@ function compareWithSuccessor(
   snapshots: SnapshotPair,
 ): readonly ClusterChange[] {
   const correctedSuccessor = preventDowngradeByComment(cluster, successor)
-  const predictOwnerLoss = (owner: InstallerObject): RemovalOutcome | null =>
+  // A Flux or Argo CD object that no longer applies the cluster may delete it, even if another one takes
+  // over.
+  const predictMoveFromOwner = (owner: InstallerObject): RemovalOutcome | null =>
     predictOutcomeOfMove(cluster, owner, snapshots.oldSnapshot, snapshots.newSnapshot)
   return compareClusterSnapshots(
     cluster,
     correctedSuccessor,
     findGapUncertainty(cluster, snapshots),
-    predictOwnerLoss,
+    predictMoveFromOwner,
   )
 }
 
@@ -147,14 +151,15 @@ function findGapUncertainty(
  * determine.
  */
 function mayBeInUnknownLoop(cluster: ClusterSnapshot, snapshot: RepositorySnapshot): boolean {
-  return snapshot.clusters.some(
-    (other) => other.comparisonKey === cluster.comparisonKey && hasUnknownLoop(other),
-  )
+  // The comparison key consists of the file in which the installation starts, and the host cluster.
+  const isInstalledBySameFile = (other: ClusterSnapshot): boolean =>
+    other.comparisonKey === cluster.comparisonKey
+  return snapshot.clusters.some((other) => isInstalledBySameFile(other) && hasUnknownLoop(other))
 }
 
 /**
- * A Terraform loop without items installs nothing. It is listed as a cluster only so that its values are
- * checked, so adding or removing it is no change.
+ * A Terraform loop without items installs nothing. It is listed as a Terraform cluster that nothing installs,
+ * only so that its values are checked. So adding or removing it is no change.
  */
 function addsOrRemovesEmptyLoop({ before, after, latestSnapshot }: ClusterChange): boolean {
   const isAddedOrRemoved = before === null || after === null

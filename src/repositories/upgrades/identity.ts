@@ -30,13 +30,22 @@ export interface ReleaseIdentity {
 type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 
 /**
- * A field of the identity that differs. Null means that the file sets no namespace, so it is decided when the
- * file is applied.
+ * Stands for the namespace of a HelmRelease whose file sets none, so that it is decided when the file is
+ * applied.
  */
+const namespaceDecidedOnApply = null
+
+/** The value of a field of the identity. It is null only for `namespaceDecidedOnApply`. */
+type IdentityValue = string | typeof namespaceDecidedOnApply
+
+/** The fields of an identity in a form that can be compared. A field is undefined if it is unknown. */
+type ComparableIdentity = { readonly [F in IdentityField]?: IdentityValue | undefined }
+
+/** A field of the identity that differs. */
 export interface IdentityChange {
   readonly field: IdentityField
-  readonly before: string | null
-  readonly after: string | null
+  readonly before: IdentityValue
+  readonly after: IdentityValue
 }
 
 export const identityTitles: Readonly<Record<IdentityField, () => string>> = {
@@ -103,8 +112,8 @@ function findArgoDestination(
  * count.
  */
 export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  const oldIdentity = toComparableIdentity(from, to)
-  const newIdentity = toComparableIdentity(to, from)
+  const oldIdentity = toComparableIdentity(from, { otherIdentity: to })
+  const newIdentity = toComparableIdentity(to, { otherIdentity: from })
   const changes: IdentityChange[] = []
   for (const field of comparedFields) {
     const before = oldIdentity[field]
@@ -116,16 +125,13 @@ export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): r
 }
 
 /**
- * An undefined field is not compared. Null is compared: it is the namespace that a HelmRelease only gets when
- * it is applied.
- */
-type ComparableIdentity = { readonly [F in IdentityField]?: string | null | undefined }
-
-/**
  * Normalises an identity for the comparison with another one, so that two spellings of the same thing are
  * equal.
  */
-function toComparableIdentity(identity: ReleaseIdentity, otherIdentity: ReleaseIdentity): ComparableIdentity {
+function toComparableIdentity(
+  identity: ReleaseIdentity,
+  { otherIdentity }: { readonly otherIdentity: ReleaseIdentity },
+): ComparableIdentity {
   const { tool, name, namespace, objectNamespace, storageNamespace, destination } = identity
   // Two different tools have only these fields in common.
   if (tool !== otherIdentity.tool) return { name, namespace }
@@ -134,7 +140,7 @@ function toComparableIdentity(identity: ReleaseIdentity, otherIdentity: ReleaseI
 
   // Flux uses the namespace of the HelmRelease as the default. If only the other side states that namespace,
   // we assume that both are applied there. Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
-  const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? null
+  const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? namespaceDecidedOnApply
   return {
     ...identity,
     namespace: namespace ?? defaultNamespace,

@@ -46,6 +46,7 @@ export function deriveInstallerDetailsFromFiles(
     details = { ...details, ...findTerraformInputs(details.fileName ?? '', openedFiles) }
   }
 
+  // A pasted text is not a file, so no command can apply it.
   const isArgoInOpenedFiles = tracedCluster?.tool === 'argo-cd' && openedFiles.length > 0
   if (isArgoInOpenedFiles && isAppliedAsWritten(tracedCluster)) details = { ...details, areInputsKnown: true }
   return details
@@ -67,8 +68,9 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
   const [nearestOwner] = cluster.gitOpsOwners ?? []
   if (nearestOwner)
     return syncsOrRollsBackAutomatically(nearestOwner) ? { fileName, isAutomatic: true } : { fileName }
-  // Kustomize renders the chart, so no single file is applied.
-  if (cluster.installerObject?.isRendered) return {}
+  // If Kustomize renders the chart, no single file is applied.
+  const isRenderedByKustomize = cluster.installerObject?.isRendered
+  if (isRenderedByKustomize) return {}
   if (!getInstallerOperations(cluster).takesValuesFile) return { fileName }
   if (!cluster.commandValuesFiles || cluster.hasUnknownInputs) return { areInputsKnown: false }
   return { valuesFiles: cluster.commandValuesFiles.map(getFileName) }
@@ -78,12 +80,12 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
  * Returns the file in which the installation starts: that of the outermost Flux or Argo CD object, or else
  * the script or module.
  */
-function findStartingFilePath({ gitOpsOwners, comparisonKey, file }: TracedClusterWithFiles): string {
-  const outermostOwner = gitOpsOwners?.at(-1)
+function findStartingFilePath(cluster: TracedClusterWithFiles): string {
+  const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // The comparison key identifies a cluster across versions of a repository. For a script or module, it is
-  // the path of that file.
-  return comparisonKey ?? file
+  // For a script or module, the key that identifies the cluster in comparisons is the path of that file.
+  const scriptOrModulePath = cluster.comparisonKey
+  return scriptOrModulePath ?? cluster.file
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
@@ -101,9 +103,12 @@ function syncsOrRollsBackAutomatically({ fields }: GitOpsOwner): boolean {
 function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
   const outermostOwner = gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The comparison key is the plain path of the owner's file, except in two cases: a kustomization lists the
-  // file, or Argo CD runs in another cluster than the host, for which we know no kubectl context.
-  if (comparisonKey !== outermostOwner.file) return false
+  // The comparison key names the file in which the installation starts, and the host cluster if Argo CD runs
+  // in another one. So the key differs from the owner's file if a kustomization lists that file, or if we
+  // know no kubectl context for Argo CD.
+  const isInKustomizationOrOtherCluster = comparisonKey !== outermostOwner.file
+  if (isInKustomizationOrOtherCluster) return false
+  // kubectl would put an object without a namespace into the namespace of the current context.
   if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 
   const { name, text } = getFile(outermostOwner.file)

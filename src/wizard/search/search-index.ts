@@ -14,7 +14,7 @@ import { joinDocumentationTerms, synonymsByPath } from './synonyms.ts'
 
 // Builds the full-text index of the settings with the library MiniSearch, and looks up words in it. An entry
 // of the index is a setting, a section, or a guide such as a chapter of the runbook. A "field" here is one of
-// the indexed texts of an entry, as in MiniSearch.
+// the indexed texts of an entry, as in MiniSearch. A query consists of "words", and the index of "terms".
 
 export interface SearchIndex {
   readonly entriesByPath: ReadonlyMap<string, SearchEntry>
@@ -71,14 +71,17 @@ for (const { from: formerPath, to: path } of legacyKeyRenames) {
 const listNoGuides: GuideLister = () => []
 
 /**
- * A cache with two levels: for each function that lists guides, there is an indexer that runs once for each
- * catalog.
+ * Returns a function that indexes a catalog together with the given guides. Each pair of a guide lister and a
+ * catalog is indexed only once. `settingLifetimes` is not part of the cache key, so the first call for a pair
+ * decides it.
  */
-const getCachedIndexer = memoizePerObject((listGuides: GuideLister) =>
-  memoizePerObject((catalog: Catalog, settingLifetimes: LoadedLifetimes) =>
+const getCachedIndexer = memoizePerObject(createCachedIndexer)
+
+function createCachedIndexer(listGuides: GuideLister) {
+  return memoizePerObject((catalog: Catalog, settingLifetimes: LoadedLifetimes) =>
     indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides())),
-  ),
-)
+  )
+}
 
 /** Indexes the settings of all chart versions, as seen from one of them. The result is cached. */
 export function buildSearchIndex(
@@ -163,16 +166,17 @@ function searchInIndex(
   return results.map((result) => {
     const entry = index.entriesByPath.get(String(result.id)) as SearchEntry
     const matchedWordCount = new Set(result.queryTerms).size
-    // One word of the query can match several terms of the index, because it may be unfinished or have a
-    // typo.
+    // One word of the query can match several terms, as `sync` matches `sync` and `syncer`. So the number of
+    // terms is capped at the number of words.
     const wordsInNamesCount = Math.min(matchedWordCount, countTermsInNames(result))
+    const areMatchedWordsInNames = wordsInNamesCount === matchedWordCount
     const synonymBoost = isQueryAmongSynonyms(entry, query) ? exactSynonymBoost : 1
     const nameBoost = requiresAllWords ? 1 : boostPerWordInNames ** wordsInNamesCount
     const matchedFields = Object.values(result.match).flat()
     return {
       entry,
       score: result.score * synonymBoost * nameBoost,
-      hasAllWordsInNames: requiresAllWords && wordsInNamesCount === matchedWordCount,
+      hasAllWordsInNames: requiresAllWords && areMatchedWordsInNames,
       matchesOwnKey: matchedFields.includes('lastKey') || matchedFields.includes('synonyms'),
     }
   })

@@ -14,14 +14,20 @@ export interface VclusterSection {
   readonly text: string
   /** The other values in the file. */
   readonly wrapperValues: JsonObject
-  /** Returns the whole file, with the section replaced by the given text. */
+  /**
+   * Returns the whole file, with the section replaced by the given text. If the file or the given text is
+   * unreadable, they cannot be merged, and the given text is returned alone.
+   */
   readonly replaceInWholeFile: (sectionText: string) => string
 }
 
 /** Matches a line such as `vcluster:` or `vcluster: # comment`, whose value follows on the next lines. */
 const blockKeyPattern = /:\s*(#.*)?$/
 
-/** At most this many spaces are removed from the start of a line. */
+/**
+ * At most this many spaces are removed from a line. This also keeps the width finite for a block without
+ * content.
+ */
 const maxIndentWidth = 40
 
 /**
@@ -59,16 +65,23 @@ function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'te
  */
 function extractKeyText(text: string, key: string, value: Json): string {
   const lines = text.split(/\r\n?|\n/)
-  const span = createYamlLocator(text)([key])
-  const keyLineIndex = span ? span.startLine - 1 : lines.length
-  // A block begins in the line after `key:`. A value in the key's own line, such as `{a: 1}`, is written
-  // anew.
-  const isBlock = span !== null && blockKeyPattern.test(lines[keyLineIndex] ?? '')
-  const valueLineIndex = isBlock ? keyLineIndex + 1 : keyLineIndex
-  const valueLines = isBlock
-    ? lines.slice(valueLineIndex, findBlockEnd(lines, valueLineIndex))
-    : dumpMapLines(value)
-  const emptyLines = Array<string>(valueLineIndex).fill('')
+  const keySpan = createYamlLocator(text)([key])
+  // A key that is not written in the text has no line number to keep, so its value goes after the last line.
+  if (!keySpan) return joinLinesFromIndex(lines.length, dumpMapLines(value))
+
+  const keyLineIndex = keySpan.startLine - 1
+  // A value in the key's own line, such as `{a: 1}`, is written anew.
+  const isBlock = blockKeyPattern.test(lines[keyLineIndex] ?? '')
+  if (!isBlock) return joinLinesFromIndex(keyLineIndex, dumpMapLines(value))
+
+  const blockStartIndex = keyLineIndex + 1
+  const blockLines = lines.slice(blockStartIndex, findBlockEnd(lines, blockStartIndex))
+  return joinLinesFromIndex(blockStartIndex, blockLines)
+}
+
+/** Returns a text that has empty lines up to `startIndex`, and then the given lines, unindented. */
+function joinLinesFromIndex(startIndex: number, valueLines: readonly string[]): string {
+  const emptyLines = Array<string>(startIndex).fill('')
   return [...emptyLines, ...removeCommonIndent(valueLines), ''].join('\n')
 }
 
@@ -77,8 +90,10 @@ function findBlockEnd(lines: readonly string[], startIndex: number): number {
   let endIndex = startIndex
   for (let index = startIndex; index < lines.length; index++) {
     const line = lines[index] ?? ''
-    if (measureIndent(line) !== 0) endIndex = index + 1
-    else if (!isBlankOrComment(line)) break
+    const startsWithWhiteSpace = measureIndent(line) > 0
+    const isNextTopLevelKey = !startsWithWhiteSpace && !isBlankOrComment(line)
+    if (isNextTopLevelKey) break
+    if (startsWithWhiteSpace) endIndex = index + 1
   }
   return endIndex
 }

@@ -50,6 +50,8 @@ const irreversibleEffects: ReadonlySet<EffectId> = new Set([
  * for a new installation, whose context has no render function.
  */
 export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | null {
+  // `changes` compares the file with the running values. If these are unknown, `renderRelease` is used
+  // instead.
   const render = context.changes?.render ?? context.renderRelease
   if (!render) return null
   const renderValidValues = (values: JsonObject): RenderedRelease =>
@@ -84,7 +86,7 @@ function judgeAddedRisks(oldRisks: UpgradeRisks, newRisks: UpgradeRisks): Upgrad
   const changesAnotherImmutableField = newRisks.changedImmutableFields.some(
     (field) => !oldRisks.changedImmutableFields.includes(field),
   )
-  if (addedEffects.length === 0 && !changesAnotherImmutableField) return 'harmless'
+  if (addedEffects.length === 0) return changesAnotherImmutableField ? 'needs-manual-steps' : 'harmless'
   return addedEffects.every(canBeMadeByHand) ? 'needs-manual-steps' : 'harmful'
 }
 

@@ -47,7 +47,7 @@ export function listRestartEffects(
 ): readonly ChangeEffect[] {
   const oldControlPlane = findReleaseObjects(oldRelease).controlPlane
   const newControlPlane = findReleaseObjects(newRelease).controlPlane
-  const fatalEffects = otherEffects.filter(({ name }) => fatalEffectIds.includes(name))
+  const fatalEffects = otherEffects.filter(({ name: effectId }) => fatalEffectIds.includes(effectId))
   const effects = [
     ...listControlPlaneRestartEffects(
       oldControlPlane,
@@ -76,12 +76,15 @@ function listControlPlaneRestartEffects(
   store: Store,
   fatalEffects: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
-  if (!newWorkload || countWorkloadReplicas(oldWorkload) === 0 || countWorkloadReplicas(newWorkload) === 0)
-    return []
-  const hasKindChanged = oldWorkload?.kind !== newWorkload.kind
+  if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
+  const hasKindChanged = oldWorkload.kind !== newWorkload.kind
   const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
   if (fatalEffects.length > 0) {
-    const stopsOldPods = fatalEffects.some(({ name }) => effectIdsThatStopOldPods.includes(name))
+    // The new pods never start. So the API stays up only if the old pods keep serving during the rollout.
+    // They do not if their workload is replaced, such as a StatefulSet by a Deployment.
+    const stopsOldPods = fatalEffects.some(({ name: effectId }) =>
+      effectIdsThatStopOldPods.includes(effectId),
+    )
     const isApiDown = hasKindChanged || isApiInterrupted || stopsOldPods
     return [createEffect(isApiDown ? 'api-down' : 'rollout-stuck')]
   }
@@ -90,20 +93,23 @@ function listControlPlaneRestartEffects(
 
   const effects = [createEffect(isApiInterrupted ? 'api-away' : 'rolling')]
   if (competesForVolume(newWorkload, store)) effects.push(createEffect('volume-in-use'))
+  // With SQLite, two pods matter only if they open the same file, which `volume-in-use` reports.
   if (store !== 'sqlite' && mayRunTwoSyncers(oldWorkload, newWorkload))
     effects.push(createEffect('two-syncers'))
   return effects
+}
+
+function hasReplicas(workload: Workload | null): workload is Workload {
+  return countWorkloadReplicas(workload) !== 0
 }
 
 /**
  * Checks whether the rollout runs a second pod beside one that expects to be the only replica. A StatefulSet
  * does so only when it scales up; a Deployment does so in any rollout.
  */
-function mayRunTwoSyncers(oldWorkload: Workload | null, newWorkload: Workload): boolean {
-  const oldReplicaCount = countWorkloadReplicas(oldWorkload)
-  const newReplicaCount = countWorkloadReplicas(newWorkload)
-  if (newWorkload.kind === 'StatefulSet') return oldReplicaCount === 1 && newReplicaCount > 1
-  return oldReplicaCount === 1 || newReplicaCount === 1
+function mayRunTwoSyncers(oldWorkload: Workload, newWorkload: Workload): boolean {
+  if (newWorkload.kind === 'StatefulSet') return oldWorkload.replicas === 1 && newWorkload.replicas > 1
+  return oldWorkload.replicas === 1 || newWorkload.replicas === 1
 }
 
 /**
@@ -125,8 +131,8 @@ function listEtcdRestartEffects(
   return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
 }
 
-function createEtcdEffect(name: EffectId): ChangeEffect {
-  return createEffect(name, [], { affectedComponent: 'etcd' })
+function createEtcdEffect(effectId: EffectId): ChangeEffect {
+  return createEffect(effectId, [], { affectedComponent: 'etcd' })
 }
 
 /** Warns if the restarted control plane may be unable to use its existing volume. */
@@ -134,7 +140,7 @@ function listVolumeAccessEffects(
   oldWorkload: Workload | null,
   newWorkload: Workload | null,
 ): readonly ChangeEffect[] {
-  if (!oldWorkload || !newWorkload || oldWorkload.replicas === 0 || newWorkload.replicas === 0) return []
+  if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
   if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
   return [
     ...listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec),

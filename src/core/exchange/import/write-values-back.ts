@@ -83,17 +83,20 @@ export function writeValueDifferences(
   if (!valuesOrigin) return null
   const { text: yamlText, valuesPath } = valuesOrigin
   const parsedYaml = readValues(yamlText)
-  // Only a part of the release's values may be written in this YAML text.
-  const oldEmbeddedValues = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
-  let embeddedValues = (oldEmbeddedValues ?? {}) as JsonObject
+  // The YAML text may have only some of the release's values, so the changes are applied to what it has.
+  const valuesInText = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
+  let newValuesInText = (valuesInText ?? {}) as JsonObject
   for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
     const isRemoved = newValue === undefined
-    embeddedValues = isRemoved ? unsetAtPath(embeddedValues, path) : setAtPath(embeddedValues, path, newValue)
+    newValuesInText = isRemoved
+      ? unsetAtPath(newValuesInText, path)
+      : setAtPath(newValuesInText, path, newValue)
   }
-  const areValuesNested = valuesPath.length > 0 && parsedYaml.ok
-  const newYamlContent = areValuesNested
-    ? setAtPath(parsedYaml.values, valuesPath, embeddedValues)
-    : embeddedValues
+  // In a HelmRelease, for example, the values are below `spec.values`, and the other keys must stay.
+  const hasKeysAroundValues = parsedYaml.ok && valuesPath.length > 0
+  const newYamlContent = hasKeysAroundValues
+    ? setAtPath(parsedYaml.values, valuesPath, newValuesInText)
+    : newValuesInText
   return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, newYamlContent))
 }
 

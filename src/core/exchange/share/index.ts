@@ -76,14 +76,15 @@ export function encodeLink(
   const redactedNote = redactUserText(senderNote.trim(), ['note'], config)
   const note = redactedNote.text.slice(0, senderTextLimits.note)
   const fileText = withComments ? buildSharedFile(config, safeConfig.overrides) : null
-  const unrestoredContent = findUnrestoredContent(config)
+  // A config that was opened from an incomplete URL may still lack settings, and so does its link.
+  const omittedContent = findUnrestoredContent(config)
 
   const senderTexts: Record<string, string> = {}
   if (note !== '') senderTexts['note'] = note
   if (fileText !== null) senderTexts['file'] = fileText
   const sparseConfig = toSparseConfig(safeConfig, base, place, senderTexts)
   // The key `x` tells the receiver what the link lacks.
-  const linkContent = unrestoredContent ? { ...sparseConfig, x: { ...unrestoredContent } } : sparseConfig
+  const linkContent = omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
   const fragment = writeFragment(linkContent)
   return {
     fragment,
@@ -118,8 +119,8 @@ export function toSparseConfig(
   place: LinkPlace,
   senderTexts: JsonObject = {},
 ): LinkContent {
-  // The user can mark parts of a value as "Not a secret". Its path is listed once for each marked part,
-  // because decoding counts them.
+  // The user can mark a value, or several parts of it, as "Not a secret". The link has a path for each mark,
+  // so a value with two marked parts is listed twice. The receiver rebuilds one mark from each path.
   const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
   const hasValuesFile = Object.hasOwn(senderTexts, 'file')
   const parts = {
@@ -152,7 +153,9 @@ function omitIfEmpty(map: JsonObject): JsonObject | undefined {
  * (`mutes`), and the values of the running release (`cluster.previous`).
  */
 function redactConfigForLink(config: Config): RedactedLinkConfig {
-  const notSecretMarks = listValidNotSecretMarks(config)
+  // A mark "Not a secret" is stale once its value has changed. It then holds the earlier value, which must
+  // not get into the link.
+  const validMarks = listValidNotSecretMarks(config)
   const redactedOverrides = redact(config.overrides, config.notSecret)
   const replacedSecrets = [...redactedOverrides.redactedSecrets]
 
@@ -164,7 +167,7 @@ function redactConfigForLink(config: Config): RedactedLinkConfig {
 
   let runningRelease = config.cluster.previous
   if (runningRelease) {
-    const { values, redactedSecrets } = redact(runningRelease.values, notSecretMarks)
+    const { values, redactedSecrets } = redact(runningRelease.values, validMarks)
     runningRelease = omitFileAndLabel({ ...runningRelease, values })
     for (const { path, ...details } of redactedSecrets) {
       replacedSecrets.push({ ...details, path: ['cluster', 'previous', 'values', ...path] })
@@ -174,7 +177,7 @@ function redactConfigForLink(config: Config): RedactedLinkConfig {
   const safeConfig: Config = {
     ...config,
     overrides: redactedOverrides.values,
-    notSecret: redactNotSecretMarks(notSecretMarks, redactedOverrides.values),
+    notSecret: redactNotSecretMarks(validMarks, redactedOverrides.values),
     cluster: { ...config.cluster, previous: runningRelease },
     mutes: Object.fromEntries(redactedReasons.map(({ ruleId, text }) => [ruleId, text])),
   }
@@ -196,10 +199,12 @@ function omitFileAndLabel(runningRelease: RunningReleaseState): RunningReleaseSt
  */
 function redactUserText(originalText: string, path: Path, { overrides, cluster }: Config): RedactedUserText {
   const text = redactTextAndCopies(originalText, [overrides, cluster.previous?.values ?? {}])
+  if (text === originalText) return { text, replacedSecrets: [] }
   // `redactTextAndCopies` does not say why it hid something. To get a reason, redact the text as a value too.
   const [firstSecret] = redact({ note: originalText }).redactedSecrets
-  if (text === originalText) return { text, replacedSecrets: [] }
-  return { text, replacedSecrets: [{ path, reason: firstSecret?.reason ?? 'name says secret' }] }
+  // A bare copy, such as `hunter2x`, does not look like a secret on its own, and so gets a general reason.
+  const reason = firstSecret?.reason ?? 'name says secret'
+  return { text, replacedSecrets: [{ path, reason }] }
 }
 
 /**

@@ -21,8 +21,7 @@ import type { FilePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
   const [firstPatch] = listPatches(input)
-  // A patch without a name has no file: it is a change that the user makes by hand.
-  if (!firstPatch?.name) return []
+  if (!firstPatch || !hasPatchFile(firstPatch)) return []
   const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
   return [
     runbookBlock.introduction(
@@ -70,9 +69,8 @@ export function buildReversePatchBlocks(
   patchListIntroduction: string,
 ): readonly RunbookBlock[] | null {
   const patches = listPatches(input)
-  const patchFileNames = patches.map(({ name }) => name).filter((name) => name !== null)
-  const hasManualChange = patches.some(({ name }) => name === null)
-  if (patches.length === 0 || hasManualChange) return null
+  if (patches.length === 0 || !patches.every(hasPatchFile)) return null
+  const patchFileNames = patches.map(({ name }) => name)
 
   const changedFiles = patches.flatMap((patch) => patch.files)
   const { introduction, commands } = buildReverseCommands(patchFileNames, changedFiles, patchListIntroduction)
@@ -89,9 +87,14 @@ function listPatches({ patchesByUpgradeId }: PlanInput): readonly FilePatch[] {
   return patchesByUpgradeId ? [...patchesByUpgradeId.values()] : []
 }
 
-function getEditFilesTitle({ name: patchFileName, files }: FilePatch): string {
-  const isManualChange = patchFileName === null
-  if (isManualChange) return t`Change your files`
+/** The `name` of a patch is that of its file. A change that the user makes by hand has no file. */
+function hasPatchFile(patch: FilePatch): patch is FilePatch & { readonly name: string } {
+  return patch.name !== null
+}
+
+function getEditFilesTitle(patch: FilePatch): string {
+  if (!hasPatchFile(patch)) return t`Change your files`
+  const { files } = patch
   return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
 }
 
@@ -100,10 +103,10 @@ function buildApplyPatchBlocks(
   patch: FilePatch,
   { targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
+  if (!hasPatchFile(patch)) return runbookBlock.list(patch.instructions)
   const { name: patchFileName, files, warning } = patch
-  const isManualChange = patchFileName === null
-  if (isManualChange) return runbookBlock.list(patch.instructions)
   const warningBlocks = warning === undefined ? [] : [runbookBlock.warning(warning)]
+  // A change that keeps the versions of the chart and of Kubernetes has no label.
   const changesOnlyValues = targetVersionLabel === ''
   const commitMessage = changesOnlyValues
     ? 'Change vCluster settings'

@@ -136,27 +136,18 @@ function groupIntoTables(
   variablesByKind: VariablesByKind,
 ): readonly StepOrTable[] {
   const entries: StepOrTable[] = []
-  let backupNumberForNextRow: number | null = null
   for (const [index, step] of steps.entries()) {
     const rowData = findTableRowData(step, variablesByKind)
-    if (rowData) {
-      const { kind, variables, upgrade, buildCommands } = rowData
-      const rows = [{ upgrade, backupStepNumber: backupNumberForNextRow }]
-      appendOrMergeTable(entries, {
-        firstStep: step,
-        kind,
-        variables,
-        rows,
-        blocks: buildCommands(variables),
-      })
-      backupNumberForNextRow = null
+    if (!rowData) {
+      entries.push(step)
       continue
     }
-    const isFollowedByRow = findTableRowData(steps[index + 1], variablesByKind) !== null
-    const earlierBackupNumber = isFollowedByRow ? findIdenticalBackupNumber(entries, step) : null
-    const isRepeatedBackup = earlierBackupNumber !== null
-    if (!isRepeatedBackup) entries.push(step)
-    backupNumberForNextRow = earlierBackupNumber
+    const { kind, variables, upgrade, buildCommands } = rowData
+    const backupStepNumber = findRepeatedBackupNumber(entries, steps[index - 1])
+    const followsRepeatedBackup = backupStepNumber !== null
+    if (followsRepeatedBackup) entries.pop()
+    const rows = [{ upgrade, backupStepNumber }]
+    appendOrMergeTable(entries, { firstStep: step, kind, variables, rows, blocks: buildCommands(variables) })
   }
   return entries
 }
@@ -188,13 +179,18 @@ function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
   else entries.push(table)
 }
 
-function findIdenticalBackupNumber(
+/**
+ * If the last entry is `previousStep`, and is a backup with the commands of an earlier entry, returns the
+ * number of that earlier entry. Otherwise, returns null.
+ */
+function findRepeatedBackupNumber(
   entries: readonly StepOrTable[],
-  { isBackup, blocks }: MergeableStep,
+  previousStep: MergeableStep | undefined,
 ): number | null {
+  if (!previousStep?.isBackup || entries.at(-1) !== previousStep) return null
   // A backup without commands would match any other step without commands.
-  if (!isBackup || listProgramCalls(blocks).length === 0) return null
-  return findIdenticalStepNumber(entries, blocks)
+  if (listProgramCalls(previousStep.blocks).length === 0) return null
+  return findIdenticalStepNumber(entries.slice(0, -1), previousStep.blocks)
 }
 
 /**
@@ -218,7 +214,7 @@ function findIdenticalStepNumber(
 function buildTableStep(input: PlanInput, table: Table, identicalStepNumber: number | null): PlanStep {
   const blocks = [
     buildTableBlock(input, table),
-    ...runbookBlock.list(collectNotes(table)),
+    ...runbookBlock.list(listNotesAndValueChanges(table)),
     runbookBlock.introduction(describeRowProcedure(input, table, identicalStepNumber)),
   ]
   if (identicalStepNumber === null) blocks.push(...table.blocks)
@@ -258,8 +254,11 @@ function describeRowProcedure(
   return sentences.join(' ')
 }
 
-/** Lists the notes of all rows. Each is listed once, with the version of the first upgrade that has it. */
-function collectNotes({ rows }: Table): readonly string[] {
+/**
+ * Lists the notes on all rows, and how their values change. Each text is listed once, with the version of the
+ * first upgrade that has it.
+ */
+function listNotesAndValueChanges({ rows }: Table): readonly string[] {
   const rowNotes = rows.flatMap(({ upgrade: { targetVersionLabel, notes, changes } }) =>
     [...notes, ...changes].map((text) => ({ targetVersionLabel, text })),
   )
@@ -308,6 +307,8 @@ function formatValuesCell(
   { from, to, kubernetesOnlyEdit, addedFileName }: PlannedUpgrade,
 ): string {
   if (kubernetesOnlyEdit) return formatPlanEdit(input, kubernetesOnlyEdit)
+  // If the commands pass the values file, they already name the right one, and the user need not edit
+  // anything.
   if (canPlanPassValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
   return addedFileName ?? t`new values`
 }

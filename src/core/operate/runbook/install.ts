@@ -3,7 +3,6 @@ import { getFleetIfSupported } from '../../cluster/assumptions/fleet.ts'
 import type { InstallerDetails } from '../../config.ts'
 import { isGitOps, getConfiguredInstaller, installerSupportById } from '../../exchange/installers/tools.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
-import { resolveInstaller } from '../../cluster/assumptions/assume.ts'
 import {
   type PlatformConnection,
   buildPlatformConnection,
@@ -68,7 +67,9 @@ function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | 
 interface LicenceSetup {
   /** Empty if the virtual cluster needs no connection to vCluster Platform. */
   readonly licenceBlocks: readonly RunbookBlock[]
-  /** The namespace of the release exists after these blocks, so the installer need not create it. */
+  /**
+   * The licence Secret needs the namespace of the release, which therefore exists before the installer runs.
+   */
   readonly isNamespaceCreated: boolean
 }
 
@@ -86,15 +87,20 @@ function planLicenceSetup(
   if (!connection) return { licenceBlocks: [], isNamespaceCreated: false }
 
   const licenceBlocks = [...buildLicenceBlocks(connection)]
-  const secretNeedsNamespace = connection.secret?.namespace === release.namespace
-  // If the namespace is among the host checks, the section "Before you start" has created it.
-  const isCreatedEarlier = view.manualHostChecks.some(({ id }) => id === `namespace/${release.namespace}`)
-  if (secretNeedsNamespace && !isCreatedEarlier) {
+  const isSecretInReleaseNamespace = connection.secret?.namespace === release.namespace
+  if (!isSecretInReleaseNamespace) return { licenceBlocks, isNamespaceCreated: false }
+
+  // The namespace must exist before its Secret. If the namespace is among the host checks, the section
+  // "Before you start" creates it. Otherwise, a command here does.
+  const isNamespaceAmongHostChecks = view.manualHostChecks.some(
+    ({ id }) => id === `namespace/${release.namespace}`,
+  )
+  if (!isNamespaceAmongHostChecks) {
     licenceBlocks.unshift(
       runbookBlock.command(buildShellCommand('kubectl create namespace', release.namespace)),
     )
   }
-  return { licenceBlocks, isNamespaceCreated: secretNeedsNamespace }
+  return { licenceBlocks, isNamespaceCreated: true }
 }
 
 /**
@@ -109,12 +115,13 @@ export function buildLicenceBlocks({ reason, note, commands }: PlatformConnectio
  * whereas the commands of the runbook read only one.
  */
 export function buildSecretFileWarning({ config }: RunbookContext): readonly RunbookBlock[] {
-  const usesOwnValuesFiles = Boolean(getConfiguredInstaller(config).valuesFiles)
+  const installer = getConfiguredInstaller(config)
+  const usesOwnValuesFiles = Boolean(installer.valuesFiles)
   if (usesOwnValuesFiles) return []
   const { redactedSecrets } = redact(config.overrides, config.notSecret)
   if (redactedSecrets.length === 0) return []
 
-  const { takesValuesFile } = installerSupportById[resolveInstaller(config).tool].operations
+  const { takesValuesFile } = installerSupportById[installer.tool].operations
   const text = takesValuesFile
     ? t`If your secrets are in the folder ${secretsFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
     : t`The values contain secrets. Never commit a file from the folder ${secretsFolder}: Install, in the wizard, has the step that applies it.`

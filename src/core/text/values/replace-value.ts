@@ -16,6 +16,8 @@ const onlySpacesPattern = /^ +$/
  * value are kept, and so is its anchor where possible.
  */
 export function replaceWholeValue(state: PatchState, place: ValuePlace, newValue: Json): void {
+  // All anchors of the old value first count as removed. If the new text keeps the value's own anchor,
+  // `replaceInline` or `replaceLines` records the new value for that anchor in `state.valuesByAnchor`.
   dropAnchors(state, place.node)
   if (place.depth === 0) replaceRoot(state, place.node, newValue)
   else if (place.isInFlow) replaceInFlow(state, place, newValue)
@@ -147,7 +149,9 @@ function formatLaterLines(
   const valueLines = indentValueLines(place, formattedValue)
   const ownLineComments = oldComments.filter((comment) => comment.isOnOwnLine)
   const startsBelowKey = formattedValue.inlineText === ''
-  if (startsBelowKey || valueLines.length === 0) {
+  const isOnlyOnFirstLine = valueLines.length === 0
+  // In both cases, no comment follows a line of the value, so the comments can keep their indentation.
+  if (startsBelowKey || isOnlyOnFirstLine) {
     const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
     return [...commentLines, ...valueLines]
   }
@@ -165,8 +169,10 @@ function indentValueLines(
   { node, column }: ValuePlace,
   { inlineText, linesBelow }: BlockValueLines,
 ): readonly string[] {
-  const replacesBlockScalar = blockScalarHeaderPattern.test(inlineText) && node.blockScalarColumn > column
-  if (!replacesBlockScalar) return shiftLines(linesBelow, column)
+  const isNewValueBlockScalar = blockScalarHeaderPattern.test(inlineText)
+  // The column is -1 unless the old value is a block scalar.
+  const hasIndentedOldBlockScalar = node.blockScalarColumn > column
+  if (!isNewValueBlockScalar || !hasIndentedOldBlockScalar) return shiftLines(linesBelow, column)
   const firstTextLine = linesBelow.find((line) => line !== '')
   const currentIndent = firstTextLine?.search(/[^ ]/) ?? 0
   return shiftLines(linesBelow, node.blockScalarColumn - currentIndent)

@@ -74,8 +74,8 @@ export const getResourceIdentity = (object: TracedMap): Identity => ({
 })
 
 /**
- * Throws if an object is larger than a file may be. A replacement that copies a field into itself can double
- * it.
+ * Returns the object, or throws if it is larger than a file may be. This stops replacements that copy a field
+ * into itself, each of which can double the size of the object.
  */
 export function returnIfWithinSizeLimit<T extends TracedValue>(object: T): T {
   if (measureTracedSize(object) > inputLimits.textCharacters)
@@ -106,8 +106,17 @@ export function updateResource(resource: Resource, object: TracedMap): Resource 
 const formatType = (object: TracedValue): string =>
   `${getStringOrEmpty(object, ['apiVersion'])} ${getStringOrEmpty(object, ['kind'])}`
 
+/**
+ * Where a selector is written: in the `target` of a patch, in the `select` or `reject` of a replacement, or
+ * in its `source`.
+ */
+type SelectorPurpose = 'patch' | 'replacement' | 'source'
+
 export interface Selector {
-  /** The exact name and namespace that a matching resource must have. Null if there is none, or a pattern. */
+  /**
+   * The exact name and namespace that a matching resource must have, so that candidates can be looked up
+   * without testing all resources. Each is null if the selector omits it, or has a regular expression.
+   */
   readonly name: string | null
   readonly namespace: string | null
   readonly matches: (resource: Resource) => boolean
@@ -143,12 +152,14 @@ export function parseKustomizeSelector(selector: TracedValue, purpose: SelectorP
   )
   const matchesResource = (resource: Resource): boolean => {
     const { object } = resource
+    // The placeholder of a Helm chart is our own invention, so no selector of the user means it.
     const { group, version, kind } = parseGroupVersionKind(object)
+    const isRealObject = kind !== helmChartPlaceholderKind
     const identities = listCurrentAndFormerIdentities(resource)
     // The first two are the current and the original identity.
     const visibleIdentities = purpose === 'patch' ? identities.slice(0, 2) : identities
     return (
-      kind !== helmChartPlaceholderKind &&
+      isRealObject &&
       hasGroup(group) &&
       hasVersion(version) &&
       hasKind(kind) &&
@@ -164,12 +175,6 @@ export function parseKustomizeSelector(selector: TracedValue, purpose: SelectorP
     matches: matchesResource,
   }
 }
-
-/**
- * Where a selector is written: in the `target` of a patch, in the `select` or `reject` of a replacement, or
- * in its `source`.
- */
-type SelectorPurpose = 'patch' | 'replacement' | 'source'
 
 /** Matches a text without the syntax of regular expressions, such as `team-a`. */
 const plainTextPattern = /^[\w-]*$/
@@ -192,6 +197,7 @@ function createFieldTest(
   if (pattern === undefined) return () => true
   if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
   const regex = new GoRegex(`^(?:${pattern})$`)
+  // A text may not match itself as a regular expression, such as `a+b`, but it is accepted too.
   return (text) => text === pattern || regex.matches(text)
 }
 

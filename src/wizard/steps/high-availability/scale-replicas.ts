@@ -48,8 +48,8 @@ const requiredSpreadAnswer = 'always'
 const preferredSpreadAnswer = 'if-possible'
 
 /**
- * Sets the replicas of each component so that `toleratedFailures` nodes may fail, and requires the replicas
- * to run on different nodes.
+ * Sets the replicas of each component so that `toleratedFailures` nodes (0, 1 or 2) may fail, and requires
+ * the replicas to run on different nodes.
  */
 export function scaleToSurviveFailures(
   oldConfig: Config,
@@ -82,12 +82,13 @@ function countEtcdMembers(toleratedFailures: number): number {
 }
 
 /**
- * The cluster must tolerate exactly the chosen number of failures, and its weakest component decides that
- * number. If etcd or CoreDNS has pods on the host, those components already set that limit, so the control
- * plane can have 3 replicas as in the preset. Otherwise, it gets just one pod more than may fail.
+ * Without embedded etcd, the control plane needs one pod more than may fail. The preset's 3 replicas are one
+ * too many for a single failure. They are used only if etcd or CoreDNS has pods on the host cluster, because
+ * these pods then keep the virtual cluster from tolerating more failures than the user chose.
  */
 function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
   if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+  // With private nodes, CoreDNS runs on those nodes, and not on the host cluster.
   const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
   const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
   const hasOtherPodsOnHost = hasEtcdPods(config, view) || hasDnsPodsOnHost
@@ -100,7 +101,7 @@ function scaleToOnePod(config: Config, size: ComponentSize, charts: LoadedCharts
 }
 
 function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
-  const overrides = addPresetValues(config, size.component, charts)
+  const overrides = mergeOverridesWithPreset(config, size.component, charts)
   const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, charts)
   return requireDifferentNodes(scaledConfig, size.component, charts)
 }
@@ -122,22 +123,26 @@ function requireDifferentNodes(config: Config, component: PodComponentId, charts
 }
 
 /**
- * Returns the overrides with the preset's values for a component, unless its pods already need different
- * nodes.
+ * Returns the overrides, completed by the preset's values for a component. If the pods of the component
+ * already require different nodes, the overrides are returned unchanged.
  */
-function addPresetValues(config: Config, component: PodComponentId, charts: LoadedCharts): JsonObject {
+function mergeOverridesWithPreset(
+  config: Config,
+  component: PodComponentId,
+  charts: LoadedCharts,
+): JsonObject {
   const state = buildFormState(config, charts)
   const hasSeveralPods = countComponentReplicas(state.view.effectiveValues, component) > 1
-  const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
-  if (spreadAnswer === requiredSpreadAnswer) return config.overrides
+  const spreadAnswer = hasSeveralPods && nodeSpreadQuestions[component].read(state)
+  const requiresDifferentNodes = spreadAnswer === requiredSpreadAnswer
+  if (requiresDifferentNodes) return config.overrides
 
-  // A preferred spread is replaced first, or the preset would add a required one beside it.
-  const { overrides } =
-    spreadAnswer === preferredSpreadAnswer ? requireDifferentNodes(config, component, charts) : config
-  // The preset may replace container limits that the wizard has added, but not those of the user.
+  // A preferred spread is made a required one first, or the preset would add a required one beside it.
+  const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
+  const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, charts) : config
+  // The preset wins over the container limits that the wizard has added, but not over the user's own values.
   const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
-  // The first layer keeps the order of the existing keys. The last one lets the user's values win over the
-  // preset.
+  // Later layers win. The overrides are also the first layer, so that the existing keys keep their order.
   return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
 }
 

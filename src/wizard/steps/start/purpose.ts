@@ -15,8 +15,8 @@ import { generateStartingPointValues } from './write.ts'
 const pinMarkerId = 'purpose'
 
 /**
- * The marker is stored among the config's saved answers. Such an entry normally holds values to restore, in
- * `plain` and `wanted`. For the marker they are empty, because only its presence matters.
+ * The marker is stored as a dummy entry among the config's saved answers. Only its presence matters, so the
+ * fields that normally hold values to restore (`plain` and `wanted`) are empty.
  */
 const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} })
 
@@ -30,19 +30,25 @@ export function preventPurposeSideEffect(
   newConfig: Config,
   { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
 ): Config {
-  const unpinnedConfig = unpinPurpose(newConfig)
-  const usesStartingPointPurpose = hasNewStartingPoint && newConfig.start.presetId !== null
-  const purposeToKeep = usesStartingPointPurpose
-    ? resolvePurpose({
-        ...unpinnedConfig,
-        overrides: generateStartingPointValues(newConfig.start, newConfig),
-      })
-    : resolvePurpose(oldConfig)
+  const purposeToKeep = choosePurposeToKeep(oldConfig, newConfig, { hasNewStartingPoint })
+  // `newConfig` may have a pin from an earlier edit. That pin is dropped once the values suggest the purpose
+  // again.
+  const newConfigWithoutPin = unpinPurpose(newConfig)
+  if (resolvePurpose(newConfigWithoutPin) === purposeToKeep) return newConfigWithoutPin
+  const isEarlierPinRight = resolvePurpose(newConfig) === purposeToKeep
+  return isEarlierPinRight ? newConfig : pinPurpose(newConfigWithoutPin, purposeToKeep)
+}
 
-  const needsPin = resolvePurpose(unpinnedConfig) !== purposeToKeep
-  if (!needsPin) return unpinnedConfig
-  const isAlreadyPinned = resolvePurpose(newConfig) === purposeToKeep
-  return isAlreadyPinned ? newConfig : pinPurpose(unpinnedConfig, purposeToKeep)
+/** Returns the purpose of the newly chosen starting point if there is one, and otherwise the old purpose. */
+function choosePurposeToKeep(
+  oldConfig: Config,
+  newConfig: Config,
+  { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
+): Config['cluster']['intent'] {
+  const hasNewPreset = hasNewStartingPoint && newConfig.start.presetId !== null
+  if (!hasNewPreset) return resolvePurpose(oldConfig)
+  const startingPointValues = generateStartingPointValues(newConfig.start, newConfig)
+  return resolvePurpose({ ...unpinPurpose(newConfig), overrides: startingPointValues })
 }
 
 /** Removes only the marker, so that the stored purpose counts as the user's choice from now on. */

@@ -183,20 +183,23 @@ function buildGuaranteedSpreadFix(
   // fit.
   const statedNodeCount = context.cluster.nodes
   if (fittingNodeCount !== statedNodeCount) return null
+  // With too few nodes, this fix either edits the values to require an even spread, or also changes the
+  // stated facts of the host cluster to plan for more nodes. Only one of the two parts is used here.
   const { title, patch } = buildKeepApartFix(context, term.workload)
+  const { cluster: factsWithMoreNodes, edits: spreadEdits = [] } = patch
 
-  const raisedNodeCountPatch = patch.cluster
-  if (raisedNodeCountPatch) {
+  if (factsWithMoreNodes) {
     // Another stated number does not help if the real nodes were read from the host cluster.
     if (context.host?.nodes) return null
-    return { kind: 'confirm', title, patch: { cluster: raisedNodeCountPatch } }
+    // The term already keeps the pods apart, so the values need no edits.
+    return { kind: 'confirm', title, patch: { cluster: factsWithMoreNodes } }
   }
-  const spreadEdits = patch.edits ?? []
   return { kind: 'confirm', title, patch: { edits: [buildRemoveTermEdit(context, term), ...spreadEdits] } }
 }
 
 function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
   const zoneCount = countFittingZones(context, workload)
+  // The count is 0 both if the host cluster has no zones, and if their number is unknown.
   const hasKnownZones = zoneCount > 0
   if (!hasKnownZones || zoneCount >= workload.replicas) return []
   // The term does not limit the pods on a node without a zone label.

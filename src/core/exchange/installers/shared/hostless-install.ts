@@ -27,7 +27,9 @@ export function buildHostlessInstallSteps(
   // precedence over that ID, so it is left out.
   const clusterInThisMode = { ...config.cluster, previous: null, tool: deploymentMode }
   const machines = planMachines({ ...config, cluster: clusterInThisMode })
+  // Only a config with a host cluster has no machines, so this test merely narrows the type.
   if (!machines) return []
+  // A chart version that cannot be parsed counts as older than all others.
   const chartMinor = parseMinorNumber(config.chart) ?? 0
   const needsLicence = listEnabledProFeatures({ values: config.overrides, chartMinor }).length > 0
   const isFips = usesFips(config.overrides)
@@ -51,6 +53,7 @@ export function buildHostlessFiles(
   input: DownloadInput,
   usageNote: string,
 ): ReturnType<DownloadFormat['buildFiles']> {
+  // Without a list of secrets to move into private files, they stay in the values file.
   const [valuesFile] = buildDownloadValues({ ...input, secrets: null }).files
   const script = formatInstallOrUpgrade(installer, input, valuesFile.name)
   const notes: string[] = []
