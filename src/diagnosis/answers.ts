@@ -156,8 +156,8 @@ function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | n
   const { values } = fileFacts
   const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
   const pathSetInFile = candidatePaths.find((path) => values && getAtPath(values, path) !== undefined)
-  const hasRelatedSettings = (cause.relatedSettings ?? []).length > 0
-  const fallbackPath = hasRelatedSettings ? candidatePaths[0] : undefined
+  const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
+  const fallbackPath = hasSuspectSettings ? candidatePaths[0] : undefined
   const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
   return settingPath ? buildSettingAtFault(settingPath, values, referenceData.findSettingVersions) : null
 }
@@ -189,8 +189,8 @@ function listApplicableSteps({
  * title nor the check command makes that assumption.
  */
 function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
-  const { title, appliesToRoles, checkCommand, outputIfConfirmed = '' } = assessment.cause
-  const isOnlyForVclusterObjects = appliesToRoles !== undefined && !appliesToRoles.includes('other')
+  const { title, appliesToComponents, checkCommand, outputIfConfirmed = '' } = assessment.cause
+  const isOnlyForVclusterObjects = appliesToComponents !== undefined && !appliesToComponents.includes('other')
   const includesTitle = hasVclusterTerms(title) || isOnlyForVclusterObjects
   const includesCheck =
     releaseNamePlaceholderPattern.test(checkCommand) ||
@@ -222,7 +222,7 @@ function listWarnings(assessment: CauseAssessment): readonly string[] {
   const { cause, failedNode, isReplicaDown, allowedSteps } = assessment
   const warnings: string[] = []
   if (cause.warningText !== undefined) warnings.push(formatSymptomText(cause.warningText, assessment))
-  const wouldRestartReplicas = isReplicaDown && allowedSteps.steps.some((step) => step.changesValues)
+  const wouldRestartReplicas = isReplicaDown && allowedSteps.steps.some((step) => step.editsValuesFile)
   if (failedNode !== null || wouldRestartReplicas) {
     warnings.push(
       t`Do not change other values while a member is missing: the change would restart the remaining ones.`,

@@ -33,8 +33,8 @@ export function isCauseProven(
   if (!isClusterCertain(diagnosedCluster)) return false
   if (!canShowRootCause(problemDetails.problem.symptom)) return false
   // Most causes need no proof besides the error message.
-  if (cause.patternRequiredForChanges === undefined) return true
-  const proofPattern = fillPlaceholdersInPattern(cause.patternRequiredForChanges, placeholderValues)
+  if (cause.proofRequiredForRepairCommands === undefined) return true
+  const proofPattern = fillPlaceholdersInPattern(cause.proofRequiredForRepairCommands, placeholderValues)
   return proofPattern.test(problemDetails.nearbyText) || isProvenByValues(investigation)
 }
 
@@ -43,7 +43,7 @@ export function isCauseProven(
  * another fault.
  */
 export function canShowRootCause(symptom: Symptom): boolean {
-  return isRankedBefore(symptom.precedenceGroup, 'consequence')
+  return isRankedBefore(symptom.rankedAs, 'effect-of-another-fault')
 }
 
 /**
@@ -53,7 +53,7 @@ export function canShowRootCause(symptom: Symptom): boolean {
 export function couldBeAnyCluster(investigation: CauseInvestigation): boolean {
   const { problemDetails, diagnosedCluster } = investigation
   const { symptom, subject } = problemDetails.problem
-  if (!symptom.occursInAnyCluster) return false
+  if (!symptom.alsoOccursWithoutVcluster) return false
   const mayObjectBeInAnyCluster = subject.role === 'unknown' || subject.role === 'coredns'
   const hasSignOfVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
   return mayObjectBeInAnyCluster && !hasSignOfVirtualCluster && !isProvenByValues(investigation)

@@ -99,7 +99,7 @@ function findSymptomsWithOcrRepair(
   values: DiagnosisInput['values'],
 ): readonly SymptomMatch[] {
   const matches = findSymptomMatches(evidence, values, deploymentMode)
-  if (matches.some(({ symptom }) => symptom.precedenceGroup !== 'harmless')) return matches
+  if (matches.some(({ symptom }) => symptom.rankedAs !== 'harmless')) return matches
   const repairedLines = evidence.faultCandidateLines.map(repairOcrErrors)
   const isAnyLineRepaired = repairedLines.some((line, index) => line !== evidence.faultCandidateLines[index])
   if (!isAnyLineRepaired) return matches
@@ -149,10 +149,11 @@ function prependRejectedConfig(
   parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
   if (unknownFailure?.vclusterMessage?.origin !== 'start-check') return problems
-  // Problems that rank before the precedence group `store` (the backing store) happen even before the
+  // Problems that rank before `store-or-dependency-failure` happen even before the
   // settings are checked.
   const [firstProblem] = problems
-  if (firstProblem && isRankedBefore(firstProblem.symptom.precedenceGroup, 'store')) return problems
+  if (firstProblem && isRankedBefore(firstProblem.symptom.rankedAs, 'store-or-dependency-failure'))
+    return problems
   return [createProblemAtLine('config-refused', unknownFailure.lineIndex, parsedOutput), ...problems]
 }
 
@@ -162,7 +163,7 @@ function prependRejectedConfig(
  */
 function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
   const isFollowedByFatalLine = fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
-  const isBeforeNormalOperation = isRankedBefore(problem.symptom.precedenceGroup, 'operation')
+  const isBeforeNormalOperation = isRankedBefore(problem.symptom.rankedAs, 'feature-failure')
   return isFollowedByFatalLine && !isBeforeNormalOperation
 }
 

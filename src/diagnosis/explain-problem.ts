@@ -217,7 +217,7 @@ function isMainCheckUseful(
  * nothing points to a virtual one.
  */
 function assumesVclusterWithoutEvidence(cause: Cause, { problemDetails }: ProblemInvestigation): boolean {
-  if (!problemDetails.problem.symptom.occursInAnyCluster) return false
+  if (!problemDetails.problem.symptom.alsoOccursWithoutVcluster) return false
   return !problemDetails.involvesVirtualCluster && doesCauseAssumeVcluster(cause)
 }
 

@@ -96,8 +96,8 @@ export function formatOtherClusterWarning(nameInText: string, { release }: Diagn
  * Checks whether a symptom, such as a crash loop, only follows from another fault, which it does not name.
  * Nothing can then be said about a repair.
  */
-export function isMerelyResultOfFault({ precedenceGroup }: Symptom): boolean {
-  return precedenceGroup === 'consequence' || precedenceGroup === 'waiting'
+export function isMerelyResultOfFault({ rankedAs }: Symptom): boolean {
+  return rankedAs === 'effect-of-another-fault' || rankedAs === 'waiting-or-restarting'
 }
 
 function describeObjectOutsideVcluster({
@@ -159,7 +159,7 @@ function askForLabelsOfSubject(report: CauseReport): string | null {
   const { subject } = problemDetails.problem
   if (!isMembershipUnclear(report) || subject.kind === 'release') return null
   const hasProofGap = proofGaps.hasWithheldRepairSteps || proofGaps.isVirtualClusterAssumed
-  const doesMembershipMatter = hasProofGap || cause.appliesToRoles !== undefined
+  const doesMembershipMatter = hasProofGap || cause.appliesToComponents !== undefined
   if (!doesMembershipMatter) return null
   const command = formatShowLabelsCommand(report)
   if (containsCommandOutput(command, parsedOutput.evidence)) return null

@@ -82,7 +82,7 @@ function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext)
 }
 
 function editsValues(step: RepairStep): boolean {
-  return step.changesValues === true
+  return step.editsValuesFile === true
 }
 
 function appliesValues({ commands = [] }: RepairStep): boolean {

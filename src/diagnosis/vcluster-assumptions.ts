@@ -21,14 +21,14 @@ const conditionalPartPattern = /[Ff]or a virtual cluster[^"]*/g
  */
 export function doesCauseAssumeVcluster({
   title,
-  relatedSettings = [],
+  suspectSettingPaths = [],
   checkCommand,
   steps = [],
 }: Cause): boolean {
   if (releaseNamePlaceholderPattern.test(checkCommand)) return true
   if (steps.some(editsOrAppliesValues)) return true
   const textsOfSteps = steps.flatMap(({ text, commands = [] }) => [text, ...commands])
-  const allTexts = [title, checkCommand, ...relatedSettings, ...textsOfSteps]
+  const allTexts = [title, checkCommand, ...suspectSettingPaths, ...textsOfSteps]
   return allTexts.some(hasVclusterTerms)
 }
 
@@ -41,6 +41,6 @@ export function hasVclusterTerms(text: string): boolean {
   return vclusterTermPattern.test(unconditionalText)
 }
 
-function editsOrAppliesValues({ changesValues = false, commands = [] }: RepairStep): boolean {
-  return changesValues || commands.includes(applyValuesPseudoCommand)
+function editsOrAppliesValues({ editsValuesFile = false, commands = [] }: RepairStep): boolean {
+  return editsValuesFile || commands.includes(applyValuesPseudoCommand)
 }

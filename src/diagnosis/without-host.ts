@@ -105,10 +105,13 @@ function isLikelyCauseOfMode(likelyCause: LikelyCause, deploymentMode: Deploymen
   return !needsEvidence || likelyCause.hasSupportingEvidence
 }
 
-function isPossibleWithoutHostCluster({ title, appliesToRoles }: Cause, situation: ErrorSituation): boolean {
+function isPossibleWithoutHostCluster(
+  { title, appliesToComponents }: Cause,
+  situation: ErrorSituation,
+): boolean {
   if (hasHostClusterTerms(title, situation)) return false
-  if (!situation.isAboutWorkloadPod || !appliesToRoles) return true
-  const isOnlyForControlPlaneOrEtcd = appliesToRoles.every(
+  if (!situation.isAboutWorkloadPod || !appliesToComponents) return true
+  const isOnlyForControlPlaneOrEtcd = appliesToComponents.every(
     (role) => role === 'control-plane' || role === 'etcd',
   )
   return !isOnlyForControlPlaneOrEtcd
@@ -119,14 +122,14 @@ function isPossibleWithoutHostCluster({ title, appliesToRoles }: Cause, situatio
  * instead.
  */
 function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
-  const { outputIfConfirmed, warningText, requiredValues, supportingValues, ...otherFields } = cause
+  const { outputIfConfirmed, warningText, requiredConditions, supportingConditions, ...otherFields } = cause
   const isApplicable = (text: string): boolean => !hasHostClusterTerms(text, situation)
-  const isConditionApplicable = ([path]: SettingCondition): boolean => isApplicable(path)
+  const isConditionApplicable = ({ path }: SettingCondition): boolean => isApplicable(path)
   const checkCommand = adaptTemplateToDeploymentMode(cause.checkCommand, situation)
   const adaptedCause: EditableCause = {
     ...otherFields,
     checkCommand: checkCommand ?? showLogPseudoCommand,
-    relatedSettings: (cause.relatedSettings ?? []).filter(isApplicable),
+    suspectSettingPaths: (cause.suspectSettingPaths ?? []).filter(isApplicable),
     steps: adaptSteps(cause, situation),
   }
   const isCheckKept = checkCommand !== null
@@ -134,8 +137,9 @@ function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
     adaptedCause.outputIfConfirmed = outputIfConfirmed
   }
   if (warningText !== undefined && isApplicable(warningText)) adaptedCause.warningText = warningText
-  if (requiredValues?.every(isConditionApplicable)) adaptedCause.requiredValues = requiredValues
-  if (supportingValues?.every(isConditionApplicable)) adaptedCause.supportingValues = supportingValues
+  if (requiredConditions?.every(isConditionApplicable)) adaptedCause.requiredConditions = requiredConditions
+  if (supportingConditions?.every(isConditionApplicable))
+    adaptedCause.supportingConditions = supportingConditions
   return adaptedCause
 }
 

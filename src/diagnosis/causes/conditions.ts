@@ -3,12 +3,12 @@ import { type Json, type JsonObject, isEmptyValue } from '../../core/text/json.t
 import { getAtPath, splitDottedPath } from '../../core/text/values/tree.ts'
 
 // A possible cause of an error can depend on the user's values, through conditions such as
-// `['sync.toHost.services.enabled', 'is', false]`. This file evaluates them.
+// `settingEquals('sync.toHost.services.enabled', false)`. This file evaluates them.
 
 /** Checks whether the values meet all conditions. */
 export function meetsSettingConditions(conditions: readonly SettingCondition[], values: JsonObject): boolean {
   return conditions.every((condition) => {
-    const [path] = condition
+    const { path } = condition
     return meetsCondition(getAtPath(values, splitDottedPath(path)) ?? null, condition)
   })
 }
@@ -22,7 +22,7 @@ export function contradictsValues(
   overrides: JsonObject,
   effectiveValues: JsonObject | null,
 ): boolean {
-  const [path, operator, expectedValue] = condition
+  const { path, operator, expectedValue } = condition
   const value = getAtPath(effectiveValues ?? overrides, splitDottedPath(path))
   const isValueUnknown = value === undefined && effectiveValues === null
   if (isValueUnknown) return false
@@ -33,7 +33,7 @@ export function contradictsValues(
 }
 
 function meetsCondition(value: Json, condition: SettingCondition): boolean {
-  const [, operator, expectedValue] = condition
+  const { operator, expectedValue } = condition
   switch (operator) {
     // 0 and false count as neither `set` nor `unset`.
     case 'set':

@@ -93,7 +93,7 @@ function createUnexplainedFailureTest(
 ): (line: string, lineIndex: number) => boolean {
   const explainedLineIndexes = new Set(symptomMatches.flatMap(({ lineIndices }) => lineIndices))
   const harmlessPatterns = symptomMatches
-    .filter(({ symptom }) => symptom.precedenceGroup === 'harmless')
+    .filter(({ symptom }) => symptom.rankedAs === 'harmless')
     .flatMap(({ symptom }) => symptom.patterns)
   return (line, lineIndex) => {
     if (explainedLineIndexes.has(lineIndex) || line.length < minLineLength) return false

@@ -64,17 +64,17 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
 
 /** Lists the conditions on the values that a cause requires, and those that only make it more likely. */
 export function listValueConditions({
-  requiredValues = [],
-  supportingValues = [],
+  requiredConditions = [],
+  supportingConditions = [],
 }: Cause): readonly SettingCondition[] {
-  return [...requiredValues, ...supportingValues]
+  return [...requiredConditions, ...supportingConditions]
 }
 
 /** Lists the dotted paths of all settings that a cause involves. */
 export function listSettingsOfCause(cause: Cause): readonly string[] {
-  const { relatedSettings = [] } = cause
-  const pathsInConditions = listValueConditions(cause).map(([path]) => path)
-  return [...relatedSettings, ...pathsInConditions]
+  const { suspectSettingPaths = [] } = cause
+  const pathsInConditions = listValueConditions(cause).map(({ path }) => path)
+  return [...suspectSettingPaths, ...pathsInConditions]
 }
 
 /**
@@ -85,9 +85,9 @@ export function adaptConditionPaths(
   adaptPath: (path: string) => string | null,
 ): readonly SettingCondition[] {
   const adaptedConditions: SettingCondition[] = []
-  for (const [path, ...operatorAndValue] of conditions) {
-    const adaptedPath = adaptPath(path)
-    if (adaptedPath !== null) adaptedConditions.push([adaptedPath, ...operatorAndValue])
+  for (const condition of conditions) {
+    const adaptedPath = adaptPath(condition.path)
+    if (adaptedPath !== null) adaptedConditions.push({ ...condition, path: adaptedPath })
   }
   return adaptedConditions
 }

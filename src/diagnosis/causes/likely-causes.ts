@@ -47,6 +47,9 @@ const scoresByClue = {
   causeOnlyOutsideVcluster: -9,
 } as const
 
+/** What is added to the score of the clue `patternsFoundInText`. */
+const extraScoresByPatternStrength = { normal: 0, strong: 1, 'very-strong': 2 }
+
 type Clue = keyof typeof scoresByClue
 
 /**
@@ -96,8 +99,8 @@ function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
   const isSettingSameInAllVersions = settingPath !== null && settingVersionRemark === null
   if (cause.isVersionMismatch && isSettingSameInAllVersions) return false
   const { role } = problem.subject
-  if (!cause.appliesToRoles) return role !== 'other'
-  return role === 'unknown' || cause.appliesToRoles.includes(role)
+  if (!cause.appliesToComponents) return role !== 'other'
+  return role === 'unknown' || cause.appliesToComponents.includes(role)
 }
 
 /**
@@ -123,7 +126,8 @@ function scoreCause(
     (clue) => !lacksItsPatterns || scoresByClue[clue] < 0,
   )
   const clues = [...textClues, ...fileClues]
-  const extraScore = clues.includes('patternsFoundInText') ? (cause.extraScoreIfSupported ?? 0) : 0
+  const patternStrength = cause.supportingPatternStrength ?? 'normal'
+  const extraScore = clues.includes('patternsFoundInText') ? extraScoresByPatternStrength[patternStrength] : 0
   const score = clues.reduce((sum, clue) => sum + scoresByClue[clue], extraScore)
   const isSupported = isSupportedByClues(cause, clues, fileFacts)
   const needsEvidence = lacksItsPatterns || details.problem.symptom.needsEvidenceToPickCause === true
@@ -140,7 +144,7 @@ function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: Val
   // `fitsFailedDnsLookup` has already picked such a cause by where the lookup came from.
   if (cause.dnsLookupOrigin !== undefined) return true
   const isPermissionUnknown =
-    cause.requiredPermissionState !== undefined && fileFacts.isDeniedPermissionRendered === null
+    cause.requiredPermissionInChartRbac !== undefined && fileFacts.isDeniedPermissionRendered === null
   if (isPermissionUnknown) return false
   return clues.some((clue) => scoresByClue[clue] > 0 && clue !== 'causeFitsAnyCluster')
 }
@@ -173,19 +177,19 @@ function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
 }
 
 function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
-  const { appliesToRoles } = cause
+  const { appliesToComponents } = cause
   const { subject, symptom } = details.problem
-  if (!appliesToRoles) return null
+  if (!appliesToComponents) return null
   // `canExplainProblem` has already dropped the causes for other roles.
   if (subject.role !== 'unknown') return 'objectHasExpectedRole'
-  const isAlsoForObjectsOutsideVcluster = appliesToRoles.includes('other')
+  const isAlsoForObjectsOutsideVcluster = appliesToComponents.includes('other')
   if (!isAlsoForObjectsOutsideVcluster) return null
-  const couldBeAnyCluster = symptom.occursInAnyCluster && !details.involvesVirtualCluster
+  const couldBeAnyCluster = symptom.alsoOccursWithoutVcluster && !details.involvesVirtualCluster
   if (couldBeAnyCluster) {
     const fitsAnyCluster = !arePatternsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
     return fitsAnyCluster ? 'causeFitsAnyCluster' : null
   }
-  const isOnlyForObjectsOutsideVcluster = appliesToRoles.length === 1
+  const isOnlyForObjectsOutsideVcluster = appliesToComponents.length === 1
   return isOnlyForObjectsOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
 }
 
@@ -199,7 +203,7 @@ function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clu
   const valuesClue = findValuesClue(cause, fileFacts)
   if (valuesClue !== null) clues.push(valuesClue)
   if (cause.requiredChartDefect && fileFacts.chartVersion !== null) clues.push('chartVersionHasDefect')
-  if (cause.requiredPermissionState) {
+  if (cause.requiredPermissionInChartRbac) {
     clues.push(fileFacts.isDeniedPermissionRendered === null ? 'permissionUnknown' : 'permissionAsExpected')
   }
   return clues
@@ -210,8 +214,8 @@ function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
   if (!fileFacts.values || conditions.length === 0) return null
   if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
-  const { supportingValues = [] } = cause
-  return supportingValues.length > 0 ? 'valuesMissConditions' : null
+  const { supportingConditions = [] } = cause
+  return supportingConditions.length > 0 ? 'valuesMissConditions' : null
 }
 
 function arePatternsMissing({ supportingPatterns }: Cause, { nearbyText }: ProblemDetails): boolean {

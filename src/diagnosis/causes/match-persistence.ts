@@ -25,9 +25,9 @@ export function addEscalatedSymptoms(
   const escalatedMatches: SymptomMatch[] = []
   for (const match of matches) {
     const { escalation } = match.symptom
-    if (!escalation || measureLongestSeriesSeconds(match, lines) < escalation.seconds) continue
-    const isAlreadyFound = matches.some(({ symptom }) => symptom.id === escalation.id)
-    if (!isAlreadyFound) escalatedMatches.push({ ...match, symptom: getSymptomById(escalation.id) })
+    if (!escalation || measureLongestSeriesSeconds(match, lines) < escalation.afterSeconds) continue
+    const isAlreadyFound = matches.some(({ symptom }) => symptom.id === escalation.symptomId)
+    if (!isAlreadyFound) escalatedMatches.push({ ...match, symptom: getSymptomById(escalation.symptomId) })
   }
   return [...matches, ...escalatedMatches]
 }
@@ -67,7 +67,7 @@ export function keepRelevantMatches(
   const listUnexplainedLines = createUnexplainedLineLister(matches, output)
   const relevantMatches: SymptomMatch[] = []
   for (const match of matches) {
-    if (match.symptom.precedenceGroup === 'harmless') {
+    if (match.symptom.rankedAs === 'harmless') {
       relevantMatches.push(match)
       continue
     }
@@ -86,7 +86,7 @@ function createUnexplainedLineLister(
 ): (match: SymptomMatch) => readonly number[] {
   const backupLineIndices = new Set(matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices))
   const alwaysHarmlessPatterns = symptoms
-    .filter(({ precedenceGroup, escalation }) => precedenceGroup === 'harmless' && !escalation)
+    .filter(({ rankedAs, escalation }) => rankedAs === 'harmless' && !escalation)
     .flatMap(({ patterns }) => patterns)
 
   return (match) =>
@@ -100,7 +100,7 @@ function createUnexplainedLineLister(
 }
 
 function isBackupFault({ symptom }: SymptomMatch): boolean {
-  return symptom.precedenceGroup === 'backup'
+  return symptom.rankedAs === 'backup-or-restore-failure'
 }
 
 /**
@@ -117,7 +117,7 @@ export function isResolvedByLaterLine(
     otherLineIndex > lineIndex && output.findSection(otherLineIndex).start <= lineIndex
   return matches.some(
     ({ symptom, lineIndices }) =>
-      symptom.harmlessEarlierLinePattern?.test(line) && lineIndices.some(isLaterInSameSection),
+      symptom.earlierErrorsToIgnorePattern?.test(line) && lineIndices.some(isLaterInSameSection),
   )
 }
 
@@ -131,6 +131,6 @@ function isFollowedByResolvedPattern(
 }
 
 function isTooRare({ symptom, matchCount }: SymptomMatch, lineCount: number): boolean {
-  if (symptom.minShareOfLines === undefined || lineCount <= maxShortLogLines) return false
-  return matchCount < lineCount * symptom.minShareOfLines
+  if (symptom.harmlessBelowShareOfLines === undefined || lineCount <= maxShortLogLines) return false
+  return matchCount < lineCount * symptom.harmlessBelowShareOfLines
 }

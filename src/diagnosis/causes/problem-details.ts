@@ -126,10 +126,10 @@ function completeSubject(
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
   // Only a symptom that appears after Kubernetes has admitted a pod can be about a pod that exists.
-  const isAfterAdmission = isRankedBefore('admission', symptom.precedenceGroup)
+  const isAfterAdmission = isRankedBefore('rejected-object', symptom.rankedAs)
   const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
-  if (!symptom.occursInAnyCluster) return subject
+  if (!symptom.alsoOccursWithoutVcluster) return subject
   const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
   if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   return subject

@@ -97,7 +97,7 @@ export function findProblems(
     programStartPattern.test(text),
   )
   const matchedProblems = symptomMatches
-    .filter(({ symptom }) => symptom.precedenceGroup !== 'harmless')
+    .filter(({ symptom }) => symptom.rankedAs !== 'harmless')
     .map((symptomMatch) => toRankedProblem(symptomMatch, output))
   const rankedStateProblems = stateProblems.map((problem): RankedProblem => ({
     ...problem,
@@ -116,7 +116,7 @@ function compareProblems(a: RankedProblem, b: RankedProblem, latestRestartLineIn
   const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
   const newestRunFirst =
     Number(b.lastLineIndex >= latestRestartLineIndex) - Number(a.lastLineIndex >= latestRestartLineIndex)
-  const earlierGroupFirst = comparePrecedenceGroups(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
+  const earlierGroupFirst = comparePrecedenceGroups(a.symptom.rankedAs, b.symptom.rankedAs)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
   const order = relevantFirst || newestRunFirst || earlierGroupFirst || closerFirst || longerMatchFirst
@@ -157,7 +157,7 @@ function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters)
 function measureDistance(
   { role }: ObjectOfLine,
   lineIndex: number,
-  { precedenceGroup }: Symptom,
+  { rankedAs }: Symptom,
   { evidence, clustersNamedInText }: OutputWithClusters,
 ): Distance {
   const objectOnLine = evidence.rowObjectsByLine.get(lineIndex)
@@ -165,9 +165,9 @@ function measureDistance(
   if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return 'foreign'
-  // From the precedence group `consequence` on, symptoms name no fault of their own: a pod waits, for
+  // From the rank `effect-of-another-fault` on, symptoms name no fault of their own: a pod waits, for
   // example.
-  const isUnspecificSymptom = !isRankedBefore(precedenceGroup, 'consequence')
+  const isUnspecificSymptom = !isRankedBefore(rankedAs, 'effect-of-another-fault')
   const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
   if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
   return role === 'workload' ? 'workload' : 'own'

@@ -19,7 +19,7 @@ const noFile: ValuesFileFacts = {
 }
 
 /** A value that meets a condition, and one that does not. */
-function valuesFor([, is, expected = null]: SettingCondition): readonly [Json, Json] {
+function valuesFor({ operator, expectedValue: expected = null }: SettingCondition): readonly [Json, Json] {
   const other = typeof expected === 'boolean' ? !expected : 'other'
   const all = {
     set: ['some', ''],
@@ -29,7 +29,7 @@ function valuesFor([, is, expected = null]: SettingCondition): readonly [Json, J
     gt: [Number(expected) + 1, expected],
     contains: [expected, 'other'],
   } as const
-  return all[is]
+  return all[operator]
 }
 
 const withValues = (effective: JsonObject): Partial<ValuesFileFacts> => ({
@@ -39,16 +39,16 @@ const withValues = (effective: JsonObject): Partial<ValuesFileFacts> => ({
 
 /** A file that fits a cause, and changes of which each one contradicts it. */
 function filesFor({
-  requiredValues = [],
+  requiredConditions = [],
   requiredChartDefect,
   excludingChartDefect,
   fixedInVersions = [],
   firstAffectedVersion,
-  requiredPermissionState,
+  requiredPermissionInChartRbac,
   lintRuleId,
 }: Cause) {
-  const values = requiredValues.reduce<JsonObject>(
-    (all, condition) => setAtPath(all, splitDottedPath(condition[0]), valuesFor(condition)[0]),
+  const values = requiredConditions.reduce<JsonObject>(
+    (all, condition) => setAtPath(all, splitDottedPath(condition.path), valuesFor(condition)[0]),
     {},
   )
   const fault: Partial<Defect> = requiredChartDefect
@@ -60,17 +60,17 @@ function filesFor({
     ...noFile,
     ...withValues(values),
     chartVersion: fixes.length > 0 ? (fault.since ?? firstAffectedVersion ?? '0.20.0') : '0.99.0',
-    isDeniedPermissionRendered: requiredPermissionState === 'rendered',
+    isDeniedPermissionRendered: requiredPermissionInChartRbac === 'rendered',
     violatedRuleIds: lintRuleId === undefined ? [] : [lintRuleId],
   }
-  const contradictions = requiredValues.map((condition) =>
-    withValues(setAtPath(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
+  const contradictions = requiredConditions.map((condition) =>
+    withValues(setAtPath(values, splitDottedPath(condition.path), valuesFor(condition)[1])),
   )
   for (const fixedVersion of fixes) contradictions.push({ chartVersion: fixedVersion })
   if (fixes.length > 0) contradictions.push({ chartVersion: '0.99.0' })
   if (ruledOut) contradictions.push({ chartVersion: ruledOut.since ?? '0.20.0' })
-  if (requiredPermissionState)
-    contradictions.push({ isDeniedPermissionRendered: requiredPermissionState !== 'rendered' })
+  if (requiredPermissionInChartRbac)
+    contradictions.push({ isDeniedPermissionRendered: requiredPermissionInChartRbac !== 'rendered' })
   if (lintRuleId !== undefined) contradictions.push({ violatedRuleIds: ['another-rule'] })
   return { fitting, contradictions }
 }
@@ -82,7 +82,7 @@ function shownBy(symptom: Symptom, index: number): ProblemDetails {
   )
   const subject = {
     kind: '',
-    role: causes[index]?.appliesToRoles?.[0] ?? 'control-plane',
+    role: causes[index]?.appliesToComponents?.[0] ?? 'control-plane',
     isInsideVirtualCluster: false,
   }
   const problem: Partial<ProblemDetails['problem']> = {

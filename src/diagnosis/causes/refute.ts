@@ -20,16 +20,16 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
 function isOnlyAboutOtherComponents(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   // A cause that lists its components itself is exempt, and so is a defect of vCluster, which can hit any
   // component.
-  if (cause.appliesToRoles || cause.requiredChartDefect) return false
+  if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
   const isOfOtherComponent = (path: string): boolean => fileFacts.adaptPathToComponent(path) === null
   return paths.length > 0 && paths.every(isOfOtherComponent)
 }
 
-function isRefutedByValues({ requiredValues = [] }: Cause, fileFacts: ValuesFileFacts): boolean {
+function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: ValuesFileFacts): boolean {
   const overrides = fileFacts.values
   if (overrides === null) return false
-  const conditions = adaptConditionPaths(requiredValues, fileFacts.adaptPathToComponent)
+  const conditions = adaptConditionPaths(requiredConditions, fileFacts.adaptPathToComponent)
   return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
 }
 
@@ -59,10 +59,14 @@ function isOutsideAffectedVersions(
  * For an error that denies a permission, a cause assumes either that the chart's RBAC roles have the
  * permission, or that they lack it.
  */
-function isRefutedByPermissions({ requiredPermissionState }: Cause, fileFacts: ValuesFileFacts): boolean {
-  if (requiredPermissionState === undefined || fileFacts.isDeniedPermissionRendered === null) return false
+function isRefutedByPermissions(
+  { requiredPermissionInChartRbac }: Cause,
+  fileFacts: ValuesFileFacts,
+): boolean {
+  if (requiredPermissionInChartRbac === undefined || fileFacts.isDeniedPermissionRendered === null)
+    return false
   const actualState = fileFacts.isDeniedPermissionRendered ? 'rendered' : 'missing'
-  return actualState !== requiredPermissionState
+  return actualState !== requiredPermissionInChartRbac
 }
 
 /**

@@ -111,15 +111,17 @@ function searchJoinedText(
  * The group `consequence` and all groups after it name no fault of their own: they say, for example, that
  * something waits.
  */
-function isSpecificFault({ precedenceGroup }: Symptom): boolean {
-  return isRankedBefore(precedenceGroup, 'consequence')
+function isSpecificFault({ rankedAs }: Symptom): boolean {
+  return isRankedBefore(rankedAs, 'effect-of-another-fault')
 }
 
 /** Some symptoms count only if the user's values meet the conditions of one of their causes. */
 function fitsValues({ countsOnlyIfValuesFit, causes = [] }: Symptom, values: JsonObject | null): boolean {
   if (!countsOnlyIfValuesFit) return true
   if (!values) return false
-  return causes.some(({ requiredValues }) => requiredValues && meetsSettingConditions(requiredValues, values))
+  return causes.some(
+    ({ requiredConditions }) => requiredConditions && meetsSettingConditions(requiredConditions, values),
+  )
 }
 
 function fitsDeploymentMode(symptom: Symptom, deploymentMode: DeploymentMode | null): boolean {

@@ -1,30 +1,31 @@
-import { combineAlternatives } from '../regexp-parts.ts'
+import {
+  componentOutsideVcluster,
+  settingEquals,
+  settingIsSet,
+  syncedPodMentionPattern,
+} from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when an API server rejects a pod or another object, or a namespace is being
 // deleted, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster. The user fills in other words in capitals, such as VOLUME.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
+
+const maxPodNameLength = 253
 
 /** Matches a row of `kubectl get namespaces`: `shop  Terminating  5d`. */
 const terminatingNamespaceRowPattern = /^ *(?:namespace\/)?[a-z0-9-]+\s+Terminating\s+\d+\w*\s*$/m
 
 /**
- * Matches the mention of a synced pod. vCluster names its copies of a tenant's pods like `web-x-shop-x-dev`.
- */
-const syncedPodPattern = combineAlternatives(
-  [
-    /(?:pods?[ /]"?|^Name: +)\S*-x-/, // `pods "web-x-shop-x-dev"`, or the top of `kubectl describe`
-    /^ *\S*-x-\S* +0\//, // a row of `kubectl get pods`: `web-x-shop-x-dev  0/1`
-  ],
-  'm',
-)
-
-/**
  * Matches `pods "dev-0" is forbidden: violates PodSecurity "baseline`, unless `-x-` in the name shows a
  * synced pod.
  */
-const unsyncedPodViolatesBaselinePattern =
-  /pods "(?![^"]{0,253}-x-)[^"]{1,253}" is forbidden: violates PodSecurity "baseline/
+const unsyncedPodViolatesBaselinePattern = new RegExp(
+  String.raw`pods "(?![^"]{0,${maxPodNameLength}}-x-)[^"]{1,${maxPodNameLength}}" is forbidden: violates PodSecurity "baseline`,
+)
 
 /** Matches a message about the quota that the vCluster chart creates, which is called `vc-NAME`. */
 const chartQuotaExceededPattern = /exceeded quota: vc-/
@@ -43,8 +44,8 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: Kubernetes.
   {
     id: 'namespace-deleted',
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [terminatingNamespaceRowPattern],
     meaning: 'The namespace is being deleted, with everything in it, also its volume claims.',
     causes: [
@@ -70,8 +71,8 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/limitranger.
   {
     id: 'limitrange-refuses',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [
       /(minimum|maximum) (cpu|memory|ephemeral-storage|storage) usage per (Container|Pod|PersistentVolumeClaim) is/,
@@ -82,64 +83,64 @@ export const admissionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The requests or limits of the pod are outside of what the LimitRange allows',
-        appliesToRoles: ['control-plane', 'etcd'],
-        relatedSettings: ['controlPlane.statefulSet.resources'],
+        appliesToComponents: ['control-plane', 'etcd'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Min, Max or the ratio has the value in the message.',
         steps: [
           {
             text: 'Change controlPlane.statefulSet.resources to fit the message, or ask an administrator to change the LimitRange. It applies to init containers as well.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The LimitRange is lower than the resources of the control plane',
-        appliesToRoles: ['control-plane'],
-        requiredValues: [['policies.limitRange.max', 'set']],
-        relatedSettings: ['policies.limitRange'],
+        appliesToComponents: ['control-plane'],
+        requiredConditions: [settingIsSet('policies.limitRange.max')],
+        suspectSettingPaths: ['policies.limitRange'],
         lintRuleId: 'limitrange-own-pods',
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Max is below the limits of the control plane.',
         steps: [
           {
             text: 'Set policies.limitRange.max above controlPlane.statefulSet.resources.limits.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'An init container of vCluster requests less than the minimum',
-        appliesToRoles: ['workload'],
+        appliesToComponents: ['workload'],
         supportingPatterns: [/minimum cpu usage per Container/],
-        relatedSettings: ['sync.toHost.pods.rewriteHosts.initContainer.resources'],
+        suspectSettingPaths: ['sync.toHost.pods.rewriteHosts.initContainer.resources'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Min is above the request in the message.',
         steps: [
           {
             text: 'Raise sync.toHost.pods.rewriteHosts.initContainer.resources, or lower the minimum.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'CoreDNS requests less than the minimum',
-        appliesToRoles: ['coredns'],
-        relatedSettings: ['controlPlane.coredns.deployment.resources'],
+        appliesToComponents: ['coredns'],
+        suspectSettingPaths: ['controlPlane.coredns.deployment.resources'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Min is above the requests of CoreDNS.',
         steps: [
           {
             text: 'Raise controlPlane.coredns.deployment.resources.requests to the minimum in the message.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The LimitRange does not allow a volume of this size',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [/usage per PersistentVolumeClaim/],
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Min, Max or the ratio has the value in the message.',
         steps: [
@@ -150,7 +151,7 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The requests or limits of the pod are outside of what the LimitRange allows',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: 'Min, Max or the ratio has the value in the message.',
         steps: [{ text: 'Change the requests and limits of the workload to fit the message.' }],
@@ -160,15 +161,15 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: pod-security-admission.
   {
     id: 'pod-security-refuses',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/violates PodSecurity "/],
     meaning: 'The namespace enforces a Pod Security Standard that this pod does not meet.',
     causes: [
       {
         title: 'The pod asks for more than its namespace allows',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get namespace $NS --show-labels',
         outputIfConfirmed: 'pod-security.kubernetes.io/enforce has the level of the message.',
         steps: [
@@ -179,9 +180,9 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The namespace forbids root, and the control plane runs as root',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [/in StatefulSet.*violates PodSecurity "restricted/],
-        relatedSettings: ['controlPlane.statefulSet.security'],
+        suspectSettingPaths: ['controlPlane.statefulSet.security'],
         lintRuleId: 'pod-security-restricted',
         checkCommand: 'kubectl get namespace $NS --show-labels',
         outputIfConfirmed:
@@ -191,19 +192,19 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Run the control plane without root: set runAsUser, runAsGroup and runAsNonRoot in controlPlane.statefulSet.security.containerSecurityContext, and fsGroup in podSecurityContext.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           {
             text: 'Also set seccompProfile.type: RuntimeDefault for the pod, and capabilities.drop: [ALL] and allowPrivilegeEscalation: false for the container. Repeat the settings of the container in controlPlane.distro.k8s.securityContext, and all of them for deployed etcd.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           { text: 'If that is not possible, ask an administrator for the level "baseline".' },
         ],
       },
       {
         title: 'A workload asks for more than the host cluster allows',
-        appliesToRoles: ['workload', 'coredns', 'other'],
-        supportingPatterns: [/pod-syncer|SyncError/, syncedPodPattern],
+        appliesToComponents: ['workload', 'coredns', componentOutsideVcluster],
+        supportingPatterns: [/pod-syncer|SyncError/, syncedPodMentionPattern],
         checkCommand: 'kubectl get events --field-selector=reason=SyncError --namespace=$NS',
         outputIfConfirmed: 'The event names a synced pod.',
         steps: [
@@ -214,9 +215,9 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The control plane asks for more than "baseline" allows',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [unsyncedPodViolatesBaselinePattern],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         lintRuleId: 'pod-security-baseline',
         checkCommand: 'kubectl get namespace $NS --show-labels',
         outputIfConfirmed: 'The level is "baseline". Talos enforces it without a label.',
@@ -231,8 +232,8 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: apiserver resourcequota.
   {
     id: 'quota-exceeded',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/exceeded quota: /],
     meaning: 'A quota of the namespace is used up, so Kubernetes rejects the object.',
@@ -240,30 +241,30 @@ export const admissionSymptoms: readonly Symptom[] = [
       {
         title: 'The quota of the virtual cluster is used up',
         supportingPatterns: [chartQuotaExceededPattern],
-        requiredValues: [['policies.resourceQuota.enabled', 'is', true]],
-        relatedSettings: ['policies.resourceQuota.quota'],
+        requiredConditions: [settingEquals('policies.resourceQuota.enabled', true)],
+        suspectSettingPaths: ['policies.resourceQuota.quota'],
         lintRuleId: 'quota-default-size',
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'Hard leaves less room than the message requests.',
         steps: [
           {
             text: 'Raise this resource in policies.resourceQuota.quota, or remove workloads. The control plane and CoreDNS count as well.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The quota allows no load balancer or node port',
         supportingPatterns: [/exceeded quota: vc-\S+ requested: \S*services\.(nodeports|loadbalancers)/],
-        extraScoreIfSupported: 1,
-        requiredValues: [['policies.resourceQuota.enabled', 'is', true]],
+        supportingPatternStrength: 'strong',
+        requiredConditions: [settingEquals('policies.resourceQuota.enabled', true)],
         lintRuleId: 'quota-lb',
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'Hard is 0 for services.nodeports or services.loadbalancers.',
         steps: [
           {
             text: 'Raise services.nodeports and services.loadbalancers in policies.resourceQuota.quota.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -279,30 +280,30 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: pkg/quota/v1/evaluator/core/pods.go.
   {
     id: 'quota-needs-limits',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [quotaNeedsLimitsPattern],
     meaning: 'A quota counts limits or requests that this pod does not set.',
     causes: [
       {
         title: 'The control plane lacks a limit that the quota counts',
-        appliesToRoles: ['control-plane'],
+        appliesToComponents: ['control-plane'],
         supportingPatterns: [/for: (syncer|vcluster|kubernetes)\b/],
-        relatedSettings: ['controlPlane.statefulSet.resources.limits', 'policies.limitRange.enabled'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.limits', 'policies.limitRange.enabled'],
         lintRuleId: 'quota-own-pods',
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'The quota contains limits.cpu or another resource from the message.',
         steps: [
           {
             text: 'Enable policies.limitRange together with the quota: it adds missing values such as limits.cpu. Or set controlPlane.statefulSet.resources.limits.cpu.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'A container of the pod, possibly an added init container, has no requests or limits',
-        appliesToRoles: ['workload', 'other', 'coredns'],
+        appliesToComponents: ['workload', componentOutsideVcluster, 'coredns'],
         lintRuleId: 'quota-needs-requests',
         checkCommand: 'kubectl get limitrange --namespace=$NS',
         outputIfConfirmed: 'The list is empty.',
@@ -314,15 +315,15 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'etcd lacks a limit that the quota counts',
-        appliesToRoles: ['etcd'],
+        appliesToComponents: ['etcd'],
         supportingPatterns: [/for: etcd\b/],
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'The quota contains limits.cpu or another resource from the message.',
         steps: [
           {
             text: 'Set what the message names in controlPlane.backingStore.etcd.deploy.statefulSet.resources.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -331,14 +332,14 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/priority.
   {
     id: 'priorityclass-missing',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/no PriorityClass with name \S+ was found/],
     meaning: 'The priority class does not exist in the cluster.',
     causes: [
       {
         title: 'The host cluster lacks this priority class',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.scheduling.priorityClassName',
           'sync.fromHost.priorityClasses.enabled',
         ],
@@ -348,11 +349,11 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove controlPlane.statefulSet.scheduling.priorityClassName, or create the class.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           {
             text: 'For workloads, create the class in the host cluster, and enable sync.fromHost.priorityClasses.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -361,15 +362,15 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: apiserver resourcequota.
   {
     id: 'priority-class-reserved',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/insufficient quota to match these scopes/],
     meaning: 'This priority class needs a quota of its own in the namespace.',
     causes: [
       {
         title: 'The cluster reserves the priority class for its own pods',
-        relatedSettings: ['controlPlane.statefulSet.scheduling.priorityClassName'],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.priorityClassName'],
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'No quota has the scope in the message.',
         steps: [{ text: 'Use another priority class, or ask an administrator for a quota with this scope.' }],
@@ -379,20 +380,20 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1718.
   {
     id: 'preemption-policy-differs',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/PreemptionPolicy \(\w+\) must not be provided in pod spec/],
     meaning: 'The pod has another preemptionPolicy than its priority class.',
     causes: [
       {
         title: 'A synced pod keeps the preemptionPolicy that it got in the virtual cluster',
-        appliesToRoles: ['workload', 'coredns'],
+        appliesToComponents: ['workload', 'coredns'],
         checkCommand: 'kubectl get priorityclasses --output=yaml',
         outputIfConfirmed: 'The default class, or the one for synced pods, has preemptionPolicy: Never.',
         steps: [
           {
             text: 'Name a class with the same policy in sync.toHost.pods.priorityClassName.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -401,28 +402,28 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/runtimeclass.
   {
     id: 'runtime-class-missing',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/pod rejected: RuntimeClass "[^"]+" not found/],
     meaning: 'The runtime class does not exist in the cluster, so Kubernetes creates no pod.',
     causes: [
       {
         title: 'The values name a runtime class that the host cluster lacks',
-        appliesToRoles: ['control-plane'],
-        relatedSettings: ['controlPlane.statefulSet.runtimeClassName'],
+        appliesToComponents: ['control-plane'],
+        suspectSettingPaths: ['controlPlane.statefulSet.runtimeClassName'],
         checkCommand: 'kubectl get runtimeclass',
         outputIfConfirmed: 'The name in the message is missing.',
         steps: [
           {
             text: 'Remove controlPlane.statefulSet.runtimeClassName, or ask an administrator to install this runtime and its class.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The pod names a runtime class that is not installed',
-        appliesToRoles: ['etcd', 'coredns', 'workload', 'other'],
+        appliesToComponents: ['etcd', 'coredns', 'workload', componentOutsideVcluster],
         checkCommand: 'kubectl get runtimeclass',
         outputIfConfirmed: 'The name in the message is missing.',
         steps: [
@@ -436,20 +437,20 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/serviceaccount.
   {
     id: 'serviceaccount-missing',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/error looking up service account/],
     meaning: 'The service account of the pod does not exist, so Kubernetes creates no pod.',
     causes: [
       {
         title: 'The service account is disabled or missing',
-        supportingValues: [['controlPlane.advanced.serviceAccount.enabled', 'is', false]],
+        supportingConditions: [settingEquals('controlPlane.advanced.serviceAccount.enabled', false)],
         checkCommand: 'kubectl get serviceaccount --namespace=$NS',
         outputIfConfirmed: 'vc-$VC, or the account in the message, is missing.',
         steps: [
           {
             text: 'Set controlPlane.advanced.serviceAccount.enabled to true, or create the named account with the same rights.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -468,8 +469,8 @@ export const admissionSymptoms: readonly Symptom[] = [
   // Source: pkg/controller/statefulset.
   {
     id: 'pods-not-created',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [/[Cc]reate (Pod|Claim) \S+ (for Pod \S+ )?in StatefulSet \S+ failed error/],
     meaning: 'Kubernetes rejects the pod of a StatefulSet. The end of the event names the reason.',
     causes: [

@@ -1,9 +1,16 @@
 import { buildSyncerLogCommand } from './commands.ts'
+import { settingEquals, settingIsEmpty, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a certificate, a credential or a kubeconfig does not work, each with
 // its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
+
+/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
+const maxGapLength = 200
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
@@ -22,6 +29,18 @@ const connectAgainStep: RepairStep = {
 const expiredClientCertificatePattern = /Unable to authenticate the request.*certificate has expired/
 
 /**
+ * Matches an error of Microsoft Entra ID (`AADSTS…`) that names the issuer `https://kubernetes.default.svc`.
+ */
+const entraRejectsIssuerPattern = new RegExp(
+  String.raw`AADSTS\d+: .{0,${maxGapLength}}https:\/\/kubernetes\.default\.svc`,
+)
+
+/** Matches any rejected grant (`invalid_grant`) that names the issuer `https://kubernetes.default.svc`. */
+const googleRejectsIssuerPattern = new RegExp(
+  String.raw`invalid_grant.{0,${maxGapLength}}https:\/\/kubernetes\.default\.svc`,
+)
+
+/**
  * Source: the source code and issues of vCluster and kubectl.
  * @checked 2026-12-23
  */
@@ -29,8 +48,8 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go (renewal at start from v0.31.3, v0.32.2, v0.33.0).
   {
     id: 'certificate-expired',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/x509: certificate has expired or is not yet valid/, /\.crt\b.*\bEXPIRED\b/],
     meaning: 'A certificate has expired, or is not valid yet.',
     causes: [
@@ -72,9 +91,9 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'certificate-of-ingress',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /x509: certificate is valid for ingress\.local, not/,
       /Kubernetes Ingress Controller Fake Certificate/,
@@ -85,7 +104,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The Ingress does not pass TLS through',
-        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        supportingConditions: [settingEquals('controlPlane.ingress.enabled', true)],
         lintRuleId: 'ingress-passthrough',
         checkCommand: 'kubectl describe ingress --namespace=$NS',
         outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
@@ -94,7 +113,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Add the annotation for SSL passthrough of your controller to controlPlane.ingress.annotations. ingress-nginx also needs the flag --enable-ssl-passthrough.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           { text: 'Or use a load balancer instead of the Ingress.' },
         ],
@@ -103,15 +122,15 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'anonymous',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/User "system:anonymous" cannot/],
     meaning: 'The server sees you as anonymous, because your client certificate did not arrive.',
     causes: [
       {
         title: 'An Ingress or load balancer ends the TLS connection',
-        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        supportingConditions: [settingEquals('controlPlane.ingress.enabled', true)],
         lintRuleId: 'ingress-passthrough',
         checkCommand: 'kubectl describe ingress --namespace=$NS',
         outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
@@ -119,7 +138,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Enable SSL passthrough. If TLS must end there, connect without --server first, and create a token.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -127,35 +146,35 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'certificate-other-name',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/x509: (certificate is valid for|cannot validate certificate for) .+/],
     meaning: 'The certificate does not contain the address that you connect to.',
     causes: [
       {
         title: 'The address is missing from the certificate',
-        supportingValues: [['controlPlane.proxy.extraSANs', 'unset']],
+        supportingConditions: [settingIsEmpty('controlPlane.proxy.extraSANs')],
         lintRuleId: 'tlsroute-san',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.proxy.extraSANs lacks the address in the message.',
         steps: [
           {
             text: 'Add the host name or IP address to controlPlane.proxy.extraSANs. The control plane then creates a new certificate.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'vCluster 0.20.0 leaves out the host of the Ingress',
-        requiredValues: [['controlPlane.ingress.host', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.ingress.host')],
         fixedInVersions: ['0.20.1'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is vcluster-0.20.0.',
         steps: [
           {
             text: 'Upgrade to 0.20.1 or later, or add the host to controlPlane.proxy.extraSANs.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -163,9 +182,9 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'certificate-unknown-authority',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/x509: certificate signed by unknown authority/],
     meaning: 'Your client does not trust the certificate of the server.',
@@ -173,14 +192,14 @@ export const authenticationSymptoms: readonly Symptom[] = [
       {
         title: 'An Ingress or load balancer ends the TLS connection',
         supportingPatterns: [/\bingress\b/i],
-        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        supportingConditions: [settingEquals('controlPlane.ingress.enabled', true)],
         lintRuleId: 'ingress-passthrough',
         checkCommand: 'kubectl describe ingress --namespace=$NS',
         outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
         steps: [
           {
             text: 'Enable SSL passthrough. If TLS must end there, use a kubeconfig with that CA and a token.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -195,8 +214,8 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: kubectl.
   {
     id: 'no-kubeconfig',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/The connection to the server localhost:8080 was refused/],
     meaning: 'kubectl has no kubeconfig, and tries a default address.',
     causes: [
@@ -216,9 +235,9 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'unauthorized',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
       /You must be logged in to the server/,
@@ -228,11 +247,11 @@ export const authenticationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'An Ingress ends the TLS connection, so your client certificate does not arrive',
-        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        supportingConditions: [settingEquals('controlPlane.ingress.enabled', true)],
         lintRuleId: 'ingress-passthrough',
         checkCommand: 'kubectl describe ingress --namespace=$NS',
         outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
-        steps: [{ text: 'Enable SSL passthrough, or use a kubeconfig with a token.', changesValues: true }],
+        steps: [{ text: 'Enable SSL passthrough, or use a kubeconfig with a token.', editsValuesFile: true }],
       },
       {
         title: 'Your kubeconfig belongs to an earlier cluster',
@@ -245,36 +264,35 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/cli/connect_helm.go.
   {
     id: 'kubeconfig-server-port',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/unexpected server in kubeconfig: /],
     meaning: 'The vcluster CLI expects a host and a port in the address of the exported kubeconfig.',
     causes: [
       {
         title: 'exportKubeConfig.server has no port',
-        requiredValues: [['exportKubeConfig.server', 'set']],
+        requiredConditions: [settingIsSet('exportKubeConfig.server')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'exportKubeConfig.server has the address in the message.',
         steps: [{ text: 'Pass the address with --server, which needs no port.' }],
       },
     ],
   },
-  // Source: public reports of AWS STS and Microsoft Entra ID (Azure/azure-workload-identity issue 616). For
-  // Google, any rejected grant that names this issuer counts.
+  // Source: public reports of AWS STS and Microsoft Entra ID (Azure/azure-workload-identity issue 616).
   {
     id: 'cloud-rejects-issuer',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /No OpenIDConnect provider found in your account for https:\/\/kubernetes\.default\.svc/,
-      /AADSTS\d+: .{0,200}https:\/\/kubernetes\.default\.svc/,
-      /invalid_grant.{0,200}https:\/\/kubernetes\.default\.svc/,
+      entraRejectsIssuerPattern,
+      googleRejectsIssuerPattern,
     ],
     meaning:
       'The cloud rejects the token of a service account, because it does not trust the API server that issued it.',
     causes: [
       {
         title: 'The virtual cluster issued the token, and the cloud trusts only the host cluster',
-        relatedSettings: ['sync.toHost.serviceAccounts.enabled'],
+        suspectSettingPaths: ['sync.toHost.serviceAccounts.enabled'],
         checkCommand: 'kubectl get serviceaccounts --namespace=$NS',
         outputIfConfirmed:
           'On the host cluster, a synced service account has a name with "-x-". The cloud must trust that name.',
@@ -292,7 +310,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: client-go clientcmd.
   {
     id: 'context-missing',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/context "?[^"\n]+"? does not exist/, /context was not found for specified context/],
     meaning: 'The kubeconfig does not have this context.',
     causes: [
@@ -312,7 +330,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: kubectl.
   {
     id: 'only-default-namespace',
-    precedenceGroup: 'surprise',
+    rankedAs: 'works-as-configured',
     patterns: [/No resources found in default namespace/],
     meaning: 'kubectl shows only the namespace "default", which is empty. This is not a fault.',
     causes: [

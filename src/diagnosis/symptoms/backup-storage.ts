@@ -4,6 +4,9 @@ import type { Cause, Symptom } from './symptom.ts'
 // The known messages that appear when a snapshot of vCluster or the backup job cannot use its storage, such
 // as S3, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster. The user fills in SNAPSHOT_URL.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 const readSnapshotCommand = 'vcluster snapshot get $VC SNAPSHOT_URL --debug --namespace=$NS'
 const showJobCommand = 'kubectl describe cronjob --namespace=$NS'
@@ -72,8 +75,9 @@ const listStorageCauses = ({ checkCommand, credentialsAdvice }: StorageCauseOpti
     steps: [{ text: 'Check that the key is enabled, and allow kms:GenerateDataKey and kms:Decrypt on it.' }],
   },
   {
-    // The response to a HEAD request has no body, so a wrong key and a missing permission look the same.
     title: 'The storage denies access: the credentials are wrong or lack a permission',
+    // A wrong key and a missing permission can both show as a bare 403, because the response to a HEAD
+    // request has no body.
     supportingPatterns: [/AccessDenied|(?:[Cc]ode:?|RESPONSE) 403|DENIED|Authorization(?:Permission|Fail)/],
     checkCommand,
     steps: [{ text: 'Check the credentials, and that they may write, read and list at this address.' }],
@@ -107,6 +111,9 @@ const listStorageCauses = ({ checkCommand, credentialsAdvice }: StorageCauseOpti
   },
 ]
 
+/** Matches the last line of a successful backup job: `Backup: dev-20261228-030000.db`. */
+const backupStoredLinePattern = /Backup: \S+-\d{8}-\d{6}\.db\s*$/
+
 /**
  * The symptoms of the storage of vCluster's snapshots and of the backup job.
  * @checked 2026-12-28
@@ -115,7 +122,7 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: pkg/snapshot/request.go, GetSnapshots. It logs the reason only with --debug.
   {
     id: 'snapshot-not-found',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/No snapshot found for the URL/],
     resolvedPattern: /\|\s*Completed\s*\|/,
     meaning: 'There is no readable backup at this address.',
@@ -135,7 +142,7 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go, pkg/snapshot and its stores.
   {
     id: 'snapshot-unreadable',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     needsEvidenceToPickCause: true,
     patterns: [
       /snapshot archive is empty or truncated|read snapshot archive: |determine snapshot archive kind/,
@@ -164,9 +171,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: the output of a test run of rclone 1.73.
   {
     id: 'backup-upload',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     needsEvidenceToPickCause: true,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/ (?:ERROR |NOTICE): .*operation error S3|corrupted on transfer: md5/],
     requiredContextPattern: backupJobContextPattern,
     meaning: 'A request of rclone to the storage has failed.',
@@ -191,9 +198,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-stored-with-warning',
-    precedenceGroup: 'warning',
+    rankedAs: 'early-warning',
     patterns: [/the backup was stored, but (?:could not be read back|old backups were not deleted)/],
-    harmlessEarlierLinePattern: copyOrCompareErrorPattern,
+    earlierErrorsToIgnorePattern: copyOrCompareErrorPattern,
     meaning: 'The backup was stored, but the job skipped a later step.',
     causes: [
       {
@@ -220,10 +227,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   },
   {
     id: 'harmless-backup-stored',
-    precedenceGroup: 'harmless',
-    // The job ends with a line such as `Backup: dev-20261228-030000.db`.
-    patterns: [/Backup: \S+-\d{8}-\d{6}\.db\s*$/],
-    harmlessEarlierLinePattern: copyOrCompareErrorPattern,
+    rankedAs: 'harmless',
+    patterns: [backupStoredLinePattern],
+    earlierErrorsToIgnorePattern: copyOrCompareErrorPattern,
     meaning: 'The backup was stored.',
   },
 ]

@@ -4,6 +4,9 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when a program that takes, verifies or restores a backup fails, each with
 // its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster. The user fills in DIRECTORY and DUMP_FILE.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 const backupJobIntegrityErrorPattern = combineAlternatives([
   /The snapshot is damaged\./,
@@ -32,7 +35,7 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-no-member',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [/No member of etcd is healthy/],
     meaning: 'The job got no snapshot from etcd, so it stored no backup.',
     causes: [
@@ -50,13 +53,13 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdutl snapshot/v3_snapshot.go, pg_restore, core/chart/generators/backup-job.ts.
   {
     id: 'backup-damaged',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [
       backupJobIntegrityErrorPattern,
       etcdIntegrityErrorPattern,
       /pg_restore: .*input file(?: is too short|: end of file| does not appear to be a valid)/,
     ],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     meaning: 'The backup did not pass its integrity check.',
     causes: [
       {
@@ -74,9 +77,9 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdutl snapshot/v3_snapshot.go.
   {
     id: 'restore-directory-in-use',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [/data-dir "[^"]*" (?:not empty or could not be read|exists)/],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     meaning: 'The restore did not start: it needs a new directory.',
     causes: [
       {
@@ -90,7 +93,7 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: a second `vcluster restore` with the CLI 0.36.1.
   {
     id: 'restore-claim-unlabelled',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [/persistentvolumeclaims \\?"data-[\w.-]+-0\\?" already exists/],
     requiredContextPattern: /restor|fatal/i,
     meaning: 'The vCluster CLI did not find the existing volume claim, and left the control plane stopped.',
@@ -112,7 +115,7 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: `vcluster restore` of a truncated file with 0.35.3 and 0.36.1.
   {
     id: 'restore-snapshot-truncated',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [/read etcd key\/value: unexpected EOF/],
     meaning: 'The restore stopped, because the snapshot ends too early.',
     causes: [
@@ -133,9 +136,9 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdctl 3.6.
   {
     id: 'etcdctl-without-restore',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [/unknown flag: --data-dir\b/],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     requiredContextPattern: /etcdctl|[Ss]napshot/,
     meaning: 'etcdctl cannot restore or verify the snapshot.',
     causes: [
@@ -154,12 +157,12 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: BusyBox cp, etcd client/v3/snapshot, pg_dump, mysqldump, pkg/snapshot.
   {
     id: 'backup-disk-full',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [
       copyOrDumpOutOfSpacePattern,
       /(?:\/scratch\/|\.part\b|(?:failed to|could not) write snapshot).*no space left on device/,
     ],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     meaning: 'There is no space left for the copy.',
     causes: [
       {
@@ -176,12 +179,12 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: pg_dump, pg_restore, mysqldump.
   {
     id: 'dump-version',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     patterns: [
       /aborting because of server version mismatch|pg_restore: .*unsupported version \(/,
       /pg_restore: .*unrecognized configuration parameter|Unknown table 'COLUMN_STATISTICS'/i,
     ],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     meaning: 'The database client does not match the server or the dump.',
     causes: [
       {

@@ -1,9 +1,11 @@
 import type { Symptom } from './symptom.ts'
 
 // The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
-// connect, delete or snapshot, each with its possible causes and their repair. Most are in the precedence
-// group `input`, which ranks above all faults of a running cluster. `$VC` and `$NS` are replaced by the name
-// and namespace of the virtual cluster.
+// connect, delete or snapshot, each with its possible causes and their repair. `$VC` and `$NS` are replaced
+// by the name and namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Matches the name of a kubectl context that `vcluster connect` has created: `vcluster_dev_team_…`. */
 const virtualClusterContextPattern = /vcluster_/
@@ -16,7 +18,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/cli/certs.
   {
     id: 'certs-command-too-new',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: ['cli', 'unknown'],
     patterns: [
       /cert \w+ is not supported in vCluster version/,
@@ -39,7 +41,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-cluster-exists',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/vcluster \S+ already exists in namespace/],
     meaning: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
     causes: [
@@ -60,7 +62,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/find/find.go.
   {
     id: 'cli-not-found',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     needsEvidenceToPickCause: true,
     patterns: [/couldn't find vcluster/],
     meaning: 'The CLI finds no virtual cluster with this name in the current context.',
@@ -89,19 +91,19 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-agent-needed',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/(sleep mode|auto deletion) is configured but requires an agent/],
     meaning: 'Sleep mode and auto deletion need the agent of vCluster Platform on the host cluster.',
     causes: [
       {
         title: 'Sleep mode or auto deletion is enabled without the agent',
-        relatedSettings: ['sleepMode', 'sleep', 'deletion'],
+        suspectSettingPaths: ['sleepMode', 'sleep', 'deletion'],
         checkCommand: 'kubectl get deployment --all-namespaces',
         outputIfConfirmed: 'No deployment is called "loft".',
         steps: [
           {
             text: 'Install the agent with vcluster platform add cluster, or remove the setting.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -110,7 +112,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // The step assumes that the command was meant to take a backup. Source: vcluster pkg/cli.
   {
     id: 'cli-command-too-new',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: ['cli', 'unknown'],
     patterns: [/can be used with vCluster version \S+ and newer/, /snapshotting is not supported/],
     meaning: 'This command needs a newer vCluster than the one that runs.',
@@ -126,7 +128,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/delete_helm.go.
   {
     id: 'cli-deletion-prevented',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/deletion of virtual cluster \S+ is prevented/],
     meaning: 'vCluster Platform protects this virtual cluster against deletion.',
     causes: [
@@ -142,7 +144,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-folder-in-the-way',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [
       /Current working directory contains a file or a directory with the name equal to the vcluster chart name/,
     ],
@@ -159,7 +161,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-needs-login',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/you have vCluster pro features enabled, but seems like you are not logged in/],
     meaning: 'The values enable a licensed feature, and the CLI is not logged in to vCluster Platform.',
     causes: [
@@ -179,7 +181,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/find/find.go.
   {
     id: 'cli-several-found',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/multiple vclusters with name \S+ found/],
     meaning: 'Several virtual clusters have this name.',
     causes: [
@@ -194,7 +196,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3082.
   {
     id: 'platform-connect-external',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: ['cli', 'unknown'],
     patterns: [/find space instance cluster: couldn't find cluster/],
     meaning: 'The CLI cannot connect to a virtual cluster that was not created by vCluster Platform.',
@@ -211,7 +213,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: chart/templates/service.yaml.
   {
     id: 'platform-namespace',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/a vCluster platform installation exists in the namespace/],
     meaning: 'vCluster Platform runs in this namespace, and virtual clusters cannot share it.',
     causes: [
@@ -228,7 +230,7 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, quota-admission.
   {
     id: 'platform-quota',
-    precedenceGroup: 'platform-limit',
+    rankedAs: 'rejected-by-platform',
     patterns: [
       /(?:project|per-user|per-team) \w+(?:[.=]\w+)* limit of \d+ would be exceeded/,
       /quota\.loft\.sh/,
@@ -241,14 +243,14 @@ export const cliSymptoms: readonly Symptom[] = [
       {
         title: 'The project quota of vCluster Platform needs limits that the pod does not set',
         supportingPatterns: [/must specify/],
-        extraScoreIfSupported: 1,
-        relatedSettings: ['controlPlane.statefulSet.resources.limits.cpu'],
+        supportingPatternStrength: 'strong',
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.limits.cpu'],
         checkCommand: 'kubectl get pods --namespace=$NS',
         outputIfConfirmed: 'The pod is missing.',
         steps: [
           {
             text: 'Set what the message names, for example controlPlane.statefulSet.resources.limits.cpu for the control plane.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },

@@ -3,6 +3,10 @@ import type { Symptom } from './symptom.ts'
 // Faults that show in the state of a cluster, and not in a single error message, each with its possible
 // causes and their repair. They have no `patterns`, because code detects them and then looks them up by their
 // ID. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
 /**
  * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
@@ -23,7 +27,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
   {
     id: 'no-control-plane-pod',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [],
     meaning: 'This output shows no pod of the control plane.',
     causes: [
@@ -38,9 +42,9 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
-    // The group `admission` ranks early, so this symptom comes before the faults that follow from a stopped
+    // No object was rejected. This early rank puts the symptom before the faults that follow from a stopped
     // control plane.
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     patterns: [],
     meaning: 'The control plane is scaled to zero replicas.',
     causes: [
@@ -48,7 +52,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
         title: 'Someone paused it or scaled it down',
         excludingPatterns: [restoringAnnotationPattern],
         // The command to resume is shown only once the annotations are visible, and show no restore.
-        patternRequiredForChanges: workloadDescriptionPattern.source,
+        proofRequiredForRepairCommands: workloadDescriptionPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed:
           'No replica is desired, and no annotation ends in /restoring. A paused cluster has the annotation loft.sh/paused.',
@@ -66,7 +70,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
       {
         title: 'A restore has not finished',
         supportingPatterns: [restoringAnnotationPattern],
-        patternRequiredForChanges: restoringAnnotationPattern.source,
+        proofRequiredForRepairCommands: restoringAnnotationPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
         warningText:
@@ -82,7 +86,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   },
   {
     id: 'endless-conflict',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [],
     meaning: 'The same object has not been synced for minutes, because another writer keeps changing it.',
     causes: [

@@ -1,9 +1,13 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
+import { settingIsSet } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when a Kubernetes component, such as the API server, fails inside the
 // control plane, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /**
  * Match the line with which a component exits, in plain text and as vCluster passes it on. An exceeded
@@ -16,13 +20,13 @@ const commandFailedPatterns = [
 
 /** The fields shared by all causes that are about a wrong flag of the API server. */
 const apiServerFlagFields: Omit<Cause, 'title'> = {
-  relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
+  suspectSettingPaths: ['controlPlane.distro.k8s.apiServer.extraArgs'],
   checkCommand: 'helm get values $VC --namespace=$NS',
   outputIfConfirmed: 'extraArgs contains the flag in the message.',
   steps: [
     {
       text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-      changesValues: true,
+      editsValuesFile: true,
     },
   ],
 }
@@ -35,7 +39,7 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3287.
   {
     id: 'controller-manager-flag',
-    precedenceGroup: 'flags', // This ranks above `component-flag`, which matches the same line.
+    rankedAs: 'rejected-flag', // The more general symptom `component-flag` matches the same line.
     patterns: [/unknown flag: --kubelet-preferred-address-types/],
     meaning: 'vCluster starts kube-controller-manager with a flag that it does not have.',
     causes: [
@@ -44,22 +48,22 @@ export const componentSymptoms: readonly Symptom[] = [
         fixedInVersions: ['0.31.0'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is older than vcluster-0.31.0.',
-        steps: [{ text: 'Upgrade to 0.31.0 or later.', changesValues: true }],
+        steps: [{ text: 'Upgrade to 0.31.0 or later.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/k8s/k8s.go.
   {
     id: 'component-flag',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['control-plane', 'etcd', 'unknown'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/unknown flag: --/, /invalid argument "[^"]*" for "--/],
     meaning: 'A component does not know one of its flags, and exits.',
     causes: [
       {
         title: 'extraArgs contains a flag that was removed or misspelled',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.distro.k8s.apiServer.extraArgs',
           'controlPlane.distro.k8s.controllerManager.extraArgs',
           'controlPlane.distro.k8s.scheduler.extraArgs',
@@ -71,7 +75,7 @@ export const componentSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove the flag, or correct it. After an upgrade, the release notes of Kubernetes name its replacement.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -80,9 +84,9 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: kube-apiserver 1.34.3, run with 50 wrong flags; vcluster pkg/k8s/k8s.go, pkg/util/loghelper.
   {
     id: 'component-setting',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['control-plane', 'unknown'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: commandFailedPatterns,
     meaning: 'A component of Kubernetes rejects one of its flags, and exits.',
     causes: [
@@ -103,7 +107,7 @@ export const componentSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Mount the file with controlPlane.statefulSet.persistence.addVolumes and addVolumeMounts, or remove the flag.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -124,7 +128,8 @@ export const componentSymptoms: readonly Symptom[] = [
         supportingPatterns: [/unknown api groups|has not been registered/],
         ...apiServerFlagFields,
       },
-      // This cause needs no pattern, so it remains if the message fits none of the others.
+      // An invalid value is the fallback: it has no `supportingPatterns`, so it remains if the message fits
+      // no other cause.
       {
         title: 'The value of a flag is not valid',
         ...apiServerFlagFields,
@@ -134,7 +139,7 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 264.
   {
     id: 'k3s-cgroup',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/failed to evacuate root cgroup/],
     meaning: 'This k3s version does not start on nodes with cgroup v2.',
     causes: [
@@ -143,32 +148,32 @@ export const componentSymptoms: readonly Symptom[] = [
         fixedInVersions: ['k3s 1.22.2'],
         checkCommand: 'kubectl get pods --namespace=$NS --output=yaml',
         outputIfConfirmed: 'The tag of the k3s image is older than v1.22.2.',
-        steps: [{ text: 'Use a newer k3s image.', changesValues: true }],
+        steps: [{ text: 'Use a newer k3s image.', editsValuesFile: true }],
       },
     ],
   },
   // Source: client-go leaderelection.
   {
     id: 'lease-times',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/leaseDuration must be greater than/, /renewDeadline must be greater than/],
     meaning: 'The times for leader election contradict each other.',
     causes: [
       {
         title: 'The lease times are in the wrong order',
-        relatedSettings: ['controlPlane.statefulSet.highAvailability'],
+        suspectSettingPaths: ['controlPlane.statefulSet.highAvailability'],
         lintRuleId: 'ha-lease-order',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed:
           'leaseDuration is not longer than renewDeadline, or that not longer than 1.2 times retryPeriod.',
-        steps: [{ text: 'Remove the three settings, or set them to 60, 40 and 15.', changesValues: true }],
+        steps: [{ text: 'Remove the three settings, or set them to 60, 40 and 15.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster issues 45, 1765.
   {
     id: 'api-too-slow',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: ['control-plane', 'syncer', 'kubectl'],
     needsEvidenceToPickCause: true,
     patterns: [
@@ -177,13 +182,13 @@ export const componentSymptoms: readonly Symptom[] = [
       /failed with ?: context deadline exceeded/,
       /the server was unable to return a response in the time allotted/,
     ],
-    minShareOfLines: 0.01,
+    harmlessBelowShareOfLines: 1 / 100,
     meaning: 'Requests to the API server of the virtual cluster take too long.',
     causes: [
       {
         title: 'The backing store is slow',
         supportingPatterns: [/Slow SQL|slow fdatasync|took too long/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.resources',
         ],
@@ -194,7 +199,7 @@ export const componentSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Give the control plane more CPU. For a new cluster, use an SSD storage class.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -213,7 +218,7 @@ export const componentSymptoms: readonly Symptom[] = [
   // pkg/k8s/k8s.go.
   {
     id: 'apiserver-not-up',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [
       /waited until timeout for the api to be up/,
       /error running apiserver/,
@@ -231,11 +236,14 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A flag of the API server is wrong',
         supportingPatterns: [/exit status 1/],
-        requiredValues: [['controlPlane.distro.k8s.apiServer.extraArgs', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.distro.k8s.apiServer.extraArgs')],
         checkCommand: buildSyncerLogCommand('--previous --tail=50'),
         outputIfConfirmed: 'The log contains "unknown flag" or "invalid argument".',
         steps: [
-          { text: 'Remove the flag from controlPlane.distro.k8s.apiServer.extraArgs.', changesValues: true },
+          {
+            text: 'Remove the flag from controlPlane.distro.k8s.apiServer.extraArgs.',
+            editsValuesFile: true,
+          },
         ],
       },
     ],
@@ -243,7 +251,7 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: pkg/leaderelection/leaderelection.go.
   {
     id: 'leader-lost',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: ['control-plane', 'syncer'],
     needsEvidenceToPickCause: true,
     patterns: [/leader election lost/, /failed to renew lease \S+/, /failed to tryAcquireOrRenew/],
@@ -252,7 +260,7 @@ export const componentSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The API server of the host cluster was slow',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.highAvailability.leaseDuration',
           'controlPlane.statefulSet.highAvailability.renewDeadline',
         ],
@@ -262,19 +270,19 @@ export const componentSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'If it repeats, raise controlPlane.statefulSet.highAvailability.leaseDuration and renewDeadline.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The control plane has too little CPU',
-        requiredValues: [['controlPlane.statefulSet.resources.limits.cpu', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.resources.limits.cpu')],
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'CPU is close to the limit.',
         steps: [
           {
             text: 'Raise controlPlane.statefulSet.resources.requests.cpu, and remove the CPU limit.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -283,7 +291,7 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/k8s.go.
   {
     id: 'component-exits',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     needsEvidenceToPickCause: true,
     patterns: [/error running (controller-manager|scheduler)/],
     meaning: 'The controller manager or scheduler stopped, and the control plane restarts with it.',
@@ -296,7 +304,7 @@ export const componentSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Give the control plane more CPU. If it has enough, the backing store is too slow.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },

@@ -1,10 +1,17 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand, hostlessLogCommandMarker } from './commands.ts'
+import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, Symptom } from './symptom.ts'
 
 // The known messages that appear when a client cannot reach the virtual cluster, each with its possible
-// causes and their repair. `precedenceGroup` only ranks a symptom against others in the same text. `$VC` and
-// `$NS` are replaced by the name and namespace of the virtual cluster, `$POD` by the affected pod, and
-// `$HOST` by the hostname in the message.
+// causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster,
+// `$POD` by the affected pod, and `$HOST` by the hostname in the message.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
+
+const maxApiVersionLength = 10
+const maxCharactersBeforeDialError = 300
+const maxCharactersBeforeRefusal = 600
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
@@ -25,15 +32,33 @@ const pendingLoadBalancerRowPattern = /^\S+(\s+\S+)?\s+LoadBalancer\s+\S+\s+<pen
 const syncedLoadBalancerPodPattern = /(?:metallb|cloud-controller)\S*-x-/
 
 /**
+ * Matches `the server is currently unable to handle the
+ * request`, but not after the name of a single API (`example.io/v1beta1: `), nor before ` (get
+ * nodes.metrics.k8s.io)`.
+ */
+const serverUnableToHandlePattern = new RegExp(
+  String.raw`(?<!\/v\w{1,${maxApiVersionLength}}: )the server is currently unable to handle the request(?! \(\w+ \S*metrics\.k8s\.io)`,
+)
+
+/**
+ * Matches `Error from server (ServiceUnavailable)`, unless the line goes on with "target" or the metrics API.
+ */
+const serviceUnavailablePattern = /Error from server \(ServiceUnavailable\)(?!.*(?:target|metrics\.k8s\.io))/
+
+/**
  * Match the messages of an API server that is not ready. The same words do not count if they are about a
  * single API, such as that of the metrics server.
  */
-const apiServerUnavailablePatterns = [
-  // This does not match after `example.io/v1beta1: `, nor before ` (get nodes.metrics.k8s.io)`.
-  /(?<!\/v\w{1,10}: )the server is currently unable to handle the request(?! \(\w+ \S*metrics\.k8s\.io)/,
-  // This does not match if the rest of the line mentions a target or the metrics API.
-  /Error from server \(ServiceUnavailable\)(?!.*(?:target|metrics\.k8s\.io))/,
-]
+const apiServerUnavailablePatterns = [serverUnableToHandlePattern, serviceUnavailablePattern]
+
+/**
+ * Matches `https://127.0.0.1:11443/api": dial tcp 127.0.0.1:11443: connect: …`, on any port but 8080, 6443
+ * and 6444. The URL must have a path of the Kubernetes API, because programs in a pod also call each other on
+ * localhost.
+ */
+const localApiRequestFailedPattern = new RegExp(
+  String.raw`:\/\/(localhost|127\.0\.0\.1):(?!8080|644[34])\d+\/(api|version|openapi).{0,${maxCharactersBeforeDialError}}dial tcp \S+ (connect|connectex): `,
+)
 
 /**
  * Match a refused connection to a local port that `vcluster connect` had forwarded. Two ports mean something
@@ -42,11 +67,14 @@ const apiServerUnavailablePatterns = [
 const forwardEndedPatterns = [
   /The connection to the server (localhost|127\.0\.0\.1):(?!8080|6443)\d+ was refused/,
   /lost connection to pod/,
-  // Programs in a pod also call each other on localhost, so this needs a path of the Kubernetes API, as in
-  // `https://127.0.0.1:11443/api": dial tcp 127.0.0.1:11443: connect: …`. It also leaves out port 6444.
-  /:\/\/(localhost|127\.0\.0\.1):(?!8080|644[34])\d+\/(api|version|openapi).{0,300}dial tcp \S+ (connect|connectex): /,
+  localApiRequestFailedPattern,
   /Unable to connect to the server: dial tcp (127\.0\.0\.1|\[::1\]):(?!8080|6443)\d+: (connect|connectex): /,
 ]
+
+/** Matches `an error occurred forwarding 11443 -> 8443: … connection refused`. */
+const forwardedPortRefusedPattern = new RegExp(
+  String.raw`an error occurred forwarding \d+ -> \d+: .{0,${maxCharactersBeforeRefusal}}connection refused`,
+)
 
 /**
  * Source: the source code, issues and manual of vCluster.
@@ -56,7 +84,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, docker air-gapped.
   {
     id: 'context-unreachable',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['cli'],
     patterns: [cliRequestFailedPattern],
     meaning: 'The vcluster CLI cannot reach the cluster of the active kubectl context.',
@@ -78,7 +106,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster cmd/vclusterctl connect.
   {
     id: 'load-balancer-unreachable',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['cli'],
     patterns: [/load balancer endpoint: /, /wait for vcluster to become ready: context deadline exceeded/],
     meaning: 'Your computer cannot reach the virtual cluster. The control plane itself may be well.',
@@ -102,7 +130,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/connect_helm.go.
   {
     id: 'cli-paused',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     patterns: [/is scaled down to zero replicas/, /is paused by the platform/, /is currently sleeping/],
     meaning: 'The virtual cluster is paused.',
     causes: [
@@ -124,8 +152,8 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 915.
   {
     id: 'host-cluster-off',
-    precedenceGroup: 'operation',
-    occursInAnyCluster: true,
+    rankedAs: 'feature-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /kubernetes\.docker\.internal:6443.*refused/,
       /The connection to the server (127\.0\.0\.1|localhost):6443 was refused/,
@@ -148,9 +176,9 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: kubectl.
   {
     id: 'address-unknown',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: [...clientPrograms, 'unknown'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/dial tcp: lookup \S+.*no such host/],
     meaning: 'The name of the server cannot be resolved.',
     causes: [
@@ -196,7 +224,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/localkubernetes.
   {
     id: 'cli-proxy-failed',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [
       /Error exposing local vcluster, will fallback to port-forwarding/,
       /error starting background proxy/,
@@ -228,14 +256,14 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 849, 954, 2804.
   {
     id: 'load-balancer-pending',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [pendingLoadBalancerRowPattern, /Waiting for vcluster LoadBalancer (?:ip|IP)/],
     meaning: 'The load balancer has no address yet. The cluster assigns it.',
     causes: [
       {
         title: 'The host cluster has no load balancer, or no free address for it',
-        relatedSettings: ['controlPlane.service.spec.type'],
+        suspectSettingPaths: ['controlPlane.service.spec.type'],
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'No Service of type LoadBalancer has an EXTERNAL-IP.',
         steps: [
@@ -246,11 +274,11 @@ export const connectionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The quota allows no further load balancer',
-        requiredValues: [['policies.resourceQuota.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.resourceQuota.enabled', true)],
         lintRuleId: 'quota-lb',
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'Used equals Hard for services.loadbalancers or services.nodeports.',
-        steps: [{ text: 'Raise both in policies.resourceQuota.quota.', changesValues: true }],
+        steps: [{ text: 'Raise both in policies.resourceQuota.quota.', editsValuesFile: true }],
       },
       {
         title: 'The load balancer controller runs inside the virtual cluster',
@@ -262,19 +290,19 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'Standalone includes no load balancer',
         onlyInDeploymentModes: ['standalone'],
-        relatedSettings: ['deploy.metallb.enabled'],
+        suspectSettingPaths: ['deploy.metallb.enabled'],
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'No Service of type LoadBalancer has an EXTERNAL-IP.',
-        steps: [{ text: 'Enable deploy.metallb, with a pool of free addresses.', changesValues: true }],
+        steps: [{ text: 'Enable deploy.metallb, with a pool of free addresses.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster issue 1176.
   {
     id: 'wrong-backend',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
       /default backend - 404/,
@@ -288,14 +316,14 @@ export const connectionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The host or class of the Ingress is wrong',
-        supportingValues: [['controlPlane.ingress.host', 'set']],
+        supportingConditions: [settingIsSet('controlPlane.ingress.host')],
         lintRuleId: 'ingress-class',
         checkCommand: 'kubectl get ingress --namespace=$NS',
         outputIfConfirmed: 'HOSTS lacks the name that you use, or CLASS is another controller.',
         steps: [
           {
             text: 'Set controlPlane.ingress.host to this name, and spec.ingressClassName to the right controller.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -316,8 +344,8 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 54, 1176.
   {
     id: 'http-https',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Client sent an HTTP request to an HTTPS server/,
       /server gave HTTP response to HTTPS client/,
@@ -328,13 +356,13 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'The Ingress forwards to the control plane with HTTP',
         excludingPatterns: [/server gave HTTP response/],
-        relatedSettings: ['controlPlane.ingress.annotations'],
+        suspectSettingPaths: ['controlPlane.ingress.annotations'],
         checkCommand: 'kubectl describe ingress --namespace=$NS',
         outputIfConfirmed: 'The annotation backend-protocol is missing.',
         steps: [
           {
             text: 'Enable SSL passthrough, or set nginx.ingress.kubernetes.io/backend-protocol to "HTTPS" in controlPlane.ingress.annotations.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -342,9 +370,9 @@ export const connectionSymptoms: readonly Symptom[] = [
   },
   {
     id: 'connect-timeout',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Unable to connect to the server: (EOF|dial tcp \S+: i\/o timeout|net\/http: (TLS handshake timeout|request canceled)|context deadline exceeded)/,
       /Client\.Timeout exceeded while awaiting headers/,
@@ -361,13 +389,13 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane is overloaded',
         supportingPatterns: [/TLS handshake timeout/],
-        relatedSettings: ['controlPlane.statefulSet.resources'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources'],
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'CPU of the control plane is close to its limit.',
         steps: [
           {
             text: 'Raise the CPU limit of the control plane. If that does not help, diagnose its log.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -375,9 +403,9 @@ export const connectionSymptoms: readonly Symptom[] = [
   },
   {
     id: 'forwarded-port-closed',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
-    patterns: [/an error occurred forwarding \d+ -> \d+: .{0,600}connection refused/],
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
+    patterns: [forwardedPortRefusedPattern],
     meaning:
       'Nothing in the pod listens on the port that is forwarded. Compare it with the ports of the pod.',
     causes: [
@@ -390,9 +418,9 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Despite its ID, this is about an API server that is not ready. Source: vcluster issue 1285.
   {
     id: 'connection-closed',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     onlyFromSources: clientPrograms,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: apiServerUnavailablePatterns,
     meaning: 'The API server answers, but is not ready. Its log shows why.',
@@ -405,8 +433,8 @@ export const connectionSymptoms: readonly Symptom[] = [
   },
   {
     id: 'port-forward-ended',
-    precedenceGroup: 'surprise',
-    occursInAnyCluster: true,
+    rankedAs: 'works-as-configured',
+    alsoOccursWithoutVcluster: true,
     patterns: forwardEndedPatterns,
     meaning: 'The connection through your computer has ended. The cluster itself may be fine.',
     causes: [

@@ -1,12 +1,20 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
-import type { Symptom, VclusterRole } from './symptom.ts'
+import {
+  componentOutsideVcluster,
+  componentsInAndOutsideVcluster,
+  settingIsSet,
+} from './shared-conditions.ts'
+import type { Symptom } from './symptom.ts'
 
 // The known messages and states that appear when a container does not start, stops, or is not ready, each
 // with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster, and `$POD` and `$NODE` by the affected pod and its node.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
 
-/** The roles that a pod can have. `other` is a pod that does not belong to vCluster. */
-const allPodRoles: readonly VclusterRole[] = ['control-plane', 'etcd', 'coredns', 'workload', 'other']
+const maxInitContainerLines = 40
 
 /** Matches the start of a row of `kubectl get pods`: an optional namespace, and the name. */
 const podRowStartPattern = /^ *(?:\S+\s+)?\S+\s+/
@@ -23,10 +31,13 @@ const podRowPatterns = {
 }
 
 /**
- * Matches `Reason: OOMKilled` among the first 40 or so indented lines below `Init Containers:` in
+ * Matches `Reason: OOMKilled` in the indented lines below `Init Containers:` in
  * `kubectl describe pod`.
  */
-const describedInitOomPattern = /^Init Containers:\n(?: .*\n){1,40}? +Reason: +OOMKilled/m
+const describedInitOomPattern = new RegExp(
+  String.raw`^Init Containers:\n(?: .*\n){1,${maxInitContainerLines}}? +Reason: +OOMKilled`,
+  'm',
+)
 
 /**
  * Matches `open /data/x: read-only file system`. A path below `/cgroup` does not count, because that is not a
@@ -49,60 +60,60 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'out-of-memory',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/OOMKilled/, /container init was OOM-killed/],
     meaning: 'The container used more memory than its limit, and the kernel stopped it.',
     causes: [
       {
         title: 'The memory limit of the control plane is too low',
-        appliesToRoles: ['control-plane'],
-        relatedSettings: ['controlPlane.statefulSet.resources.limits.memory'],
+        appliesToComponents: ['control-plane'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.limits.memory'],
         lintRuleId: 'resources-limit-low',
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'MEMORY is close to the limit of the control plane.',
         steps: [
           {
             text: 'Raise controlPlane.statefulSet.resources.limits.memory. Large clusters need 8Gi or more.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The init container has too little memory',
-        appliesToRoles: ['control-plane'],
+        appliesToComponents: ['control-plane'],
         supportingPatterns: [/Init:OOMKilled/, describedInitOomPattern],
-        relatedSettings: ['controlPlane.distro.k8s.resources.limits.memory'],
+        suspectSettingPaths: ['controlPlane.distro.k8s.resources.limits.memory'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'Under "Init Containers", Reason is OOMKilled.',
-        steps: [{ text: 'Double controlPlane.distro.k8s.resources.limits.memory.', changesValues: true }],
+        steps: [{ text: 'Double controlPlane.distro.k8s.resources.limits.memory.', editsValuesFile: true }],
       },
       {
         title: 'CoreDNS has too little memory for the number of Services',
-        appliesToRoles: ['coredns'],
-        relatedSettings: ['controlPlane.coredns.deployment.resources.limits.memory'],
+        appliesToComponents: ['coredns'],
+        suspectSettingPaths: ['controlPlane.coredns.deployment.resources.limits.memory'],
         checkCommand: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
         outputIfConfirmed: 'The pods of CoreDNS restart.',
         steps: [
           {
             text: 'Raise controlPlane.coredns.deployment.resources.limits.memory. The default is 170Mi.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'etcd has too little memory',
-        appliesToRoles: ['etcd'],
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
+        appliesToComponents: ['etcd'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'MEMORY is close to the limit of $POD.',
         steps: [
-          { text: 'Raise the memory limit of etcd while all members are healthy.', changesValues: true },
+          { text: 'Raise the memory limit of etcd while all members are healthy.', editsValuesFile: true },
         ],
       },
       {
         title: 'The container needs more memory than its own limit',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'Under "Last State", Reason is OOMKilled.',
         steps: [{ text: 'Raise resources.limits.memory of this container.' }],
@@ -112,8 +123,8 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'container-config',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /(?:Error:?|[Mm]essage:) +(secret|configmap) "[^"]+" not found/,
       /^(secret|configmap) "[^"]+" not found/,
@@ -122,20 +133,20 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'An environment variable refers to a missing object',
-        appliesToRoles: ['control-plane', 'etcd'],
-        relatedSettings: ['controlPlane.statefulSet.env'],
+        appliesToComponents: ['control-plane', 'etcd'],
+        suspectSettingPaths: ['controlPlane.statefulSet.env'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The last event names the missing object or key.',
         steps: [
           {
             text: 'Create the object in the namespace $NS, or correct controlPlane.statefulSet.env.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The pod refers to a missing object',
-        appliesToRoles: ['coredns', 'workload', 'other'],
+        appliesToComponents: ['coredns', 'workload', componentOutsideVcluster],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The last event names the missing object or key.',
         steps: [
@@ -149,14 +160,14 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/kubelet_pods.go.
   {
     id: 'key-missing',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/couldn't find key \S+ in (Secret|ConfigMap)/],
     meaning: 'An environment variable needs a key that its Secret or ConfigMap does not have.',
     causes: [
       {
         title: 'The Secret or ConfigMap exists, but the key in the message is missing',
-        relatedSettings: ['controlPlane.statefulSet.env'],
+        suspectSettingPaths: ['controlPlane.statefulSet.env'],
         checkCommand: 'kubectl describe secrets --namespace=$NS',
         outputIfConfirmed: '"Data" lacks the key. If the message names a ConfigMap, describe that instead.',
         steps: [{ text: 'Add the key, or correct its name in the pod.' }],
@@ -166,14 +177,14 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'container-not-configured',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [/CreateContainerConfigError/],
     meaning: 'The kubelet cannot prepare the container. The events of the pod show why.',
     causes: [
       {
         title: 'The container is not created',
-        appliesToRoles: allPodRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
@@ -181,8 +192,8 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/kuberuntime/security_context.go.
   {
     id: 'must-not-run-as-root',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /container has runAsNonRoot and image (will run as root|has non-numeric user)/,
       /runAsUser breaks non-root policy/,
@@ -191,7 +202,7 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'runAsUser is 0 or missing',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.security.containerSecurityContext',
           'controlPlane.statefulSet.security.podSecurityContext',
         ],
@@ -203,7 +214,7 @@ export const containerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Add runAsUser and runAsGroup, such as 12345, to containerSecurityContext.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -212,22 +223,22 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'read-only-file-system',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['control-plane', 'etcd'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [readOnlyPathPattern],
     meaning: 'The container cannot write to this path.',
     causes: [
       {
         title: 'A plugin or mount writes outside the volumes',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.security.containerSecurityContext.readOnlyRootFilesystem',
         ],
         checkCommand:
           'kubectl get pod/$POD --output=jsonpath={.spec.containers[0].securityContext} --namespace=$NS',
         outputIfConfirmed: 'readOnlyRootFilesystem is true.',
-        steps: [{ text: 'Mount an emptyDir at the path in the message.', changesValues: true }],
+        steps: [{ text: 'Mount an emptyDir at the path in the message.', editsValuesFile: true }],
       },
       {
         title: 'The disk has errors',
@@ -241,16 +252,16 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: v0.28.0 chart/templates/etcd-statefulset.yaml.
   {
     id: 'etcd-probe-404',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     needsEvidenceToPickCause: true,
     patterns: [/(Startup|Liveness|Readiness) probe failed: HTTP probe failed with statuscode: 404/],
     meaning: 'The probe asks for an address that the program does not have.',
     causes: [
       {
         title: 'The etcd image is too old for the chart',
-        appliesToRoles: ['etcd'],
+        appliesToComponents: ['etcd'],
         supportingPatterns: [/etcd|:2381/],
-        requiredValues: [['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')],
         lintRuleId: 'etcd-image-too-old',
         checkCommand:
           'kubectl get pods --selector=app=vcluster-etcd,release=$VC --output=jsonpath={.items[*].spec.containers[0].image} --namespace=$NS',
@@ -258,7 +269,7 @@ export const containerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove controlPlane.backingStore.etcd.deploy.statefulSet.image.tag, or set it to 3.5.26.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -267,8 +278,8 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'crash-loop',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /CrashLoopBackOff/,
       /Back-off restarting failed container/,
@@ -279,13 +290,13 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The control plane keeps restarting',
-        appliesToRoles: ['control-plane'],
+        appliesToComponents: ['control-plane'],
         checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
         warningText: 'Do not reinstall the cluster or delete its volume: it holds all data.',
       },
       {
         title: '$POD keeps restarting',
-        appliesToRoles: ['etcd', 'coredns', 'workload', 'other'],
+        appliesToComponents: ['etcd', 'coredns', 'workload', componentOutsideVcluster],
         checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
       },
     ],
@@ -293,14 +304,14 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'container-not-created',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [podRowPatterns.createContainerError],
     meaning: 'The node cannot create the container, so it has no new log. The events of the pod show why.',
     causes: [
       {
         title: 'A container of $POD is not created',
-        appliesToRoles: allPodRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
@@ -308,14 +319,14 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet; 137 stands for SIGKILL, whoever sent it.
   {
     id: 'container-killed',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [/[Ee]xit [Cc]ode:?\s+137/],
     meaning: 'The container was killed, for example after a failed probe or for lack of memory.',
     causes: [
       {
         title: 'The container was killed',
-        appliesToRoles: allPodRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
       },
     ],
@@ -323,21 +334,22 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: chart/templates/_helper.tpl.
   {
     id: 'probe-refused',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [unansweredProbePattern],
-    // If the container crashes later, the unanswered probe no longer matters.
+    // A later crash of the container replaces this symptom, because the unanswered probe then no longer
+    // matters.
     resolvedPattern: /CrashLoopBackOff|Back-off restarting failed container/,
     meaning: 'The program does not answer yet. This is normal in the first minutes.',
     causes: [
       {
         title: 'The control plane is still starting, or is waiting for its backing store',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         checkCommand: buildSyncerLogCommand('--tail=50'),
       },
       {
         title: 'The control plane is overloaded',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [/Client\.Timeout|deadline exceeded/],
         checkCommand: 'kubectl top pod --namespace=$NS',
       },
@@ -346,8 +358,8 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: chart/templates/_init-containers.tpl.
   {
     id: 'init-stuck',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\bInit:(\d+\/\d+|Error|CrashLoopBackOff|ImagePullBackOff)/],
     meaning: 'An init container has not finished.',
     causes: [
@@ -365,8 +377,8 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: chart/templates/statefulset.yaml.
   {
     id: 'not-ready-yet',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [podRowPatterns.runningButNotReady],
     meaning: 'The container runs, but does not pass its readiness check.',
     causes: [
@@ -379,22 +391,22 @@ export const containerSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'probe-unhealthy',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [/(Startup|Readiness|Liveness) probe failed: HTTP probe failed with statuscode: 50\d/],
     meaning: 'The program answers that it is not healthy.',
     causes: [
       {
         title: 'The control plane cannot reach its backing store, or etcd has no leader',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         checkCommand: buildSyncerLogCommand('--tail=50'),
       },
     ],
   },
   {
     id: 'container-creating',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [podRowPatterns.creatingForMinutes],
     meaning: 'The node has not created the container yet. The events of the pod show why.',
     causes: [

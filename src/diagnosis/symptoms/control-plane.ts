@@ -1,15 +1,25 @@
 import { combineAlternatives } from '../regexp-parts.ts'
 import { restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
+import { settingContains, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages of vCluster's own process in the control plane, each with its possible causes and their
 // repair. Failures to start come first, then crashes and the failures of single features, such as snapshots
 // or the connection to vCluster Platform. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
+
+/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
+const maxGapLength = 100
+const maxPathPartLength = 40
 
 /** Matches `ensure certs: … open /data/pki/ca.key: no such file`. */
-const missingCertificateFilePattern =
-  /ensure certs: .{0,100}open \S{0,40}\/pki\/[\w/-]{1,40}\.(?:crt|key): no such file/
+const missingCertificateFilePattern = new RegExp(
+  String.raw`ensure certs: .{0,${maxGapLength}}open \S{0,${maxPathPartLength}}\/pki\/[\w/-]{1,${maxPathPartLength}}\.(?:crt|key): no such file`,
+)
 
 /** Matches `Get "https://10.96.0.1:443/api/v1/…": dial tcp 10.96.0.1:443: i/o timeout`. */
 const failedHostRequestPattern =
@@ -35,7 +45,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // pkg/certs/ensure.go@v0.31.0.
   {
     id: 'certs-secret-incomplete',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [missingCertificateFilePattern],
     meaning: 'The control plane lacks a certificate or its key. It generates none if their Secret exists.',
     causes: [
@@ -56,7 +66,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 1228, 2617.
   {
     id: 'host-api-unreachable',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['control-plane', 'syncer', 'etcd'],
     needsEvidenceToPickCause: true,
     patterns: [failedHostRequestPattern, /dial tcp \d+\.\d+\.\d+\.\d+:443: i\/o timeout/],
@@ -65,7 +75,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A network policy blocks the API server',
-        supportingValues: [['policies.networkPolicy.enabled', 'is', true]],
+        supportingConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy selects app=vcluster and allows no egress to the API server.',
         warningText: 'Do not delete a policy of an administrator.',
@@ -91,7 +101,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'The network plugin of the node is broken',
         supportingPatterns: [/(?:cilium|calico)\S* +0\/\d/], // a pod that is not ready: `cilium-x2k4q  0/1`
-        patternRequiredForChanges: '(?:cilium|calico)\\S*\\s+0/\\d',
+        proofRequiredForRepairCommands: '(?:cilium|calico)\\S*\\s+0/\\d',
         checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
         outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
         steps: [
@@ -105,7 +115,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: cmd/vcluster/cmd/start.go.
   {
     id: 'one-cluster-per-namespace',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/there is already a virtual cluster in (the )?namespace/],
     meaning: 'Another virtual cluster exists in this namespace, so the new control plane exits.',
     causes: [
@@ -122,13 +132,13 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'Chart 0.24 shares a namespace only with a switch',
         supportingPatterns: [/reuse-?[nN]amespace/],
-        relatedSettings: ['experimental.reuseNamespace'],
+        suspectSettingPaths: ['experimental.reuseNamespace'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is vcluster-0.24.',
         steps: [
           {
             text: 'Set experimental.reuseNamespace to true until you have moved one of them.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -137,7 +147,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/pro/error.go; vcluster-docs troubleshoot/pro-feature-license-error.
   {
     id: 'pro-feature',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /you are trying to use a vCluster pro feature '([^']+)'/,
       /are only available in the vCluster Pro/,
@@ -159,12 +169,12 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
               'vcluster platform add vcluster $VC --namespace=$NS --project=PROJECT',
             ],
           },
-          { text: 'Or disable the feature.', changesValues: true },
+          { text: 'Or disable the feature.', editsValuesFile: true },
         ],
       },
       {
         title: 'The open source image is set',
-        requiredValues: [['controlPlane.statefulSet.image.repository', 'contains', 'vcluster-oss']],
+        requiredConditions: [settingContains('controlPlane.statefulSet.image.repository', 'vcluster-oss')],
         lintRuleId: 'image-oss-pro-feature',
         checkCommand:
           'kubectl get pods --selector=app=vcluster,release=$VC --output=jsonpath={.items[*].spec.containers[0].image} --namespace=$NS',
@@ -172,14 +182,14 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove controlPlane.statefulSet.image.repository, or set it to loft-sh/vcluster-pro.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'Embedded etcd needs a license',
         supportingPatterns: [/[Ee]mbedded [Ee]tcd/],
-        requiredValues: [['controlPlane.backingStore.etcd.embedded.enabled', 'is', true]],
+        requiredConditions: [settingEquals('controlPlane.backingStore.etcd.embedded.enabled', true)],
         checkCommand: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
         outputIfConfirmed: 'The answer is "not found".',
         warningText: 'Do not change the backing store of a running cluster: it would start empty.',
@@ -194,7 +204,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'Syncing custom resources needs a license',
         supportingPatterns: [/generic-sync|Generic Sync/],
-        relatedSettings: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
+        suspectSettingPaths: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
         checkCommand: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
         outputIfConfirmed: 'The answer is "not found".',
         steps: [
@@ -204,7 +214,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
           },
           {
             text: 'Or remove sync.toHost.customResources. For objects of the Gateway API, use sync.toHost.gatewayApi from 0.35 on.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -213,7 +223,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // This is the same fault as `certs-secret-incomplete`, with another message. Source: pkg/certs/ensure.go.
   {
     id: 'certificate-secret-incomplete',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/secret is missing \S+/],
     meaning: 'The Secret with the certificates lacks a file.',
     causes: [
@@ -230,26 +240,26 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/util/servicecidr.
   {
     id: 'own-service-missing',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/get vcluster service: services "[^"]+" not found/, /failed to get vCluster service/],
     meaning: 'The control plane does not find its own Service.',
     causes: [
       {
         title: 'The Service of the control plane is disabled or deleted',
-        supportingValues: [['controlPlane.service.enabled', 'is', false]],
+        supportingConditions: [settingEquals('controlPlane.service.enabled', false)],
         lintRuleId: 'service-disabled',
         checkCommand: 'kubectl get service/$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "not found".',
         warningText:
           'Never delete this Service: Kubernetes would also delete the synced objects that it owns.',
-        steps: [{ text: 'Set controlPlane.service.enabled to true.', changesValues: true }],
+        steps: [{ text: 'Set controlPlane.service.enabled to true.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster-docs, upgrade.
   {
     id: 'platform-prefix',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['platform'],
     patterns: [/uses 'loft-p-' as a project namespace prefix/],
     meaning: 'vCluster Platform was upgraded from a version with another prefix for namespaces.',
@@ -265,7 +275,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/plugin/v2.
   {
     id: 'plugin-failed',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     needsEvidenceToPickCause: true,
     patterns: [/error (loading|starting) plugin/, /Waiting for plugin \S+ to register/],
     meaning: 'A plugin does not start, and the control plane is waiting for it.',
@@ -273,14 +283,14 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'The plugin was built for another vCluster version',
         supportingPatterns: [/[Ii]ncompatible|[Uu]nrecognized remote plugin|protocol version/],
-        relatedSettings: ['plugins', 'plugin'],
+        suspectSettingPaths: ['plugins', 'plugin'],
         checkCommand:
           'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
         outputIfConfirmed: 'The log names the plugin.',
         steps: [
           {
             text: 'Use the version of the plugin for this vCluster, or remove the plugin.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -289,7 +299,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3947.
   {
     id: 'snapshot-s3-tagging',
-    precedenceGroup: 'backup',
+    rankedAs: 'backup-or-restore-failure',
     requiredContextPattern: vclusterUploadContextPattern,
     patterns: [
       /NotImplemented.*(?:x-amz-tagging|A header you provided)/,
@@ -309,7 +319,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 708, 908, 1405, 2307.
   {
     id: 'panic',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     needsEvidenceToPickCause: true,
     patterns: [/panic: runtime error|invalid memory address or nil pointer dereference/],
     meaning: 'A program crashed because of a bug. The functions below "goroutine" name it.',
@@ -321,7 +331,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The log ends with "goroutine" and a list of functions.',
         warningText: 'Do not go back by more than a patch release: the data may already have a newer format.',
         steps: [
-          { text: 'Upgrade to the latest patch release of the same minor version.', changesValues: true },
+          { text: 'Upgrade to the latest patch release of the same minor version.', editsValuesFile: true },
           {
             text: 'If it persists, search the issues of loft-sh/vcluster for the first function below "goroutine".',
           },
@@ -330,8 +340,8 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'vCluster 0.21.0 and 0.21.1 crash when network policies are synced',
         supportingPatterns: [/networkpolic/],
-        extraScoreIfSupported: 1,
-        requiredValues: [['sync.toHost.networkPolicies.enabled', 'is', true]],
+        supportingPatternStrength: 'strong',
+        requiredConditions: [settingEquals('sync.toHost.networkPolicies.enabled', true)],
         firstAffectedVersion: '0.21.0',
         fixedInVersions: ['0.21.2'],
         checkCommand: 'helm list --namespace=$NS',
@@ -339,7 +349,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Upgrade to 0.21.2 or later, or set sync.toHost.networkPolicies.enabled to false.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -348,7 +358,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: chart/templates/networkpolicy.yaml (v0.22.0, v0.22.1).
   {
     id: 'host-dns-blocked',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     needsEvidenceToPickCause: true,
     patterns: [
       /lookup \S*(etcd|headless)\S*( on \S+:53)?: (read udp .*)?(i\/o timeout|server misbehaving)/,
@@ -358,12 +368,12 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Charts 0.22.0 and 0.22.1 allow the wrong DNS pods',
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         firstAffectedVersion: '0.22.0',
         fixedInVersions: ['0.22.2'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is vcluster-0.22.0 or vcluster-0.22.1.',
-        steps: [{ text: 'Upgrade to 0.22.2 or later.', changesValues: true }],
+        steps: [{ text: 'Upgrade to 0.22.2 or later.', editsValuesFile: true }],
       },
       {
         title: 'The DNS of the host cluster has other labels or another port',
@@ -386,7 +396,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs staging/troubleshoot-tls.
   {
     id: 'platform-certificate',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     onlyFromSources: ['control-plane'],
     patterns: [/get self: Post .*x509/],
     meaning: 'The control plane does not trust the certificate of vCluster Platform.',
@@ -407,7 +417,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, tsnet-connectivity.
   {
     id: 'platform-unreachable',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [
       /tsnet server is not online/,
       /could not connect to any relay server/,
@@ -417,14 +427,14 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A proxy or network policy blocks the way to vCluster Platform',
-        relatedSettings: ['controlPlane.statefulSet.env'],
+        suspectSettingPaths: ['controlPlane.statefulSet.env'],
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy allows no egress to the platform.',
         steps: [
           { text: 'Allow egress from the control plane to the address in the message.' },
           {
             text: 'Behind a proxy, set TS_DEBUG_DIAL_DIRECT to "false" in controlPlane.statefulSet.env.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -433,20 +443,20 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/deploy.
   {
     id: 'deploy-on-start',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/[eE]rror deploying experimental\.deploy\.vCluster/, /unable to (install|upgrade|pull) chart/],
     meaning:
       'The control plane runs, but could not install its manifests or charts into the virtual cluster.',
     causes: [
       {
         title: 'A manifest is not valid, or a chart cannot be downloaded',
-        relatedSettings: ['experimental.deploy.vcluster'],
+        suspectSettingPaths: ['experimental.deploy.vcluster'],
         checkCommand: buildSyncerLogCommand('--tail=200'),
         outputIfConfirmed: 'The log names the manifest or the chart.',
         steps: [
           {
             text: 'Correct experimental.deploy.vcluster, or install the chart with a GitOps tool.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -455,7 +465,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go.
   {
     id: 'ca-expiring',
-    precedenceGroup: 'warning',
+    rankedAs: 'early-warning',
     patterns: [/CA certificate \(CN=[^)]+\) expires at/],
     meaning: 'The certificate authority of the virtual cluster expires soon.',
     causes: [

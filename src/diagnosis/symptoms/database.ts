@@ -1,9 +1,13 @@
 import { buildSyncerLogCommand } from './commands.ts'
+import { settingEquals, settingIsEmpty } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when an SQL database fails, or kine, which lets the API server use it in
 // place of etcd. Each has its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Shows the log of the control plane before its last restart. */
 const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')
@@ -19,7 +23,7 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 14, 646; k3s issue 5960.
   {
     id: 'kine-socket',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /chmod kine\.sock: no such file or directory/,
       /kine\.sock"?.*(DeadlineExceeded|context deadline exceeded|no such file)/,
@@ -28,7 +32,7 @@ export const databaseSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume is on a network file system',
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
         lintRuleId: 'storageclass-network-file',
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'PROVISIONER of the class in use names nfs, efs or cephfs.',
@@ -45,21 +49,21 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'database-login',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/password authentication failed for user/, /Access denied for user/, /no pg_hba\.conf entry/],
     meaning: 'The database rejects the login.',
     causes: [
       {
         title: 'The user, password or allowed addresses are wrong',
-        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        suspectSettingPaths: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'db-postgres-format',
         checkCommand: crashLogCommand,
         outputIfConfirmed: 'The message names the user and the address that the database saw.',
         steps: [
           {
             text: 'Correct the login in dataSource, and encode special characters: @ becomes %40.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -68,7 +72,7 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 1428, 1123.
   {
     id: 'database-unreachable',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /building kine: dial tcp/,
       databasePortUnreachablePattern,
@@ -78,8 +82,8 @@ export const databaseSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A network policy blocks the database',
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
-        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
+        suspectSettingPaths: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'netpol-external-store',
         checkCommand: 'kubectl get networkpolicy --output=yaml --namespace=$NS',
         outputIfConfirmed:
@@ -101,7 +105,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Correct the address in dataSource. Inside the pod, localhost is the pod itself.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -110,7 +114,7 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine pkg/drivers.
   {
     id: 'database-address',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /failed to parse datastore DSN URL/,
       /invalid datastore endpoint/,
@@ -121,14 +125,14 @@ export const databaseSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'dataSource is not a valid address',
-        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        suspectSettingPaths: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'db-mysql-format',
         checkCommand: crashLogCommand,
         outputIfConfirmed: 'The message names the part that is wrong.',
         steps: [
           {
             text: 'Use postgres://USER:PASSWORD@HOST:5432/NAME or mysql://USER:PASSWORD@tcp(HOST:3306)/NAME.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -137,29 +141,29 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/k8s.go.
   {
     id: 'database-address-missing',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/external datasource cannot be empty if external database is enabled/],
     meaning: 'The external database has no address.',
     causes: [
       {
         title: 'dataSource is empty',
-        requiredValues: [
-          ['controlPlane.backingStore.database.external.enabled', 'is', true],
-          ['controlPlane.backingStore.database.external.dataSource', 'unset'],
+        requiredConditions: [
+          settingEquals('controlPlane.backingStore.database.external.enabled', true),
+          settingIsEmpty('controlPlane.backingStore.database.external.dataSource'),
         ],
         lintRuleId: 'db-datasource-required',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'database.external is enabled, without dataSource and connector.',
         warningText:
           'Do not disable the external database to get the control plane running: the cluster would start empty.',
-        steps: [{ text: 'Set dataSource, or a connector of vCluster Platform.', changesValues: true }],
+        steps: [{ text: 'Set dataSource, or a connector of vCluster Platform.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster-docs, connector iam database.
   {
     id: 'database-iam',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /role "rds_iam" does not exist/,
       /Plugin 'AWSAuthenticationPlugin' is not loaded/,
@@ -170,7 +174,7 @@ export const databaseSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'IAM authentication is not enabled in the database, or the role lacks the policy',
-        relatedSettings: ['controlPlane.backingStore.database.external'],
+        suspectSettingPaths: ['controlPlane.backingStore.database.external'],
         checkCommand: 'kubectl get serviceaccount --namespace=$NS --output=yaml',
         outputIfConfirmed: 'The annotation names the IAM role.',
         steps: [
@@ -184,14 +188,14 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'database-missing',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/database "[^"]+" does not exist/, /Unknown database/],
     meaning: 'The database server does not have this database.',
     causes: [
       {
         title: 'The database does not exist, or its name is misspelled',
-        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        suspectSettingPaths: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'db-name-missing',
         checkCommand: 'psql --list',
         outputIfConfirmed: 'The name in the message is missing.',
@@ -199,7 +203,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Correct the name in dataSource. For a new cluster, create the database, and give the user all rights on it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -208,8 +212,8 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 64.
   {
     id: 'database-connections',
-    precedenceGroup: 'store',
-    occursInAnyCluster: true,
+    rankedAs: 'store-or-dependency-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/too many clients already/, /Too many connections/, /remaining connection slots are reserved/],
     meaning: 'The database has no free connections.',
     causes: [
@@ -221,7 +225,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Raise max_connections of the server, or limit kine with --datastore-max-open-connections in extraArgs.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -230,15 +234,15 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'slow-sql',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['control-plane'],
     patterns: [/Slow SQL/],
-    minShareOfLines: 0.01,
+    harmlessBelowShareOfLines: 1 / 100,
     meaning: 'The database answers too slowly. Single lines are harmless, but many of them lead to restarts.',
     causes: [
       {
         title: 'The disk or the node is too slow',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.resources',
         ],
@@ -247,7 +251,7 @@ export const databaseSymptoms: readonly Symptom[] = [
           'kubectl get pvc --output=custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName --namespace=$NS',
         outputIfConfirmed: 'CLASS uses hard disks or a network file system.',
         steps: [
-          { text: 'Raise the CPU and memory requests of the control plane.', changesValues: true },
+          { text: 'Raise the CPU and memory requests of the control plane.', editsValuesFile: true },
           {
             text: 'If that is not enough, create a snapshot, and restore it into a new cluster with an SSD storage class.',
             runbook: 'back-up',
@@ -256,7 +260,7 @@ export const databaseSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster is too large for SQLite',
-        relatedSettings: ['controlPlane.backingStore'],
+        suspectSettingPaths: ['controlPlane.backingStore'],
         lintRuleId: 'store-sqlite-production',
         checkCommand: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -lh /data/state.db',
         outputIfConfirmed: 'The file has several hundred MB or more.',

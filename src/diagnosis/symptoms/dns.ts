@@ -1,9 +1,13 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
 import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
+import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when DNS fails within the virtual cluster, each with its possible causes and
 // their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /**
  * On Standalone, a restore can invalidate the token of CoreDNS. For messages that do not mention a rejected
@@ -34,20 +38,20 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: pkg/coredns/template.go.
   {
     id: 'coredns-capability',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/exec \/coredns: operation not permitted/],
     meaning: 'The container of CoreDNS may not start its program.',
     causes: [
       {
         title: 'The container lacks the capability NET_BIND_SERVICE',
-        relatedSettings: ['controlPlane.coredns.security', 'controlPlane.coredns.overwriteManifests'],
+        suspectSettingPaths: ['controlPlane.coredns.security', 'controlPlane.coredns.overwriteManifests'],
         checkCommand: 'kubectl get pods --namespace=$NS --output=yaml',
         outputIfConfirmed: 'securityContext of CoreDNS drops all capabilities and adds none.',
         steps: [
           {
             text: 'Let CoreDNS add the capability NET_BIND_SERVICE. A policy of the host cluster may have removed it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -56,20 +60,20 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/pods/translate.go.
   {
     id: 'waiting-for-dns',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [/waiting for DNS service IP/],
     meaning: 'Workloads start only when the DNS Service of the virtual cluster exists.',
     causes: [
       {
         title: 'CoreDNS is disabled or not deployed yet',
-        supportingValues: [['controlPlane.coredns.enabled', 'is', false]],
+        supportingConditions: [settingEquals('controlPlane.coredns.enabled', false)],
         lintRuleId: 'coredns-disabled',
         checkCommand: wrapInVclusterConnect('kubectl get service/kube-dns --namespace=kube-system'),
         outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Set controlPlane.coredns.enabled to true, or install your own DNS with a Service called kube-dns in kube-system.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -78,7 +82,7 @@ export const dnsSymptoms: readonly Symptom[] = [
   // This is what the check command of `waiting-for-dns` prints if the Service is missing.
   {
     id: 'dns-service-missing',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/\(NotFound\): services "kube-dns" not found/],
     requiredContextPattern: /waiting for DNS service IP/,
     needsEvidenceToPickCause: true,
@@ -86,20 +90,20 @@ export const dnsSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'CoreDNS is disabled',
-        requiredValues: [['controlPlane.coredns.enabled', 'is', false]],
+        requiredConditions: [settingEquals('controlPlane.coredns.enabled', false)],
         lintRuleId: 'coredns-disabled',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.coredns.enabled is false.',
         steps: [
           {
             text: 'Set controlPlane.coredns.enabled to true, or install your own DNS with a Service called kube-dns in kube-system.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'Your own manifests of CoreDNS did not create the Service',
-        requiredValues: [['controlPlane.coredns.overwriteManifests', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.coredns.overwriteManifests')],
         lintRuleId: 'coredns-no-service',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed:
@@ -107,7 +111,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Add a Service called kube-dns in kube-system to controlPlane.coredns.overwriteManifests, or remove that setting.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -116,9 +120,9 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-config',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /(Corefile|\/etc\/coredns\/\S+):\d+ - Error during parsing/,
       /Error during parsing: Unknown directive/,
@@ -127,36 +131,36 @@ export const dnsSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The Corefile in the values has a mistake',
-        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.coredns.overwriteConfig')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.coredns.overwriteConfig has the line in the message.',
-        steps: [{ text: 'Correct or remove controlPlane.coredns.overwriteConfig.', changesValues: true }],
+        steps: [{ text: 'Correct or remove controlPlane.coredns.overwriteConfig.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/coredns/template.go.
   {
     id: 'dns-port-denied',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/listen (tcp|udp) :53: bind: permission denied/],
     meaning: 'CoreDNS cannot use port 53 without root.',
     causes: [
       {
         title: 'The Corefile in the values listens on port 53',
-        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.coredns.overwriteConfig')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.coredns.overwriteConfig contains ":53".',
-        steps: [{ text: 'Use port 1053 in overwriteConfig, like the default.', changesValues: true }],
+        steps: [{ text: 'Use port 1053 in overwriteConfig, like the default.', editsValuesFile: true }],
       },
     ],
   },
   // Source: CoreDNS plugin kubernetes.
   {
     id: 'coredns-cannot-reach-api',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [failedApiRequestPattern],
     meaning: 'CoreDNS cannot reach the API server, so pods cannot resolve names.',
     causes: [
@@ -177,9 +181,9 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs restore.
   {
     id: 'dns-unauthorized',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/Failed to watch.*Unauthorized/],
     meaning: 'The API server rejects the token of CoreDNS, so Service names do not resolve.',
     causes: [
@@ -198,11 +202,13 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster domain of a running cluster changed',
-        requiredValues: [['networking.advanced.clusterDomain', 'set']],
+        requiredConditions: [settingIsSet('networking.advanced.clusterDomain')],
         lintRuleId: 'domain-changed',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'networking.advanced.clusterDomain is not the value of the first installation.',
-        steps: [{ text: 'Restore the old value of networking.advanced.clusterDomain.', changesValues: true }],
+        steps: [
+          { text: 'Restore the old value of networking.advanced.clusterDomain.', editsValuesFile: true },
+        ],
       },
       // This message shows a rejected token, so the text need not mention a restore.
       standaloneCauses.invalidTokensAfterRestore,
@@ -210,8 +216,8 @@ export const dnsSymptoms: readonly Symptom[] = [
   },
   {
     id: 'dns-no-answer',
-    precedenceGroup: 'operation',
-    occursInAnyCluster: true,
+    rankedAs: 'feature-failure',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
       /connection timed out; no servers could be reached/,
@@ -235,7 +241,7 @@ export const dnsSymptoms: readonly Symptom[] = [
       {
         title: 'A network policy allows only port 53',
         supportingPatterns: [/[Nn]etworkPolicy/],
-        requiredValues: [['sync.toHost.networkPolicies.enabled', 'is', true]],
+        requiredConditions: [settingEquals('sync.toHost.networkPolicies.enabled', true)],
         lintRuleId: 'tenant-dns-port',
         checkCommand: wrapInVclusterConnect('kubectl get networkpolicy --all-namespaces'),
         outputIfConfirmed: 'An egress rule allows port 53, but not 1053.',
@@ -248,7 +254,7 @@ export const dnsSymptoms: readonly Symptom[] = [
       {
         title: 'CoreDNS is not running, or is overloaded',
         supportingPatterns: [/SERVFAIL|coredns\S*\s+0\/1/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.coredns.deployment.replicas',
           'controlPlane.coredns.deployment.resources',
         ],
@@ -257,7 +263,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'If they are overloaded, raise controlPlane.coredns.deployment.replicas and the memory limit. Otherwise, diagnose the events of the pod.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -276,16 +282,16 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-upstream',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [upstreamTimeoutPattern],
     meaning: 'CoreDNS runs, but gets no answer from the DNS server that it asks. Only external names fail.',
     causes: [
       {
         title: 'A network policy blocks the DNS of the host cluster',
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         lintRuleId: 'netpol-dns-labels',
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy allows no egress on port 53.',
@@ -302,9 +308,9 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-loop',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/plugin\/loop: Loop \([^)]*\) detected/],
     meaning: 'CoreDNS asks itself, and stops.',
     causes: [
@@ -321,20 +327,23 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The Corefile forwards queries in a circle',
-        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.coredns.overwriteConfig')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.coredns.overwriteConfig forwards to a server that asks CoreDNS.',
         steps: [
-          { text: 'Forward to the DNS of the host cluster, or to an external server.', changesValues: true },
+          {
+            text: 'Forward to the DNS of the host cluster, or to an external server.',
+            editsValuesFile: true,
+          },
         ],
       },
     ],
   },
   {
     id: 'dns-waits-for-api',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     onlyFromSources: ['coredns'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/Still waiting on: "kubernetes"/, /waiting for Kubernetes API before starting server/],
     meaning: 'CoreDNS is waiting for the API server.',
     causes: [
@@ -352,7 +361,7 @@ export const dnsSymptoms: readonly Symptom[] = [
       {
         title: 'A network policy blocks the control plane',
         supportingPatterns: [/i\/o timeout/],
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [{ text: 'Allow workloads to reach port 8443 of the control plane.' }],

@@ -3,6 +3,9 @@ import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when the vCluster CLI fails with the Docker driver, each with its possible
 // causes and their repair. `$VC` is replaced by the name of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /**
  * Source: vcluster pkg/cli/create_docker.go; vcluster-docs 0.37, docker-container/air-gapped.mdx.
@@ -11,7 +14,7 @@ import type { Symptom } from './symptom.ts'
 export const dockerSymptoms: readonly Symptom[] = [
   {
     id: 'docker-cannot-download',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['cli', 'unknown'],
     onlyInDeploymentMode: 'docker',
     patterns: [/failed to start vCluster standalone: exit status 6/],
@@ -19,13 +22,13 @@ export const dockerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The container has no access to GitHub, or lacks your proxy',
-        relatedSettings: ['experimental.docker.env'],
+        suspectSettingPaths: ['experimental.docker.env'],
         checkCommand: 'docker ps',
         outputIfConfirmed: 'The container of the virtual cluster runs.',
         steps: [
           {
             text: 'Set HTTPS_PROXY and NO_PROXY in experimental.docker.env, or allow access to GitHub.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -33,7 +36,7 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-cluster-exists',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyInDeploymentMode: 'docker',
     patterns: [/vCluster \S+ already exists, use --upgrade to upgrade it/],
     meaning: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
@@ -46,14 +49,14 @@ export const dockerSymptoms: readonly Symptom[] = [
           'Do not upgrade without the complete values file: workers that are not in it are deleted, with their volumes.',
         steps: [
           { text: 'To use it, connect.', commands: ['vcluster connect $VC --driver=docker'] },
-          { text: 'To change it, edit its values file.', changesValues: true },
+          { text: 'To change it, edit its values file.', editsValuesFile: true },
         ],
       },
     ],
   },
   {
     id: 'docker-folder-permission',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyInDeploymentMode: 'docker',
     patterns: [
       /create staging directory: mkdir \S+: permission denied/,
@@ -72,7 +75,7 @@ export const dockerSymptoms: readonly Symptom[] = [
   {
     id: 'docker-no-load-balancer',
     // The CLI goes on without load balancers, so any other fault comes first.
-    precedenceGroup: 'optional-part',
+    rankedAs: 'optional-part-failure',
     onlyInDeploymentMode: 'docker',
     patterns: [/Load balancer type services are not supported inside the vCluster/],
     meaning: 'The cluster runs, but its Services of type LoadBalancer get no address.',
@@ -92,7 +95,7 @@ export const dockerSymptoms: readonly Symptom[] = [
       {
         title: 'The Docker network is not reachable, and only macOS can forward its ports',
         supportingPatterns: [/docker network is not reachable|only supported on macOS/],
-        relatedSettings: ['experimental.docker.ports'],
+        suspectSettingPaths: ['experimental.docker.ports'],
         checkCommand: 'kubectl get service --all-namespaces',
         steps: [
           {
@@ -104,7 +107,7 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-node-join',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyInDeploymentMode: 'docker',
     patterns: [/Node couldn't join/, /Could not load kernel module/],
     meaning: 'The virtual cluster in Docker did not get its node.',
@@ -124,7 +127,7 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-version-unknown',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyInDeploymentMode: 'docker',
     patterns: [/please specify a vCluster version via --chart-version/],
     meaning: 'The CLI does not know which version of vCluster to install.',

@@ -1,20 +1,25 @@
 import { combineAlternatives } from '../regexp-parts.ts'
 import { applyValuesCommandMarker, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
 import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
-import type { RepairStep, SettingCondition, Symptom } from './symptom.ts'
+import { componentOutsideVcluster, settingEquals } from './shared-conditions.ts'
+import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when etcd fails or its clients cannot use it, each with its possible causes
-// and their repair. If several symptoms match, `precedenceGroup` ranks them.
+// and their repair. These placeholders are replaced: `$VC` and `$NS` by the name and namespace of the virtual
+// cluster, `$ETCD` by the StatefulSet that runs etcd, `$MEMBERS` by the URLs of its members, and `$POD`,
+// `$PVC` and `$NODE` by the affected pod, volume claim and node. The user fills in SIZE and REVISION.
 //
-// These placeholders are replaced: `$VC` and `$NS` by the name and namespace of the virtual cluster, `$ETCD`
-// by the StatefulSet that runs etcd, `$MEMBERS` by the URLs of its members, and `$POD`, `$PVC` and `$NODE` by
-// the affected pod, volume claim and node. The user fills in SIZE and REVISION.
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
-const membersStartInOrderCondition: SettingCondition = [
+const maxAddressLength = 60
+
+const membersStartInOrderCondition = settingEquals(
   'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
-  'is',
   'OrderedReady',
-]
+)
 
 const replaceMemberSteps: readonly RepairStep[] = [
   { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
@@ -25,9 +30,7 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Patterns for the output of check commands. A cause with `patternRequiredForChanges` shows its destructive
- * commands only after the user has pasted matching output. The patterns are strings, because placeholders in
- * them are replaced.
+ * Patterns for the output of check commands. They are strings, because placeholders in them are replaced.
  */
 const checkOutputPatterns = {
   /** `etcdctl endpoint health` reports a healthy member. */
@@ -66,7 +69,9 @@ const twoUnhealthyPeersPattern = new RegExp(
  * Matches a rejected certificate, except in a server's line `TLS handshake error from 10.0.0.5:4711: remote
  * error: …`.
  */
-const badCertificatePattern = /(?<!handshake error from \S{1,60} )remote error: tls: bad certificate/
+const badCertificatePattern = new RegExp(
+  String.raw`(?<!handshake error from \S{1,${maxAddressLength}} )remote error: tls: bad certificate`,
+)
 
 /**
  * Source: the source code and manual of etcd.
@@ -76,15 +81,15 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd; SQLite.
   {
     id: 'disk-full',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyFromSources: ['etcd', 'control-plane', 'kubelet', 'unknown'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/no space left on device/, /database or disk is full/, /kein Speicherplatz/i],
     meaning: 'The volume of the backing store is full.',
     causes: [
       {
         title: 'The volume is too small for the data',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.volumeClaim.size',
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size',
         ],
@@ -115,14 +120,14 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd server/etcdserver/bootstrap.go.
   {
     id: 'etcd-already-bootstrapped',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/has already been bootstrapped/],
     meaning: 'The etcd cluster knows this member, but its data directory is empty.',
     causes: [
       {
         title: 'The volume of this member was deleted or replaced',
-        patternRequiredForChanges: checkOutputPatterns.healthyMember,
+        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'embedded-no-persistence',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -135,15 +140,15 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd rafthttp.
   {
     id: 'etcd-cluster-id',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/cluster ID mismatch/],
     meaning:
       'This etcd member belongs to another cluster than its peers: its data directory was recreated or restored separately.',
     causes: [
       {
         title: 'A member started with an empty volume and formed its own cluster',
-        patternRequiredForChanges: checkOutputPatterns.endpointStatus,
+        proofRequiredForRepairCommands: checkOutputPatterns.endpointStatus,
         checkCommand: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
         outputIfConfirmed:
           'ClusterID differs between the members. Those with the data usually have the higher revision.',
@@ -163,8 +168,11 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Persistence of etcd is disabled',
-        requiredValues: [
-          ['controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled', 'is', false],
+        requiredConditions: [
+          settingEquals(
+            'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled',
+            false,
+          ),
         ],
         lintRuleId: 'etcd-persistence-off',
         checkCommand: 'kubectl get pvc --namespace=$NS',
@@ -175,7 +183,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Two virtual clusters share an external etcd or a volume',
-        relatedSettings: ['controlPlane.backingStore.etcd.external'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.external'],
         lintRuleId: 'external-etcd-shared',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.backingStore.etcd.external has the endpoint of another cluster.',
@@ -187,8 +195,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-corrupt',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /ALARM CORRUPT/,
       /etcdserver: corrupt cluster/,
@@ -204,7 +212,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The node lost power, or the disk failed',
-        patternRequiredForChanges: checkOutputPatterns.healthyMember,
+        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'storageclass-network-file',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed:
@@ -229,10 +237,10 @@ export const etcdSymptoms: readonly Symptom[] = [
         title: 'The only etcd member is damaged, so it needs a restore',
         supportingPatterns: [/container not found \("etcd"\)|-etcd +0\/1\b/],
         excludingPatterns: [severalMembersPattern],
-        requiredValues: [
-          ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 'is', 1],
+        requiredConditions: [
+          settingEquals('controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 1),
         ],
-        patternRequiredForChanges: checkOutputPatterns.onlyMemberDown,
+        proofRequiredForRepairCommands: checkOutputPatterns.onlyMemberDown,
         checkCommand: 'kubectl get statefulset/$ETCD --namespace=$NS',
         outputIfConfirmed: 'READY is 0/1.',
         warningText: 'Do not delete the volume while it may hold the last copy.',
@@ -243,15 +251,15 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs safely-upgrade-etcd.
   {
     id: 'etcd-learners',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/too many learner members in cluster/],
     meaning:
       'etcd 3.6 does not start with these data: an older 3.5 has recorded several members as learners.',
     causes: [
       {
         title: 'etcd was upgraded to 3.6 without a late 3.5 release in between',
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
         lintRuleId: 'etcd-upgrade-36',
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image --namespace=$NS',
@@ -271,8 +279,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-downgrade',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /invalid downgrade; server version is lower than determined cluster version/,
       /cluster version of remote member is not compatible/,
@@ -281,7 +289,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The chart or the etcd image was rolled back',
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
         lintRuleId: 'etcd-downgrade',
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image --namespace=$NS',
@@ -298,18 +306,18 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-member-count',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/member count is unequal/],
     meaning: 'The list of etcd members in the settings differs from the running etcd cluster.',
     causes: [
       {
         title: 'The number of etcd members was changed',
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'],
         checkCommand: 'etcdctl member list',
         outputIfConfirmed: 'The list has another length than the number of replicas.',
         warningText: 'Do not delete volume claims of etcd.',
-        steps: [{ text: 'Set the number of etcd members back to the old value.', changesValues: true }],
+        steps: [{ text: 'Set the number of etcd members back to the old value.', editsValuesFile: true }],
       },
       markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
     ],
@@ -317,35 +325,35 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-member-name',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/couldn't find local name "[^"]+" in the initial cluster configuration/],
     meaning: 'The member does not find itself in the list of members.',
     causes: [
       {
         title: 'extraArgs sets another name or list of members',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs',
           'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
         ],
         lintRuleId: 'etcd-replicas-changed',
         checkCommand: 'kubectl describe statefulset/$ETCD --namespace=$NS',
         outputIfConfirmed: '--initial-cluster does not contain the name of the pod.',
-        steps: [{ text: 'Remove --name and --initial-cluster from extraArgs.', changesValues: true }],
+        steps: [{ text: 'Remove --name and --initial-cluster from extraArgs.', editsValuesFile: true }],
       },
     ],
   },
   // Source: etcd.
   {
     id: 'etcd-member-removed',
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/the member has been permanently removed from the cluster/],
     meaning: 'This member was removed from the etcd cluster and cannot return with its old data.',
     causes: [
       {
         title: 'The replicas were reduced and raised again',
-        patternRequiredForChanges: checkOutputPatterns.healthyMember,
+        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'etcd-replicas-changed',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -358,19 +366,19 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, corporate-proxy.
   {
     id: 'proxy-blocks-etcd',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/TCP_DENIED\/\d+ .*CONNECT \S+-etcd\S*:2379/],
     meaning: 'The connection to etcd goes through your proxy, which rejects it.',
     causes: [
       {
         title: 'NO_PROXY lacks the Service of etcd',
-        relatedSettings: ['controlPlane.statefulSet.env'],
+        suspectSettingPaths: ['controlPlane.statefulSet.env'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'NO_PROXY does not contain $VC-etcd.',
         steps: [
           {
             text: 'Add the name in the message and its headless Service to NO_PROXY in controlPlane.statefulSet.env.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -379,9 +387,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd rafthttp.
   {
     id: 'etcd-member-down',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     onlyFromSources: ['etcd', 'control-plane'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /prober detected unhealthy status.*"remote-peer-id":"\w+".*(?:i\/o timeout|no route to host|connection refused)/,
       /dial tcp \S+:2380: (?:i\/o timeout|connect: no route|connect: connection refused)/,
@@ -426,8 +434,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd server/etcdserver; vcluster-docs troubleshoot/etcd-compaction.
   {
     id: 'etcd-space',
-    precedenceGroup: 'store',
-    occursInAnyCluster: true,
+    rankedAs: 'store-or-dependency-failure',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [
       /mvcc: database space exceeded/,
@@ -441,7 +449,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The etcd database is full',
-        appliesToRoles: ['other'], // This is an etcd that does not belong to vCluster.
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
         outputIfConfirmed: 'ERRORS shows NOSPACE.',
         warningText: 'Do not delete the volume or files of etcd.',
@@ -453,7 +461,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Old revisions fill the etcd database',
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs'],
         lintRuleId: 'etcd-quota-over-volume',
         checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
         outputIfConfirmed: 'DB SIZE is close to 2 GB, and ERRORS shows NOSPACE.',
@@ -468,7 +476,7 @@ export const etcdSymptoms: readonly Symptom[] = [
           { text: 'Clear the alarm: etcd accepts writes again.', commands: ['etcdctl alarm disarm'] },
           {
             text: 'When all members are healthy, set --auto-compaction-mode=periodic and --auto-compaction-retention=30m in extraArgs of etcd.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -496,14 +504,14 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'peer-certificate',
-    precedenceGroup: 'store',
-    occursInAnyCluster: true,
+    rankedAs: 'store-or-dependency-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [badCertificatePattern, /rejected connection on (peer|client) endpoint/],
     meaning: 'etcd rejects a connection, because the certificates do not match.',
     causes: [
       {
         title: 'Only some pods use renewed certificates',
-        patternRequiredForChanges: checkOutputPatterns.validCertificate,
+        proofRequiredForRepairCommands: checkOutputPatterns.validCertificate,
         checkCommand: 'vcluster certs check $VC --namespace=$NS',
         outputIfConfirmed: 'All certificates are valid.',
         warningText: 'Do not delete the Secret with the certificate authority.',
@@ -523,9 +531,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-no-leader',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     onlyFromSources: ['etcd', 'control-plane', 'kubelet', 'kubectl'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /etcdserver: no leader/,
       /serving \/health false; no leader/,
@@ -553,8 +561,8 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The missing members are started one after the other',
-        requiredValues: [membersStartInOrderCondition],
-        patternRequiredForChanges: 'OrderedReady',
+        requiredConditions: [membersStartInOrderCondition],
+        proofRequiredForRepairCommands: 'OrderedReady',
         lintRuleId: 'etcd-ordered-ready',
         checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
@@ -586,9 +594,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-slow-disk',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['etcd', 'control-plane'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /slow fdatasync/,
       /leader failed to send out heartbeat on time/,
@@ -596,12 +604,12 @@ export const etcdSymptoms: readonly Symptom[] = [
       /waiting for ReadIndex response took too long/,
       /etcdserver: .*took too long/,
     ],
-    minShareOfLines: 0.01,
+    harmlessBelowShareOfLines: 1 / 100,
     meaning: 'The disk is too slow for etcd. Requests take long, and the leader changes without need.',
     causes: [
       {
         title: 'The storage class is too slow for etcd',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
         ],
@@ -619,14 +627,14 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'etcd has too little CPU, or shares its disk',
-        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
+        suspectSettingPaths: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
         lintRuleId: 'etcd-resources-tiny',
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'CPU of etcd is close to its limit. A few such lines after a start are normal.',
         steps: [
           {
             text: 'Raise the CPU request of etcd, one change at a time, while all members are healthy.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -635,9 +643,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster pull requests 212, 229.
   {
     id: 'etcd-peer-name',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['etcd', 'control-plane'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/lookup \S+-headless\S* .*no such host/],
     resolvedPattern: /(?:became|elected) leader|started vCluster controllers/,
@@ -651,7 +659,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The other members are never started',
-        requiredValues: [membersStartInOrderCondition],
+        requiredConditions: [membersStartInOrderCondition],
         lintRuleId: 'etcd-ordered-ready',
         checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
@@ -669,8 +677,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd; vcluster-docs troubleshoot/etcd-compaction.
   {
     id: 'etcd-timeouts',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/etcdserver: request timed out/, /etcdserver: leader changed/, /etcdserver: server stopped/],
     meaning: 'The API server is waiting for etcd, which does not answer in time.',
     causes: [
@@ -684,8 +692,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: pkg/etcd/util.go.
   {
     id: 'etcd-unreachable',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Couldn't connect to (embedded )?etcd \(will retry in a second\)/,
       /error waiting for etcd/,
@@ -708,7 +716,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       {
         title: 'A network policy blocks etcd',
         supportingPatterns: [/i\/o timeout/],
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         lintRuleId: 'netpol-external-store',
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy allows no egress to port 2379.',
@@ -719,8 +727,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-request-large',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/etcdserver: request is too large/, /trying to send message larger than max/],
     meaning: 'An object is larger than the 1.5 MiB that etcd accepts.',
     causes: [

@@ -1,9 +1,13 @@
-import { installerAndClientSources, syncedPodMentionPattern } from './shared-conditions.ts'
+import { installerAndClientSources, settingEquals, syncedPodMentionPattern } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD, each
 // with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster. The user fills in PROJECT.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
 
 /**
  * Matches a user in quotes, except the control plane (`vc-NAME`) and clients without a login, which do not
@@ -54,8 +58,8 @@ const builtInApiGroupPatterns = [
 export const forbiddenObjectSymptoms: readonly Symptom[] = [
   {
     id: 'grant-more-than-held',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/attempting to grant RBAC permissions not currently held/],
     meaning:
       'The release contains a Role with rights that your account does not have, so Kubernetes rejects it.',
@@ -71,7 +75,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
           },
           {
             text: 'Disable syncing of resources that you do not need: the Role then grants less.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -83,7 +87,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Disable the setting that needs the ClusterRole, or ask an administrator to create it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -91,15 +95,15 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   },
   {
     id: 'openshift-scc',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/unable to validate against any security context constraint/],
     meaning: 'OpenShift rejects the user ID or the privileges of the pod.',
     causes: [
       {
         title: 'The control plane runs as root or with a fixed user ID',
-        appliesToRoles: ['control-plane', 'etcd'],
-        relatedSettings: ['controlPlane.statefulSet.security.containerSecurityContext.runAsUser'],
+        appliesToComponents: ['control-plane', 'etcd'],
+        suspectSettingPaths: ['controlPlane.statefulSet.security.containerSecurityContext.runAsUser'],
         lintRuleId: 'openshift-uid',
         checkCommand: 'kubectl get namespace $NS --output=jsonpath={.metadata.annotations}',
         outputIfConfirmed: 'The user ID of the pod is outside the range in openshift.io/sa.scc.uid-range.',
@@ -107,7 +111,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove runAsUser and runAsGroup: OpenShift then assigns an ID from its range.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           {
             text: 'If it must stay as it is, ask an administrator to bind the constraint "anyuid" to the service account vc-$VC.',
@@ -116,7 +120,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A workload needs a user ID outside the allowed range',
-        appliesToRoles: ['workload', 'coredns'],
+        appliesToComponents: ['workload', 'coredns'],
         supportingPatterns: [syncedPodMentionPattern],
         checkCommand: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
         outputIfConfirmed: 'The event names a synced pod.',
@@ -131,8 +135,8 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 848, 2546.
   {
     id: 'account-cannot-create',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [installationForbiddenPattern],
     meaning: 'This account lacks a right in the cluster.',
@@ -146,7 +150,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The values need a ClusterRole, and only administrators can create one',
         supportingPatterns: [/clusterroles/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'rbac.clusterRole.enabled',
           'sync.fromHost.nodes.enabled',
           'sync.fromHost.ingressClasses.enabled',
@@ -157,7 +161,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Disable what needs cluster-wide rights: real nodes, ingress classes, storage classes. Or ask an administrator to install the chart.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -184,8 +188,8 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: chart/templates/service-monitor.yaml, tlsroute.yaml.
   {
     id: 'crd-missing',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [
       /no matches for kind "(\w+)" in version/,
@@ -207,26 +211,26 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       {
         title: 'A ServiceMonitor is enabled without the Prometheus operator',
         supportingPatterns: [/ServiceMonitor/],
-        requiredValues: [['controlPlane.serviceMonitor.enabled', 'is', true]],
+        requiredConditions: [settingEquals('controlPlane.serviceMonitor.enabled', true)],
         checkCommand: 'kubectl get crd servicemonitors.monitoring.coreos.com',
         outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Install the operator, or set controlPlane.serviceMonitor.enabled to false.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'A TLSRoute is enabled without the Gateway API',
         supportingPatterns: [/TLSRoute/],
-        relatedSettings: ['controlPlane.tlsRoute'],
+        suspectSettingPaths: ['controlPlane.tlsRoute'],
         checkCommand: 'kubectl get crd tlsroutes.gateway.networking.k8s.io',
         outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Install a current Gateway API on the host cluster, or use an Ingress or a load balancer.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -242,9 +246,9 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/namespace.
   {
     id: 'namespace-terminating',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/because it is being terminated|namespace \S+ is being terminated/],
     meaning: 'The namespace is being deleted and accepts no new objects.',
@@ -267,8 +271,8 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-not-permitted',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/is not permitted in project/],
     meaning: 'The Argo CD project does not allow this destination or this kind of object.',
     causes: [
@@ -283,9 +287,9 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: the code of the API server.
   {
     id: 'namespace-missing',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/namespaces "[^"]+" not found/],
     meaning: 'The namespace does not exist in the cluster.',

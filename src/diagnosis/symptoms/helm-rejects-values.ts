@@ -1,9 +1,12 @@
-import { installerAndClientSources } from './shared-conditions.ts'
+import { installerAndClientSources, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when Helm or the chart rejects the values, each with its possible causes and
 // their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version of the
 // virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Top-level keys that are typical of the values for vCluster 0.19 and earlier. */
 const legacyKeys = [
@@ -24,13 +27,18 @@ const legacyKeys = [
 
 const legacyKeyAlternatives = legacyKeys.join('|')
 
-/** Match the two wordings in which Helm's check of the schema rejects such a key. */
-const legacyKeyRejectedPatterns = [
-  // `additional properties 'syncer', 'isolation' not allowed`
-  new RegExp(`additional properties .*'(${legacyKeyAlternatives})'.* not allowed`),
-  // `- (root): Additional property syncer is not allowed`
-  new RegExp(String.raw`- \(root\): Additional property (${legacyKeyAlternatives}) is not allowed`),
-]
+/** Matches `additional properties 'syncer', 'isolation' not allowed`. */
+const legacyKeyInListPattern = new RegExp(
+  `additional properties .*'(${legacyKeyAlternatives})'.* not allowed`,
+)
+
+/** Matches `- (root): Additional property syncer is not allowed`. */
+const singleLegacyKeyPattern = new RegExp(
+  String.raw`- \(root\): Additional property (${legacyKeyAlternatives}) is not allowed`,
+)
+
+/** Match the two wordings in which Helm's check of the schema rejects a legacy key. */
+const legacyKeyRejectedPatterns = [legacyKeyInListPattern, singleLegacyKeyPattern]
 
 /** Matches an error in the output of a template: `YAML parse error on vcluster/templates/`. */
 const invalidTemplateOutputPattern = /YAML parse error on \S+\/templates\//
@@ -43,9 +51,9 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1179.
   {
     id: 'manifest-invalid',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /error validating "[^"]*": error validating data/,
       /ValidationError\(\w+/,
@@ -56,7 +64,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A field is misspelled or at the wrong level',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.security.containerSecurityContext',
           'controlPlane.statefulSet.scheduling.affinity',
           'controlPlane.service.spec',
@@ -67,7 +75,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Correct the field that the message names. The chart passes these sections to Kubernetes unchanged.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -76,13 +84,13 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: v0.20.6 pkg/cli/create_helm.go; chart/values.schema.json.
   {
     id: 'old-values-format',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [...legacyKeyRejectedPatterns, /using pre-v0\.20 formatting/],
     meaning: 'These values are for vCluster 0.19 or earlier. Charts since 0.20 have another structure.',
     causes: [
       {
         title: 'The values file is older than the chart',
-        relatedSettings: legacyKeys,
+        suspectSettingPaths: legacyKeys,
         lintRuleId: 'legacy-values-format',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'The values contain syncer, vcluster, isolation or other keys from the message.',
@@ -103,7 +111,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'In a parent chart, put the settings below the name of the dependency. Without one, remove that level.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -112,13 +120,13 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: chart/templates/_backingstore.tpl.
   {
     id: 'two-backing-stores',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/you can only enable one backingStore at the same time/],
     meaning: 'Two backing stores are enabled, and the chart accepts only one.',
     causes: [
       {
         title: 'More than one backing store is enabled',
-        relatedSettings: ['controlPlane.backingStore'],
+        suspectSettingPaths: ['controlPlane.backingStore'],
         lintRuleId: 'store-multiple',
         checkCommand:
           'kubectl get secret/vc-config-$VC --output=jsonpath={.metadata.annotations.vcluster\\.loft\\.sh/store} --namespace=$NS',
@@ -127,7 +135,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Keep this backing store enabled, and disable the others. Do not pass --reuse-values: it brings the old setting back.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -136,7 +144,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: chart/values.schema.json.
   {
     id: 'unknown-setting',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/additional properties '[^']+'.* not allowed/, /Additional property \S+ is not allowed/],
     meaning: 'The values contain a setting that this chart version does not have, so Helm changed nothing.',
     causes: [
@@ -148,7 +156,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Correct the name or the indentation. The message names the place where Helm found it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -158,7 +166,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is outside the versions that have the setting.',
         steps: [
-          { text: 'Use a chart version that has the setting, or remove the setting.', changesValues: true },
+          { text: 'Use a chart version that has the setting, or remove the setting.', editsValuesFile: true },
         ],
       },
       {
@@ -170,15 +178,15 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set --version to the chart that the file was written for, or replace the removed setting.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The chart no longer supports k3s or k0s',
         supportingPatterns: [/'k3s'/, /'k0s'/, /property k[30]s/],
-        supportingValues: [['controlPlane.distro.k3s.enabled', 'is', true]],
-        relatedSettings: ['controlPlane.distro.k3s', 'controlPlane.distro.k0s'],
+        supportingConditions: [settingEquals('controlPlane.distro.k3s.enabled', true)],
+        suspectSettingPaths: ['controlPlane.distro.k3s', 'controlPlane.distro.k0s'],
         lintRuleId: 'distro-k3s',
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART shows the version that still runs.',
@@ -186,7 +194,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Stay on the current chart, and change controlPlane.distro from k3s to k8s first. Charts 0.25 to 0.32 convert the data.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           { text: 'Upgrade further when the control plane runs on k8s.' },
         ],
@@ -196,13 +204,13 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: v0.36.1 chart/templates/_validate.tpl.
   {
     id: 'volume-snapshot-settings-removed',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/was removed in 0\.36\.0 and is no longer supported/],
     meaning: 'Chart 0.36 has no settings for volume snapshots and rejects values that contain them.',
     causes: [
       {
         title: 'The values still configure volume snapshots',
-        relatedSettings: [
+        suspectSettingPaths: [
           'sync.toHost.volumeSnapshots',
           'sync.toHost.volumeSnapshotContents',
           'sync.fromHost.volumeSnapshotClasses',
@@ -214,14 +222,14 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The output contains the setting in the message.',
         warningText:
           'Check your backups before you upgrade: from 0.36 on, snapshots of the cluster do not include volumes.',
-        steps: [{ text: 'Remove the named setting, even if it is false.', changesValues: true }],
+        steps: [{ text: 'Remove the named setting, even if it is false.', editsValuesFile: true }],
       },
     ],
   },
   // Source: chart/values.schema.json.
   {
     id: 'wrong-type',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [
       /got (string|number|integer|boolean|object|array|null), want /,
       /Invalid type\. Expected: \w+, given: \w+/,
@@ -239,7 +247,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove the quotes around numbers, true and false. On the command line, use --set instead of --set-string.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -247,16 +255,16 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         title: 'The value has another type than the chart expects',
         lintRuleId: 'value-refused',
         checkCommand: 'vcluster-wizard lint --file=vcluster.yaml',
-        steps: [{ text: 'Write the value with the type that the message expects.', changesValues: true }],
+        steps: [{ text: 'Write the value with the type that the message expects.', editsValuesFile: true }],
       },
     ],
   },
   // Source: observed when running Helm 4.1.4.
   {
     id: 'yaml-broken',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /error converting YAML to JSON/,
       /failed to parse \S+: (cannot unmarshal yaml|error)/,
@@ -273,7 +281,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Correct the line in the message. The mistake is often one line earlier.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -288,19 +296,19 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 3394.
   {
     id: 'auto-nodes-list',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/cannot unmarshal (?:object|array) into Go struct field \S*privateNodes\.autoNodes/],
     meaning: 'privateNodes.autoNodes has the form of another version.',
     causes: [
       {
         title: 'privateNodes.autoNodes is a map in 0.28 and 0.29, and a list from 0.30 on',
-        relatedSettings: ['privateNodes.autoNodes'],
+        suspectSettingPaths: ['privateNodes.autoNodes'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART shows the version.',
         steps: [
           {
             text: 'Write privateNodes.autoNodes as a list: one entry with provider and its pools.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -309,7 +317,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: chart/templates/_exportKubeConfig.tpl.
   {
     id: 'kubeconfig-secrets-both',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [
       /exportKubeConfig\.[sS]ecret and exportKubeConfig\.[aA]dditionalSecrets cannot be set at the same time/,
       /additional secret must have name and\/or namespace set/,
@@ -318,7 +326,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Two settings define the kubeconfig Secret',
-        relatedSettings: ['exportKubeConfig.secret', 'exportKubeConfig.additionalSecrets'],
+        suspectSettingPaths: ['exportKubeConfig.secret', 'exportKubeConfig.additionalSecrets'],
         lintRuleId: 'export-secret-conflict',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed:
@@ -326,7 +334,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Move the Secret to exportKubeConfig.additionalSecrets, and remove exportKubeConfig.secret.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -335,7 +343,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1057.
   {
     id: 'template-failed',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [
       /nil pointer evaluating interface/,
       /error calling (include|tpl|toYaml|range|index|merge)/,
@@ -346,11 +354,11 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
       {
         title: '--reuse-values keeps the old chart defaults',
         supportingPatterns: [/--reuse-values/],
-        extraScoreIfSupported: 2,
+        supportingPatternStrength: 'very-strong',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'Only your own settings are listed.',
         warningText: 'Do not use --reuse-values with a newer chart: its new sections are then missing.',
-        steps: [{ text: 'Upgrade with your values file and without --reuse-values.', changesValues: true }],
+        steps: [{ text: 'Upgrade with your values file and without --reuse-values.', editsValuesFile: true }],
       },
       {
         title: 'A section of the values is null or text',
@@ -360,7 +368,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove the empty section, so that the chart defaults apply, or complete it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },

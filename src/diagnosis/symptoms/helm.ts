@@ -6,6 +6,10 @@ import { applyValuesCommandMarker } from './commands.ts'
 // each with its possible causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name,
 // namespace and chart version of the virtual cluster, and `$OBJECT` by the object in the message. The user
 // fills in REVISION.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
 /** Matches the status of a locked release in the output of `helm history`. */
 const pendingRevisionPattern = /pending-(?:install|upgrade|rollback)/
@@ -21,8 +25,8 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'foreign-object',
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [/invalid ownership metadata/, /cannot be imported into the current release/],
     meaning: 'An object with the same name exists, and it belongs to another Helm release or to none.',
     causes: [
@@ -53,14 +57,14 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'helm-operation-pending',
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [/another operation \(install\/upgrade\/rollback\) is in progress/],
     meaning: 'An earlier Helm operation was interrupted, and the release is still locked.',
     causes: [
       {
         title: 'Helm was stopped during an upgrade',
-        patternRequiredForChanges: pendingRevisionPattern.source,
+        proofRequiredForRepairCommands: pendingRevisionPattern.source,
         checkCommand: 'helm history $VC --namespace=$NS',
         outputIfConfirmed: 'The last revision is pending-upgrade, pending-install or pending-rollback.',
         warningText: 'Do not remove the release: this can delete the volume with all data.',
@@ -78,7 +82,7 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'chart-repository-unreachable',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     needsEvidenceToPickCause: true,
     patterns: [
       /charts\.loft\.sh.*(no such host|i\/o timeout|connection refused|cannot be reached|x509)/,
@@ -101,7 +105,7 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'chart-version-missing',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [
       /chart "vcluster" (matching|version) \S+ not found/,
       /no chart version found for vcluster/,
@@ -120,8 +124,8 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: Flux.
   {
     id: 'flux-chart-not-ready',
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [/HelmChart '?\S+'? is not ready/, /dependency '[^']+' is not ready/],
     meaning: 'Flux is waiting for the chart or for another release.',
     causes: [
@@ -136,7 +140,7 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 972.
   {
     id: 'helm-too-old',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     patterns: [/unclosed action/, /function "\w+" not defined/],
     meaning: 'This Helm version cannot read the templates of the chart.',
     causes: [
@@ -152,8 +156,8 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'no-deployed-release',
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [/has no deployed releases/],
     meaning: 'The first installation failed, so there is nothing to upgrade.',
     causes: [
@@ -176,9 +180,9 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'release-name-in-use',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/cannot re-?use a name that is still in use/],
     meaning: 'A release with this name exists in the namespace.',
     causes: [
@@ -198,7 +202,7 @@ export const helmSymptoms: readonly Symptom[] = [
   },
   {
     id: 'release-name-number',
-    precedenceGroup: 'object-name',
+    rankedAs: 'invalid-object-name',
     onlyFromSources: ['control-plane'],
     patterns: [/cannot unmarshal number into Go struct field \S*metadata\.labels/],
     meaning: 'The release has a number as its name, which old charts write without quotes.',
@@ -216,8 +220,8 @@ export const helmSymptoms: readonly Symptom[] = [
   // running Helm 4 after such a patch.
   {
     id: 'fields-of-another-tool',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/conflicts? with "vcluster"/],
     meaning: 'Helm 4 stops when another tool has changed a field that the upgrade would change.',
     causes: [
@@ -240,8 +244,8 @@ export const helmSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'release-failed',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [failedReleaseRowPattern, /^STATUS: failed/m],
     meaning: 'The last Helm operation failed. Its own error names the reason.',
     causes: [

@@ -1,19 +1,30 @@
-import { syncedPodMentionPattern } from './shared-conditions.ts'
+import { componentOutsideVcluster, settingIsSet, syncedPodMentionPattern } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 
 // The known messages that appear when a node cannot pull or run an image, each with its possible causes and
 // their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD` by
-// the affected pod. A cause for the role `other` is about pods that do not belong to vCluster.
+// the affected pod.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
+
+const maxCharactersBeforeReason = 900
+const maxImageNameLength = 200
 
 /** Matches the start of a failed pull, such as `pull image "nginx:1"`, and the text up to its reason. */
-const pullFailureStartPattern = /pull(?:ing| and unpack)? image "[^"]+".{0,900}/
+const pullFailureStartPattern = new RegExp(
+  String.raw`pull(?:ing| and unpack)? image "[^"]+".{0,${maxCharactersBeforeReason}}`,
+)
 
 /**
  * Matches an event about a pull, such as `Back-off pulling image "ghcr.io/`, up to some point in the name of
  * the image.
  */
-const pulledImageStartPattern = /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}/
+const pulledImageStartPattern = new RegExp(
+  String.raw`(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,${maxImageNameLength}}`,
+)
 
 /** Matches the mention of a pod or image of CoreDNS. */
 const corednsMentionPattern = combineAlternatives(
@@ -43,6 +54,11 @@ const privateRegistryPatterns = [
 /** Matches an image from another registry than Docker Hub: `image "ghcr.io/`. */
 const imageOutsideDockerHubPattern = /image "(?!docker\.io)[\w-]+\.[\w.:-]+\//
 
+/** Matches `failed to authorize: failed to fetch anonymous token: … 401`, also with the status 403. */
+const registryDeniesTokenPattern = new RegExp(
+  String.raw`failed to authorize: failed to fetch (anonymous|oauth) token.{0,${maxCharactersBeforeReason}}\b40[13]\b`,
+)
+
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
@@ -51,20 +67,20 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: containerd, core/remotes/docker.
   {
     id: 'image-login',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       joinPatterns(
         pullFailureStartPattern,
         /(401 Unauthorized|403 Forbidden|pull access denied|no basic auth credentials|unauthorized|denied: )/,
       ),
-      /failed to authorize: failed to fetch (anonymous|oauth) token.{0,900}\b40[13]\b/,
+      registryDeniesTokenPattern,
     ],
     meaning: 'The registry requires a login, or rejects it.',
     causes: [
       {
         title: 'The login for this registry is missing or wrong',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get pod/$POD --output=jsonpath={.spec.imagePullSecrets} --namespace=$NS',
         outputIfConfirmed:
           'The answer is empty, or names a Secret that does not exist or has an old password.',
@@ -76,8 +92,8 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The control plane has no pull secret',
-        appliesToRoles: ['control-plane', 'etcd'],
-        relatedSettings: [
+        appliesToComponents: ['control-plane', 'etcd'],
+        suspectSettingPaths: [
           'controlPlane.advanced.serviceAccount.imagePullSecrets',
           'controlPlane.advanced.defaultImageRegistry',
         ],
@@ -88,22 +104,22 @@ export const imageSymptoms: readonly Symptom[] = [
           { text: 'Create a Secret with the login in the namespace $NS.' },
           {
             text: 'Add its name to controlPlane.advanced.serviceAccount.imagePullSecrets.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'Workloads have no pull secret',
-        appliesToRoles: ['workload', 'coredns', 'other'],
+        appliesToComponents: ['workload', 'coredns', componentOutsideVcluster],
         supportingPatterns: [syncedPodMentionPattern, corednsMentionPattern],
-        relatedSettings: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
+        suspectSettingPaths: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
         lintRuleId: 'pull-secrets',
         checkCommand: 'kubectl get serviceaccount/vc-workload-$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'imagePullSecrets is missing. CoreDNS uses this account as well.',
         steps: [
           {
             text: 'Add the Secret to controlPlane.advanced.workloadServiceAccount.imagePullSecrets.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -112,8 +128,8 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet; vcluster-docs air-gapped.
   {
     id: 'image-missing',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       joinPatterns(
         pullFailureStartPattern,
@@ -125,7 +141,7 @@ export const imageSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The name or tag of the image is wrong, or the registry lacks it',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: '"Image" has a tag that was never published, or a misspelled name.',
         steps: [{ text: 'Correct the image in the workload, or copy it to this registry.' }],
@@ -133,36 +149,36 @@ export const imageSymptoms: readonly Symptom[] = [
       {
         title: 'The image tag does not exist',
         supportingPatterns: [joinPatterns(pulledImageStartPattern, /(?:loft-sh\/vcluster|\/etcd:)/)],
-        requiredValues: [['controlPlane.statefulSet.image.tag', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.image.tag')],
         lintRuleId: 'image-tag-v',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The tag of the image begins with "v", or is not a published version.',
         steps: [
           {
             text: 'Remove the image tag from the values: the chart then chooses the right one.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'This Kubernetes version has no image',
         supportingPatterns: [joinPatterns(pulledImageStartPattern, /loft-sh\/kubernetes/)],
-        requiredValues: [['controlPlane.distro.k8s.image.tag', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.distro.k8s.image.tag')],
         lintRuleId: 'k8s-tag-format',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The missing image is loft-sh/kubernetes.',
         steps: [
           {
             text: 'Set controlPlane.distro.k8s.image.tag to a published version, or remove it to use the chart default.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'Your own registry or mirror lacks this image',
         supportingPatterns: privateRegistryPatterns,
-        extraScoreIfSupported: 2,
-        requiredValues: [['controlPlane.advanced.defaultImageRegistry', 'set']],
+        supportingPatternStrength: 'very-strong',
+        requiredConditions: [settingIsSet('controlPlane.advanced.defaultImageRegistry')],
         lintRuleId: 'registry-flatten',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The image begins with controlPlane.advanced.defaultImageRegistry.',
@@ -174,7 +190,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The name or tag of the image is wrong, or the registry lacks it',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
+        appliesToComponents: ['control-plane', 'etcd', 'coredns', 'workload'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: '"Image" has a tag that was never published, or a misspelled name.',
         steps: [{ text: 'Correct the image, or copy it to this registry.' }],
@@ -184,8 +200,8 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'image-network',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       joinPatterns(
         pullFailureStartPattern,
@@ -196,21 +212,21 @@ export const imageSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The host cluster has no access to the registry',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
-        relatedSettings: ['controlPlane.advanced.defaultImageRegistry'],
+        appliesToComponents: ['control-plane', 'etcd', 'coredns', 'workload'],
+        suspectSettingPaths: ['controlPlane.advanced.defaultImageRegistry'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The event names a timeout or an unknown host.',
         steps: [
           {
             text: 'Copy the images to a registry that the nodes can reach, and set controlPlane.advanced.defaultImageRegistry to it.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The node does not trust the certificate of the registry',
         supportingPatterns: [/x509/],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The event contains "x509".',
         steps: [{ text: 'Install the CA certificate of the registry on the nodes.' }],
@@ -220,8 +236,8 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'image-rate-limit',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /toomanyrequests|pull rate limit/,
       joinPatterns(pullFailureStartPattern, /429 Too Many Requests/),
@@ -240,8 +256,8 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'image-platform',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/[Ee]xec format error/, /no match for platform in manifest/],
     meaning: 'The image was built for another processor.',
     causes: [
@@ -274,14 +290,14 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/images.
   {
     id: 'image-never-pulled',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\bErrImageNeverPull\b/, /is not present with pull policy of Never/],
     meaning: 'The node lacks the image, and the pull policy forbids pulling it.',
     causes: [
       {
         title: 'imagePullPolicy is Never',
-        relatedSettings: ['controlPlane.statefulSet.imagePullPolicy'],
+        suspectSettingPaths: ['controlPlane.statefulSet.imagePullPolicy'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The last event names the image.',
         steps: [{ text: 'Load the image onto every node, or set imagePullPolicy to IfNotPresent.' }],
@@ -291,15 +307,15 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/images.
   {
     id: 'image-name-invalid',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\bInvalidImageName\b/, /Failed to apply default image tag/],
     meaning: 'The name of the image is not valid.',
     causes: [
       {
         title: 'The name has capital letters, a scheme such as https://, or an empty part',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
-        relatedSettings: ['controlPlane.statefulSet.image', 'controlPlane.advanced.defaultImageRegistry'],
+        appliesToComponents: ['control-plane', 'etcd', 'coredns', 'workload'],
+        suspectSettingPaths: ['controlPlane.statefulSet.image', 'controlPlane.advanced.defaultImageRegistry'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: '"Image" does not have the form registry/repository:tag.',
         steps: [{ text: 'Correct the registry, the repository or the tag.' }],
@@ -309,8 +325,8 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'image-pull',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [/ImagePullBackOff/, /ErrImagePull/, /Back-off pulling image/],
     meaning: 'The node cannot pull an image. The event "Failed to pull image" shows why.',
     causes: [

@@ -34,7 +34,7 @@ import { webhookSymptoms } from './webhooks.ts'
 
 /**
  * All symptoms: the known error messages and states that the diagnosis recognises. If several match, their
- * `precedenceGroup` and the length of the match decide between them. The order of this list only breaks ties.
+ * rank (`rankedAs`) and the length of the match decide between them. The order of this list only breaks ties.
  */
 export const symptoms: readonly Symptom[] = [
   ...helmRejectsValuesSymptoms,

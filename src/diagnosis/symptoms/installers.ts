@@ -1,9 +1,12 @@
+import { settingEquals, settingIsEmpty } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when a tool such as Argo CD, Flux or Helm installs a virtual cluster and
 // waits for it, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster, and `$POD` by the affected pod. The user fills in APPLICATION. The
-// precedence group `admission` covers refusals by Argo CD as well as those by Kubernetes.
+// namespace of the virtual cluster, and `$POD` by the affected pod. The user fills in APPLICATION.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Matches a line of the Argo CD CLI: its name, or a fatal error in one of its log formats. */
 const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/
@@ -16,8 +19,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 893, 1035.
   {
     id: 'argocd-cluster-login',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /error getting server version: .*/,
       /failed to get cluster info for \S+/,
@@ -28,28 +31,28 @@ export const installerSymptoms: readonly Symptom[] = [
       {
         title: 'Argo CD has an address that only your computer can reach',
         supportingPatterns: [/localhost|127\.0\.0\.1/],
-        supportingValues: [['exportKubeConfig.server', 'unset']],
+        supportingConditions: [settingIsEmpty('exportKubeConfig.server')],
         lintRuleId: 'export-server-missing',
         checkCommand: 'argocd cluster list',
         outputIfConfirmed: 'SERVER is localhost or 127.0.0.1.',
         steps: [
           {
             text: 'Set exportKubeConfig.server to https://$VC.$NS.svc:443, and add the cluster to Argo CD with this kubeconfig.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'A network policy blocks the control plane',
         supportingPatterns: [/i\/o timeout/],
-        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        requiredConditions: [settingEquals('policies.networkPolicy.enabled', true)],
         lintRuleId: 'netpol-api-blocked',
         checkCommand: 'kubectl get networkpolicy --namespace=$NS',
         outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [
           {
             text: 'Allow the namespace of Argo CD to reach port 8443 of the control plane.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -62,7 +65,7 @@ export const installerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Enable SSL passthrough, or use a token instead of a client certificate.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -71,7 +74,7 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: cluster-api-provider-vcluster issues 20, 43.
   {
     id: 'capi-secret-missing',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [/CheckFailed.*Secret "vc-[^"]+" not found/, /Secret "vc-[^"]+" not found/],
     meaning: 'Cluster API waits for the kubeconfig Secret, which the control plane writes when it runs.',
     causes: [
@@ -85,7 +88,7 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: pkg/util/clihelper, pkg/cli/podprinter.
   {
     id: 'cli-waits',
-    precedenceGroup: 'waiting',
+    rankedAs: 'waiting-or-restarting',
     patterns: [
       /Waiting for vcluster to come up/,
       /has critical status: \w+/,
@@ -107,8 +110,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-manifest-error',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Manifest generation error \(cached\)/,
       /ComparisonError/,
@@ -137,8 +140,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-sync-failed',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /one or more (objects failed to apply|synchronization tasks (are not valid|completed unsuccessfully))/,
     ],
@@ -154,8 +157,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD 3.4.
   {
     id: 'argocd-invalid-spec',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /InvalidSpecError/,
       /Application referencing project \S+ which does not exist/,
@@ -175,8 +178,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD 3.4.
   {
     id: 'argocd-requires-pruning',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\d resources require pruning/, /ignored \(requires pruning\)/],
     meaning: 'The sync left objects behind that are no longer rendered.',
     causes: [
@@ -191,8 +194,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD 3.4.
   {
     id: 'argocd-operation-running',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/another operation is already in progress/],
     meaning: 'Argo CD runs only one sync of an Application at a time.',
     causes: [
@@ -206,8 +209,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD 3.4.
   {
     id: 'argocd-permission-denied',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/code = PermissionDenied desc = permission denied/],
     requiredContextPattern: argoCdCliLinePattern,
     meaning: 'Argo CD gives this answer for an Application that does not exist, or that you may not use.',
@@ -226,8 +229,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD 3.4.
   {
     id: 'argocd-out-of-sync',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [/Status: +OutOfSync/],
     meaning:
       'The Application is OutOfSync: a change is not synced yet, or Kubernetes fills in a field, such as a node port.',
@@ -246,8 +249,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Flux helm-controller.
   {
     id: 'flux-helm-failed',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Helm (install|upgrade) failed for release/,
       /(install|upgrade) retries exhausted/,
@@ -279,8 +282,8 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: the code of Helm.
   {
     id: 'helm-wait-timeout',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /timed out waiting for the condition/,
       /(INSTALLATION|UPGRADE) FAILED: (context deadline exceeded|resource .* not ready)/,

@@ -1,4 +1,4 @@
-import { installerAndClientSources } from './shared-conditions.ts'
+import { installerAndClientSources, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { applyValuesCommandMarker } from './commands.ts'
 
@@ -6,6 +6,12 @@ import { applyValuesCommandMarker } from './commands.ts'
 // its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
 // values. The user fills in JOB.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
+
+const maxIpAddressLength = 45
 
 /**
  * Matches the event of a StatefulSet or Deployment that cannot create its pod:
@@ -13,6 +19,11 @@ import { applyValuesCommandMarker } from './commands.ts'
  * added to the pod later.
  */
 const invalidPodOfValidTemplatePattern = /(?:failed error|Error creating): Pod "[^"]+" is invalid/
+
+/** Matches `spec.clusterIP: Invalid value: "10.96.0.5": field is immutable`. */
+const immutableClusterIpPattern = new RegExp(
+  String.raw`spec\.clusterIP: Invalid value: "[^"]{0,${maxIpAddressLength}}": field is immutable`,
+)
 
 /**
  * Source: the code of Kubernetes.
@@ -22,16 +33,16 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: Kubernetes pkg/apis/apps/validation.
   {
     id: 'statefulset-immutable',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/updates to statefulset spec for fields other than/],
     meaning:
       'Kubernetes cannot change this part of an existing StatefulSet. Other objects of the release may have changed all the same.',
     causes: [
       {
         title: 'The volume size or storage class blocks the upgrade',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.volumeClaim.size',
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.accessModes',
@@ -60,7 +71,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The pod management policy changed',
         supportingPatterns: [/podManagementPolicy/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.scheduling.podManagementPolicy',
           'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
         ],
@@ -80,7 +91,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The backing store or its persistence changed',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.backingStore',
           'controlPlane.statefulSet.persistence.volumeClaim.enabled',
         ],
@@ -92,7 +103,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Restore the previous setting. Another backing store needs a migration, not an upgrade.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -101,15 +112,15 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/apis/core/validation.
   {
     id: 'claim-immutable',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/spec is immutable after creation except resources\.requests/],
     meaning: 'Kubernetes cannot change the storage class or access mode of an existing volume claim.',
     causes: [
       {
         title: 'The storage class, access mode or volume changed',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.accessModes',
           'controlPlane.statefulSet.persistence.volumeClaim.size',
@@ -121,7 +132,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Restore the old values. For another storage class, restore a snapshot into a new virtual cluster.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -130,28 +141,28 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/service.
   {
     id: 'nodeport-taken',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/provided port is already allocated/],
     meaning: 'Another Service uses this node port.',
     causes: [
       {
         title: 'The fixed node port is taken',
-        supportingValues: [['controlPlane.service.httpsNodePort', 'set']],
+        supportingConditions: [settingIsSet('controlPlane.service.httpsNodePort')],
         lintRuleId: 'nodeport-collision',
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'Another Service shows the port of the message.',
         steps: [
           {
             text: 'Choose another port, or remove the setting: Kubernetes then chooses one.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'A Service of a workload asks for a node port that is taken on the host cluster',
-        appliesToRoles: ['workload'],
+        appliesToComponents: ['workload'],
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'Another Service shows the port of the message.',
         steps: [
@@ -163,8 +174,8 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/storage.
   {
     id: 'claim-not-resizable',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/only dynamically provisioned pvc can be resized/],
     meaning: 'The cluster refuses to enlarge this volume claim.',
@@ -185,25 +196,25 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/apis/core/validation.
   {
     id: 'claim-smaller',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/field can not be less than (previous value|status\.capacity)/],
     meaning: 'A volume claim cannot shrink.',
     causes: [
       {
         title: 'The new size is below the current size',
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'CAPACITY is larger than the size in the values file.',
-        steps: [{ text: 'Set the size to CAPACITY or more.', changesValues: true }],
+        steps: [{ text: 'Set the size to CAPACITY or more.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'duplicate-volume',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /(volumes|containers|initContainers)\[\d+\]\.name: Duplicate value/,
       /mountPath: Invalid value.*must be unique/,
@@ -215,19 +226,19 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       {
         title: 'An added volume has a name that the chart uses',
         supportingPatterns: [/Duplicate value|must be unique/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.persistence.addVolumes',
           'controlPlane.statefulSet.persistence.addVolumeMounts',
         ],
         lintRuleId: 'volume-name-clash',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'An added volume is called data, certs, tmp, binaries or helm-cache.',
-        steps: [{ text: 'Rename your volume, or change its mount path.', changesValues: true }],
+        steps: [{ text: 'Rename your volume, or change its mount path.', editsValuesFile: true }],
       },
       {
         title: 'A webhook of the host cluster adds containers twice',
         supportingPatterns: [/pod-syncer|SyncError/],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl get mutatingwebhookconfigurations',
         outputIfConfirmed: 'The list contains the tool that adds the container.',
         steps: [{ text: 'Exclude synced pods from that webhook.' }],
@@ -237,8 +248,8 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 553.
   {
     id: 'field-immutable',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
       /cannot patch "[^"]+" with kind (Job|Deployment|Service).*(field is immutable|Invalid value)/,
@@ -249,7 +260,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane changes between Deployment and StatefulSet',
         supportingPatterns: [/\b(?:Deployment|StatefulSet)\b/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.backingStore',
           'controlPlane.statefulSet.persistence.volumeClaim.enabled',
         ],
@@ -257,7 +268,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get deployment,statefulset --namespace=$NS',
         outputIfConfirmed: 'The running workload has another kind than the new values produce.',
         warningText: 'Do not force the upgrade of a control plane with data.',
-        steps: [{ text: 'Restore the previous backing store and persistence.', changesValues: true }],
+        steps: [{ text: 'Restore the previous backing store and persistence.', editsValuesFile: true }],
       },
       {
         title: 'A Job of an old chart is left over',
@@ -276,16 +287,16 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: apimachinery resource.
   {
     id: 'invalid-quantity',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/quantities must match the regular expression/],
     meaning: 'An amount of CPU, memory or disk is not valid.',
     causes: [
       {
         title: 'A unit is misspelled',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.resources',
           'controlPlane.statefulSet.persistence.volumeClaim.size',
         ],
@@ -293,7 +304,10 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A value looks like 4096MB or "2 Gi".',
         steps: [
-          { text: 'Use Mi or Gi for memory and disks, and m for CPU, without a space.', changesValues: true },
+          {
+            text: 'Use Mi or Gi for memory and disks, and m for CPU, without a space.',
+            editsValuesFile: true,
+          },
         ],
       },
     ],
@@ -301,8 +315,8 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: the code of the API server.
   {
     id: 'label-not-text',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /cannot unmarshal (number|bool|object) into Go struct field \S*(labels|annotations|value|env)/,
     ],
@@ -313,15 +327,15 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         lintRuleId: 'label-values-string',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A label, annotation or variable has a value without quotes.',
-        steps: [{ text: 'Put the value in quotes.', changesValues: true }],
+        steps: [{ text: 'Put the value in quotes.', editsValuesFile: true }],
       },
     ],
   },
   // Source: apimachinery validation.
   {
     id: 'name-too-long',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/must be no more than (63|253) characters/],
     meaning: 'A name is too long for Kubernetes.',
     causes: [
@@ -342,15 +356,15 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/service.
   {
     id: 'nodeport-range',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/provided port is not in the valid range/],
     meaning: 'The node port is outside the range of the cluster.',
     causes: [
       {
         title: 'The node port is too low or too high',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.service.httpsNodePort',
           'controlPlane.service.kubeletNodePort',
           'controlPlane.service.spec.ports',
@@ -358,49 +372,49 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         lintRuleId: 'nodeport-range',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A port is below 30000 or above 32767.',
-        steps: [{ text: 'Choose a port within the range in the message.', changesValues: true }],
+        steps: [{ text: 'Choose a port within the range in the message.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'request-over-limit',
-    precedenceGroup: 'admission',
+    rankedAs: 'rejected-object',
     onlyFromSources: installerAndClientSources,
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/must be less than or equal to (cpu|memory|ephemeral-storage) limit/],
     meaning: 'A request is higher than its limit.',
     causes: [
       {
         title: 'Only the request or only the limit was changed',
-        relatedSettings: ['controlPlane.statefulSet.resources'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources'],
         lintRuleId: 'resources-request-over-limit',
         checkCommand: 'helm get values $VC --all --namespace=$NS',
         outputIfConfirmed: 'Under resources, a request is higher than its limit.',
-        steps: [{ text: 'Raise the limit, or lower the request.', changesValues: true }],
+        steps: [{ text: 'Raise the limit, or lower the request.', editsValuesFile: true }],
       },
       {
         title: 'A LimitRange adds a default limit that is below the request',
         supportingPatterns: [invalidPodOfValidTemplatePattern],
-        relatedSettings: ['controlPlane.statefulSet.resources.limits'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.limits'],
         checkCommand: 'kubectl describe limitrange --namespace=$NS',
         outputIfConfirmed: '"Default Limit" is below the request in the message.',
-        steps: [{ text: 'Raise the limit, or lower the request.', changesValues: true }],
+        steps: [{ text: 'Raise the limit, or lower the request.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'service-address-fixed',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
-    patterns: [/spec\.clusterIP: Invalid value: "[^"]{0,45}": field is immutable/, /may not change once set/],
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
+    patterns: [immutableClusterIpPattern, /may not change once set/],
     meaning: 'The cluster IP and IP family of a Service cannot change.',
     causes: [
       {
         title: 'The values set another address for the Service',
-        relatedSettings: ['controlPlane.service.spec'],
+        suspectSettingPaths: ['controlPlane.service.spec'],
         lintRuleId: 'cluster-ip-fixed',
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed:
@@ -410,7 +424,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove the setting, or restore the old value: certificates and kubeconfigs contain this address.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },

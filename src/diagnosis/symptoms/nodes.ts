@@ -1,16 +1,26 @@
 import { standaloneCauses } from './standalone.ts'
-import { vclusterAndOtherRoles } from './shared-conditions.ts'
+import { componentOutsideVcluster, componentsInAndOutsideVcluster } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when a node fails, or lacks something that a pod needs, each with its
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster, and `$POD` and
 // `$NODE` by the affected pod and its node.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
+
+/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
+const maxGapLength = 300
 
 /**
  * Matches the status `Evicted`, but not in a line with "Evicted pod", which is the symptom
  * `evicted-by-autoscaler`.
  */
-const evictedByKubeletPattern = /\bEvicted\b(?! pod\b|.{0,300} Evicted pod\b)/
+const evictedByKubeletPattern = new RegExp(
+  String.raw`\bEvicted\b(?! pod\b|.{0,${maxGapLength}} Evicted pod\b)`,
+)
 
 /** Matches a row of `kubectl get pods`: `dev-0  1/1  Terminating`. */
 const terminatingPodRowPattern = /^ *(?:pod\/)?\S+\s+\d+\/\d+\s+Terminating\b/m
@@ -26,8 +36,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: the node lifecycle controller of Kubernetes.
   {
     id: 'node-not-ready',
-    precedenceGroup: 'node',
-    occursInAnyCluster: true,
+    rankedAs: 'node-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /NodeNotReady/,
       /\bNotReady\b/,
@@ -54,8 +64,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   },
   {
     id: 'disk-pressure',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /DiskPressure +True/,
       /HasDiskPressure/,
@@ -65,7 +75,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The disk of the node is almost full',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe nodes',
         outputIfConfirmed: 'DiskPressure is True.',
         steps: [
@@ -79,8 +89,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: kubernetes-sigs/karpenter, the events of its terminator.
   {
     id: 'evicted-by-autoscaler',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\bEvicted pod\b/],
     meaning: 'The pod was evicted because its node is being drained.',
     causes: [
@@ -94,8 +104,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/eviction.
   {
     id: 'evicted',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /The node was low on resource: /,
       /The node had condition: \[\w+Pressure/,
@@ -106,11 +116,11 @@ export const nodeSymptoms: readonly Symptom[] = [
     ],
     meaning: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
     causes: [
-      // The first two causes are the same fault with different repairs. The control plane and etcd are
-      // repaired in the values, and any other pod in its own spec.
+      // A node with too little disk or memory is listed twice, because the repair differs: the control plane
+      // and etcd are repaired in the values, and any other pod in its own spec.
       {
         title: 'The node has too little disk or memory',
-        appliesToRoles: ['other', 'workload', 'coredns'],
+        appliesToComponents: [componentOutsideVcluster, 'workload', 'coredns'],
         supportingPatterns: [/node was low on resource/],
         checkCommand: 'kubectl describe node $NODE',
         outputIfConfirmed: 'MemoryPressure or DiskPressure is True.',
@@ -120,26 +130,29 @@ export const nodeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The node has too little disk or memory',
-        appliesToRoles: ['control-plane', 'etcd'],
-        relatedSettings: ['controlPlane.statefulSet.resources.requests'],
+        appliesToComponents: ['control-plane', 'etcd'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.requests'],
         lintRuleId: 'resources-missing',
         checkCommand: 'kubectl describe node $NODE',
         outputIfConfirmed: 'MemoryPressure or DiskPressure is True.',
         steps: [
           {
             text: 'Free space on the node, and set requests for memory and ephemeral storage. The StatefulSet creates the pod again.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The control plane wrote more temporary data than allowed',
         supportingPatterns: [/usage exceeds|exceeded its local ephemeral storage limit/],
-        relatedSettings: ['controlPlane.statefulSet.resources.limits.ephemeral-storage'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources.limits.ephemeral-storage'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The message contains "usage exceeds".',
         steps: [
-          { text: 'Raise controlPlane.statefulSet.resources.limits.ephemeral-storage.', changesValues: true },
+          {
+            text: 'Raise controlPlane.statefulSet.resources.limits.ephemeral-storage.',
+            editsValuesFile: true,
+          },
         ],
       },
     ],
@@ -147,14 +160,14 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: the known issues of kind.
   {
     id: 'too-many-open-files',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/too many open files/],
     meaning: 'The node allows too few open files or file watchers.',
     causes: [
       {
         title: 'Many containers share one machine',
-        patternRequiredForChanges: inotifyLimitOutputPattern.source,
+        proofRequiredForRepairCommands: inotifyLimitOutputPattern.source,
         checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances',
         outputIfConfirmed: 'On the node, the answer is 128.',
         steps: [
@@ -172,8 +185,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'no-pod-network',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/Failed to create pod sandbox/, /FailedCreatePodSandBox/],
     meaning: 'The node could not set up the network of the pod.',
     causes: [
@@ -192,7 +205,7 @@ export const nodeSymptoms: readonly Symptom[] = [
       {
         title: 'The node has no free addresses for pods',
         supportingPatterns: [/no available IP|failed to assign an IP/],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
         outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
         steps: [{ text: 'Add addresses or nodes, or restart the pod of the plugin on this node.' }],
@@ -200,7 +213,7 @@ export const nodeSymptoms: readonly Symptom[] = [
       {
         title: 'The Istio CNI plugin runs inside the virtual cluster',
         supportingPatterns: [/istio-cni/],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl get pods --namespace=$NS',
         outputIfConfirmed: 'A synced pod is called "istio-cni".',
         steps: [{ text: 'Install the CNI plugin on the host cluster instead.' }],
@@ -210,14 +223,14 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: containerd, internal/cri.
   {
     id: 'runtime-missing',
-    precedenceGroup: 'machine',
-    occursInAnyCluster: true,
+    rankedAs: 'unprepared-machine',
+    alsoOccursWithoutVcluster: true,
     patterns: [/no runtime for "[^"]+" is configured/],
     meaning: 'The node lacks the container runtime that the runtime class of the pod names.',
     causes: [
       {
         title: 'The runtime is not installed on this node',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get runtimeclass',
         outputIfConfirmed: 'HANDLER has the name in the message.',
         steps: [{ text: 'Run the pod on nodes that have this runtime, or use another runtime class.' }],
@@ -227,8 +240,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs troubleshoot/noexec-emptydir-volumes.
   {
     id: 'binaries-noexec',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/exec: "?\/binaries\/\S+: permission denied/],
     meaning: 'The node does not run programs from temporary volumes.',
     causes: [
@@ -243,7 +256,7 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, selinux.
   {
     id: 'selinux',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['node', 'unknown'],
     patterns: [/avc:\s+denied.*(?:vcluster|container_runtime_exec_t)/, /failed to install vcluster-selinux/],
     meaning: 'SELinux on the node blocks vCluster.',
@@ -258,8 +271,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   },
   {
     id: 'pod-terminating',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [terminatingPodRowPattern],
     meaning: 'The pod is being deleted and has not stopped yet.',
     causes: [

@@ -5,51 +5,51 @@
  */
 const precedenceGroups = [
   // Helm or the vCluster CLI rejects its input, or the object is being deleted.
-  'input',
+  'rejected-input',
   // vCluster Platform rejects the cluster.
-  'platform-limit',
+  'rejected-by-platform',
   // A name makes the objects invalid.
-  'object-name',
+  'invalid-object-name',
   // The host cluster rejects an object.
-  'admission',
+  'rejected-object',
   // A volume is still attached elsewhere, which is more specific than its failed node.
-  'volume-in-use',
+  'volume-attached-elsewhere',
   // The node has failed, or cannot use the volume.
-  'node',
+  'node-failure',
   // The pod gets no node or volume.
-  'scheduling',
+  'pod-without-node-or-volume',
   // The machine is not prepared for Standalone or a private node.
-  'machine',
+  'unprepared-machine',
   // The container cannot start.
-  'container',
+  'container-cannot-start',
   // A component rejects its flags.
-  'flags',
+  'rejected-flag',
   // The control plane exits while it starts.
-  'startup',
+  'startup-failure',
   // The store, or something else that the control plane needs, fails.
-  'store',
+  'store-or-dependency-failure',
   // Parts of the virtual cluster cannot reach each other.
-  'connection',
+  'internal-connection-failure',
   // The control plane may not write the Lease that elects its leader. That stops all of its work, so it ranks
   // before a missing permission that stops only one sync.
-  'leader-election',
+  'leader-election-failure',
   // A backup or restore fails. Other symptoms are ignored in its log lines, because an error such as a full
   // disk there concerns the backup, and not the cluster.
-  'backup',
+  'backup-or-restore-failure',
   // The control plane runs, and one of its features fails.
-  'operation',
+  'feature-failure',
   // A client or a request fails.
-  'client',
+  'client-request-failure',
   // An optional part fails, and the cluster runs without it.
-  'optional-part',
+  'optional-part-failure',
   // The message is the result of another fault, which it does not name.
-  'consequence',
+  'effect-of-another-fault',
   // Something waits or restarts, for any reason.
-  'waiting',
+  'waiting-or-restarting',
   // Nothing has failed yet.
-  'warning',
+  'early-warning',
   // It works as configured, but people take it for a fault.
-  'surprise',
+  'works-as-configured',
   // It needs no action.
   'harmless',
 ] as const

@@ -1,10 +1,23 @@
 import { wrapInVclusterConnect } from './commands.ts'
+import {
+  componentOutsideVcluster,
+  settingDiffersFrom,
+  settingEquals,
+  settingIsSet,
+} from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a feature of a running virtual cluster fails, such as joining a node,
 // metrics or `kubectl exec`, each with its possible causes and their repair. `$VC` and `$NS` are replaced by
 // the name and namespace of the virtual cluster. The user fills in other words in capitals, such as ADDRESS.
-// A cause for the role `other` is about objects that do not belong to vCluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
+
+const maxCharactersBeforeReason = 300
+const maxCharactersAfterToken = 40
 
 const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
@@ -17,11 +30,17 @@ const connectWithoutNodePortStep: RepairStep = {
  * Matches `unable to get metrics for resource cpu`, unless the line goes on with another reason than a
  * missing metrics API.
  */
-const autoscalerLacksMetricsPattern =
-  /unable to get metrics for resource (cpu|memory)(?!.{0,300}(?:forbidden|Unauthorized|x509|missing request))/
+const autoscalerLacksMetricsPattern = new RegExp(
+  String.raw`unable to get metrics for resource (cpu|memory)(?!.{0,${maxCharactersBeforeReason}}(?:forbidden|Unauthorized|x509|missing request))`,
+)
 
 /** Matches the reasons for which `kubectl get apiservice` shows an API as not available. */
 const unavailableApiServicePattern = /ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck/
+
+/** Matches the signs of a rejected token, such as `Unauthorized` or `token has expired`. */
+const rejectedTokenPattern = new RegExp(
+  String.raw`Unauthorized|JWS|token.{0,${maxCharactersAfterToken}}(?:expired|invalid)`,
+)
 
 /**
  * Source: the code, issue trackers and manuals of vCluster and Kubernetes.
@@ -31,7 +50,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: kubeadm; vcluster-docs, private nodes.
   {
     id: 'node-cannot-join',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     onlyFromSources: ['kubeadm', 'cli', 'unknown'],
     patterns: [
       /couldn't validate the identity of the API Server/,
@@ -53,8 +72,8 @@ export const runningClusterSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The token has expired',
-        supportingPatterns: [/Unauthorized|JWS|token.{0,40}(?:expired|invalid)/],
-        extraScoreIfSupported: 1,
+        supportingPatterns: [rejectedTokenPattern],
+        supportingPatternStrength: 'strong',
         checkCommand: 'vcluster token list',
         outputIfConfirmed: 'In the context of the virtual cluster, the token is missing from the list.',
         steps: [{ text: 'Create a new token, and run the join command again.' }],
@@ -64,7 +83,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1687.
   {
     id: 'old-service-address',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     // No single line shows this. The diagnosis compares the address in a failed call with that of the
     // Service.
     patterns: [],
@@ -86,14 +105,14 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, resource-proxy.
   {
     id: 'proxy-target-down',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     patterns: [/target (?:tenant|virtual) cluster "[^"]+" for \S+ is unavailable/],
     meaning:
       'The request was forwarded to another virtual cluster, which is down. The control plane that answered is well.',
     causes: [
       {
         title: 'The target virtual cluster is down or cannot be reached',
-        relatedSettings: ['experimental.proxy.customResources'],
+        suspectSettingPaths: ['experimental.proxy.customResources'],
         checkCommand: 'vcluster list',
         outputIfConfirmed: 'The target in the message is not Running.',
         steps: [{ text: 'Diagnose the target virtual cluster, whose name stands in the message.' }],
@@ -103,14 +122,14 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/pod/storage/eviction.go.
   {
     id: 'drain-blocked',
-    precedenceGroup: 'operation',
-    occursInAnyCluster: true,
+    rankedAs: 'feature-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/Cannot evict pod as it would violate the pod's disruption budget/],
     meaning: 'A disruption budget keeps this pod on the node, and the drain is waiting.',
     causes: [
       {
         title: 'The budget allows no pod to be missing',
-        relatedSettings: ['controlPlane.advanced.podDisruptionBudget'],
+        suspectSettingPaths: ['controlPlane.advanced.podDisruptionBudget'],
         lintRuleId: 'pdb-min-ge-replicas',
         checkCommand: 'kubectl get poddisruptionbudget --namespace=$NS',
         outputIfConfirmed: 'ALLOWED DISRUPTIONS is 0 although all pods are ready.',
@@ -118,7 +137,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set maxUnavailable to 1 in controlPlane.advanced.podDisruptionBudget, or add a replica.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -139,14 +158,14 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1163; Kubernetes pkg/controller/namespace/deletion.
   {
     id: 'namespace-stuck',
-    precedenceGroup: 'operation',
-    occursInAnyCluster: true,
+    rankedAs: 'feature-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/NamespaceDeletionDiscoveryFailure/, /Discovery failed for some groups/],
     meaning: 'A namespace cannot be deleted, because an API of the cluster does not answer.',
     causes: [
       {
         title: 'The server behind an API service is gone or does not answer',
-        patternRequiredForChanges: unavailableApiServicePattern.source,
+        proofRequiredForRepairCommands: unavailableApiServicePattern.source,
         checkCommand: wrapInVclusterConnect('kubectl get apiservice'),
         outputIfConfirmed: 'AVAILABLE is False, often for metrics.k8s.io.',
         warningText: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',
@@ -161,8 +180,8 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   },
   {
     id: 'metrics-unavailable',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [
       /Metrics API not available/,
@@ -174,7 +193,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'This cluster has no metrics-server, or it does not run',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get apiservice v1beta1.metrics.k8s.io',
         outputIfConfirmed: 'The answer is "not found", or AVAILABLE is False.',
         steps: [
@@ -185,19 +204,19 @@ export const runningClusterSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The metrics-server integration is disabled',
-        requiredValues: [['integrations.metricsServer.enabled', 'not', true]],
+        requiredConditions: [settingDiffersFrom('integrations.metricsServer.enabled', true)],
         checkCommand: wrapInVclusterConnect('kubectl get apiservice v1beta1.metrics.k8s.io'),
         outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Set integrations.metricsServer.enabled to true. The host cluster needs a metrics-server.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The metrics-server of the host cluster is missing, or cannot be reached',
-        requiredValues: [['integrations.metricsServer.enabled', 'is', true]],
+        requiredConditions: [settingEquals('integrations.metricsServer.enabled', true)],
         checkCommand: 'kubectl get apiservice v1beta1.metrics.k8s.io',
         outputIfConfirmed: 'The answer is "not found", or AVAILABLE is False.',
         steps: [{ text: 'Install metrics-server on the host cluster, or inside the virtual cluster.' }],
@@ -208,22 +227,22 @@ export const runningClusterSymptoms: readonly Symptom[] = [
         fixedInVersions: ['0.20.1'],
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is vcluster-0.20.0.',
-        steps: [{ text: 'Upgrade to a later patch release.', changesValues: true }],
+        steps: [{ text: 'Upgrade to a later patch release.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster issue 1590.
   {
     id: 'dialing-backend',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/error dialing backend: /],
     meaning: 'The API server cannot reach the kubelet of the node.',
     causes: [
       {
         title: 'The tunnel to a private node is down',
-        requiredValues: [['privateNodes.enabled', 'is', true]],
+        requiredConditions: [settingEquals('privateNodes.enabled', true)],
         lintRuleId: 'private-nodes-reach',
         checkCommand: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
         outputIfConfirmed: 'The konnectivity agent is not Running.',
@@ -241,8 +260,8 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 259, 1590; vcluster-docs troubleshoot/kubectl-port-forward-ingress-issues.
   {
     id: 'no-upgrade',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/unable to upgrade connection/, /Upgrade request required/, /websocket: bad handshake/],
     meaning: 'kubectl exec, logs or port-forward cannot open its connection.',
@@ -265,7 +284,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
         checkCommand:
           'kubectl auth can-i create pods/exec --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
-        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', changesValues: true }],
+        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', editsValuesFile: true }],
       },
       {
         title: 'The control plane cannot reach the node',
@@ -279,9 +298,9 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: the code of Kubernetes.
   {
     id: 'kubelet-unreachable',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     onlyFromSources: ['kubectl'],
-    occursInAnyCluster: true,
+    alsoOccursWithoutVcluster: true,
     patterns: [/dial tcp \S+:10250: (?:i\/o timeout|connect: )/],
     meaning: 'The API server cannot reach the kubelet of a node, so logs and exec fail.',
     causes: [
@@ -296,14 +315,14 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs troubleshoot/clean-up-orphaned-synced-nodes.
   {
     id: 'old-nodes',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     // No message shows this. It is the answer when the user picks "Old nodes are still listed" from a list.
     patterns: [],
     meaning: 'Nodes that no longer match the selector stay visible in the virtual cluster.',
     causes: [
       {
         title: 'The node selector was added later',
-        requiredValues: [['sync.fromHost.nodes.selector.labels', 'set']],
+        requiredConditions: [settingIsSet('sync.fromHost.nodes.selector.labels')],
         checkCommand: wrapInVclusterConnect('kubectl get nodes'),
         outputIfConfirmed: 'The list contains nodes without the labels in sync.fromHost.nodes.selector.',
         warningText: 'Run this in the virtual cluster only, never on the host cluster.',
@@ -319,15 +338,15 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   // Source: the code of the API server.
   {
     id: 'too-many-requests',
-    precedenceGroup: 'client',
-    occursInAnyCluster: true,
+    rankedAs: 'client-request-failure',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/Too Many Requests/, /the server has received too many requests/],
     meaning: 'The API server limits requests.',
     causes: [
       {
         title: 'The API server limits requests.',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get --raw=/metrics',
         outputIfConfirmed: 'apiserver_flowcontrol_rejected_requests_total grows.',
         steps: [
@@ -336,14 +355,14 @@ export const runningClusterSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A controller sends too many requests, or the control plane is too small',
-        relatedSettings: ['controlPlane.statefulSet.resources'],
+        suspectSettingPaths: ['controlPlane.statefulSet.resources'],
         lintRuleId: 'inflight-low',
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'CPU of the control plane is close to its limit.',
         steps: [
           {
             text: 'Raise CPU and memory of the control plane, and slow the busy controller down.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -351,8 +370,8 @@ export const runningClusterSymptoms: readonly Symptom[] = [
   },
   {
     id: 'api-service-unavailable',
-    precedenceGroup: 'consequence',
-    occursInAnyCluster: true,
+    rankedAs: 'effect-of-another-fault',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /unable to handle the request \(\w+ \S*metrics\.k8s\.io/,
       /False \(FailedDiscoveryCheck\)/,

@@ -1,19 +1,36 @@
 import { wrapInVclusterConnect } from './commands.ts'
-import { syncedPodMentionPattern, vclusterAndOtherRoles } from './shared-conditions.ts'
+import {
+  componentsInAndOutsideVcluster,
+  settingEquals,
+  settingIsSet,
+  syncedPodMentionPattern,
+} from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when the scheduler finds no node for a pod, each with its possible causes
 // and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
 // by the affected pod.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
+
+const maxTolerationLines = 20
+
+/**
+ * Matches an old ReplicaSet with pods in `kubectl describe`:
+ * `OldReplicaSets:  dev-5d9c (3/3 replicas created)`.
+ */
+const oldReplicaSetHasPodsPattern = /^OldReplicaSets: +\S+ \([1-9]/m
+
+/**
+ * Matches a row of `kubectl get deployments` in which all replicas are ready and available, but only one is
+ * up to date: `dev  3/3  1  3  5d`.
+ */
+const oneReplicaUpdatedRowPattern = /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m
 
 /** Match a Deployment in the middle of a rolling update. */
-const unfinishedRolloutPatterns = [
-  // In `kubectl describe`, an old ReplicaSet still has pods:
-  // `OldReplicaSets:  dev-5d9c (3/3 replicas created)`.
-  /^OldReplicaSets: +\S+ \([1-9]/m,
-  // In `kubectl get`, all replicas are ready and available, but only one is up to date: `dev  3/3  1  3  5d`.
-  /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m,
-]
+const unfinishedRolloutPatterns = [oldReplicaSetHasPodsPattern, oneReplicaUpdatedRowPattern]
 
 /**
  * Matches `node(s) were unschedulable` and `node(s) had untolerated taint`, except for the taint of a node
@@ -39,7 +56,10 @@ const nodeProblemTaintPattern = /(?:\{|Taints: +)node\.kubernetes\.io\/(?!unsche
 const pendingPodRowPattern = /^ *(?:\S+\s+)?\S+\s+0\/\d+\s+Pending\b/m
 
 /** Matches the end of `kubectl describe pod` if the tolerations are followed by `Events: <none>`. */
-const podWithoutEventsPattern = /^Tolerations:.*\n(?: .*\n){0,20}Events: +<none>/m
+const podWithoutEventsPattern = new RegExp(
+  String.raw`^Tolerations:.*\n(?: .*\n){0,${maxTolerationLines}}Events: +<none>`,
+  'm',
+)
 
 const cordonedNodeCause: Cause = {
   title: 'A node that could take the pod may be cordoned for maintenance',
@@ -57,14 +77,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `interpodaffinity`.
   {
     id: 'anti-affinity',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/didn't match pod anti-affinity rules/, /didn't satisfy existing pods anti-affinity rules/],
     meaning: 'An anti-affinity rule keeps the replicas on different nodes, and too few nodes are free.',
     causes: [
       {
         title: 'There are more replicas than usable nodes',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.highAvailability.replicas',
           'controlPlane.statefulSet.scheduling.affinity',
         ],
@@ -76,7 +96,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
           { text: 'Add a node.' },
           {
             text: 'If that is not possible, reduce the replicas or soften the rule with preferredDuringSchedulingIgnoredDuringExecution. Keep the strict rule for etcd.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -94,14 +114,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `interpodaffinity`.
   {
     id: 'pod-affinity',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/didn't match pod affinity rules/],
     meaning: 'A pod affinity rule requires another pod nearby, and no free node has one.',
     causes: [
       {
         title: 'No running pod has the labels in the rule',
-        relatedSettings: ['controlPlane.statefulSet.scheduling.affinity'],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.affinity'],
         checkCommand: 'kubectl get pods --show-labels --output=wide --namespace=$NS',
         outputIfConfirmed: 'No pod has the labels of podAffinity, or its node is full.',
         steps: [{ text: 'Start the other pod first, or correct podAffinity.' }],
@@ -111,8 +131,8 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `noderesources`.
   {
     id: 'no-resources',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\d+ Insufficient (cpu|memory|ephemeral-storage|hugepages-\w+|\S+\/\S+)/],
     meaning: 'No node has enough free CPU, memory or disk for this pod.',
     causes: [
@@ -124,14 +144,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The pod requests more than a node has',
-        requiredValues: [['controlPlane.statefulSet.resources.requests', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.resources.requests')],
         checkCommand:
           'kubectl get nodes --output=custom-columns=NAME:.metadata.name,CPU:.status.allocatable.cpu,MEMORY:.status.allocatable.memory',
         outputIfConfirmed: 'No node has as much as the requests.',
         steps: [
           {
             text: 'Lower controlPlane.statefulSet.resources.requests, or add a node with more memory and CPU.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -147,14 +167,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `nodeports`.
   {
     id: 'host-port-taken',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/didn't have free ports for the requested pod ports/],
     meaning: 'The pod needs a host port that is in use on every node that fits.',
     causes: [
       {
         title: 'Another pod uses the same host port',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get pods --all-namespaces --output=custom-columns=NAME:.metadata.name,ON:.spec.nodeName,PORTS:.spec.containers[*].ports[*].hostPort',
         outputIfConfirmed: 'Every node runs a pod with this port.',
@@ -169,14 +189,14 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `noderesources`.
   {
     id: 'too-many-pods',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\d+ Too many pods/, /\d+ Insufficient pods/],
     meaning: 'The nodes run too many pods to take another one.',
     causes: [
       {
         title: 'The nodes are full: they have reached their limit of pods',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe nodes',
         outputIfConfirmed: '"Non-terminated Pods" equals pods under "Allocatable".',
         steps: [{ text: 'Add a node, or remove workloads that are not needed.' }],
@@ -186,30 +206,30 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `nodeaffinity`.
   {
     id: 'node-selector',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/didn't match Pod's node affinity\/selector/, /didn't match node selector/],
     meaning: 'No free node has the labels that this pod asks for.',
     causes: [
       {
         title: 'The node selector matches no node',
-        supportingValues: [['controlPlane.statefulSet.scheduling.nodeSelector', 'set']],
-        relatedSettings: ['controlPlane.statefulSet.scheduling.affinity'],
+        supportingConditions: [settingIsSet('controlPlane.statefulSet.scheduling.nodeSelector')],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.affinity'],
         lintRuleId: 'placement-changed',
         checkCommand: 'kubectl get nodes --show-labels',
         outputIfConfirmed: 'No node has the labels from the values.',
         steps: [
           {
             text: 'Correct controlPlane.statefulSet.scheduling.nodeSelector, or add the label to a node.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The nodes for workloads are tainted, missing or full',
         supportingPatterns: [syncedPodMentionPattern],
-        appliesToRoles: ['workload', 'coredns'],
-        requiredValues: [['sync.fromHost.nodes.selector.labels', 'set']],
+        appliesToComponents: ['workload', 'coredns'],
+        requiredConditions: [settingIsSet('sync.fromHost.nodes.selector.labels')],
         checkCommand: 'kubectl get nodes --show-labels',
         outputIfConfirmed: 'No free node has the labels in sync.fromHost.nodes.selector.',
         steps: [
@@ -221,20 +241,20 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The required node affinity matches no node',
-        requiredValues: [['controlPlane.statefulSet.scheduling.affinity.nodeAffinity', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.scheduling.affinity.nodeAffinity')],
         checkCommand: 'kubectl get nodes --show-labels',
         outputIfConfirmed: 'No node has the labels from the values.',
         steps: [
           {
             text: 'Correct controlPlane.statefulSet.scheduling.affinity, or add the label to a node.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The node selector matches no node, or only nodes that are cordoned or have taints',
         supportingPatterns: [cordonedOrTaintedPattern],
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.scheduling.nodeSelector',
           'controlPlane.statefulSet.scheduling.tolerations',
         ],
@@ -257,8 +277,8 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `nodeunschedulable`.
   {
     id: 'nodes-cordoned',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/node\(s\) were unschedulable/, /Ready,SchedulingDisabled/],
     meaning: 'Nodes are closed for new pods.',
     causes: [
@@ -274,8 +294,8 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `tainttoleration`.
   {
     id: 'taint',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       taintedWorkerPattern,
       allNodesTaintedPattern,
@@ -285,7 +305,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The nodes are reserved for other workloads',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.scheduling.tolerations',
           'sync.toHost.pods.enforceTolerations',
         ],
@@ -295,11 +315,11 @@ export const schedulingSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'For the control plane, add the toleration to controlPlane.statefulSet.scheduling.tolerations.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           {
             text: 'For workloads, add the toleration to sync.toHost.pods.enforceTolerations.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -317,8 +337,8 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: pkg/scheduler.
   {
     id: 'no-nodes',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/no nodes available to schedule pods/],
     meaning: 'The cluster has no nodes.',
     causes: [
@@ -330,7 +350,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'No private node has joined',
-        requiredValues: [['privateNodes.enabled', 'is', true]],
+        requiredConditions: [settingEquals('privateNodes.enabled', true)],
         checkCommand: wrapInVclusterConnect('kubectl get nodes'),
         outputIfConfirmed: 'The list is empty.',
         steps: [
@@ -345,22 +365,22 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `podtopologyspread`.
   {
     id: 'spread',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/didn't match pod topology spread constraints/],
     meaning:
       'A topology spread constraint distributes the pods evenly over zones or nodes, which is not possible now.',
     causes: [
       {
         title: 'Too few zones have free nodes',
-        relatedSettings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
         lintRuleId: 'spread-zone-label-missing',
         checkCommand: 'kubectl get nodes --label-columns=topology.kubernetes.io/zone',
         outputIfConfirmed: 'ZONE is empty, or has fewer values than needed.',
         steps: [
           {
             text: 'Add nodes, label them with their zone, or set whenUnsatisfiable to ScheduleAnyway.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -368,26 +388,26 @@ export const schedulingSymptoms: readonly Symptom[] = [
       {
         title: 'The nodes lack the label that topologyKey names',
         supportingPatterns: [/spread constraints \(missing required label\)/],
-        extraScoreIfSupported: 1,
-        relatedSettings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
+        supportingPatternStrength: 'strong',
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
         lintRuleId: 'spread-zone-label-missing',
         checkCommand: 'kubectl get nodes --show-labels',
         outputIfConfirmed: 'No free node has this label.',
-        steps: [{ text: 'Correct topologyKey, or add the label to the nodes.', changesValues: true }],
+        steps: [{ text: 'Correct topologyKey, or add the label to the nodes.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/registry/core/pod.
   {
     id: 'scheduling-gated',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/\bSchedulingGated\b/, /Scheduling is blocked due to non-empty scheduling gates/],
     meaning: 'A scheduling gate holds the pod back, so the scheduler does not look at it.',
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
         outputIfConfirmed: 'GATES names the controller, such as Kueue.',
@@ -402,21 +422,21 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'pod-pending',
-    precedenceGroup: 'waiting',
-    occursInAnyCluster: true,
+    rankedAs: 'waiting-or-restarting',
+    alsoOccursWithoutVcluster: true,
     patterns: [pendingPodRowPattern],
     meaning: 'No node has taken the pod yet. Its events show why.',
     causes: [
       {
         title: 'The pod stays Pending',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         warningText: 'Do not delete volume claims: they may hold data.',
       },
       {
         title:
           'The pod stays Pending without events: it waits for its volume, or for a scheduler that does not run',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         supportingPatterns: [podWithoutEventsPattern],
         warningText: 'Do not delete volume claims: they may hold data.',
         checkCommand: 'kubectl describe pvc --namespace=$NS',

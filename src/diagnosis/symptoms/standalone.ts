@@ -4,6 +4,12 @@ import { hostlessLogCommandMarker } from './commands.ts'
 // The known messages that appear when vCluster Standalone (a service on Linux machines) fails, or a machine
 // cannot join a cluster, each with its possible causes and their repair. The user fills in words in capitals,
 // such as MACHINE. Some patterns omit the first letter of a word, so that they match it in both cases.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
+
+/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
+const maxGapLength = 60
 
 /** Matches `Kubelet is already running` and `kubelet service already active`. */
 const kubeletAlreadyRunningPattern = /ubelet (?:service )?(?:is )?already (?:running|active)/
@@ -18,7 +24,9 @@ const remotePort6443FailurePatterns = [
   // kubectl: `The connection to the server 10.0.0.5:6443 was refused`
   /(?<!127\.0\.0\.1|localhost):6443 was refused/,
   // curl: `Failed to connect to 10.0.0.5 port 6443 after 5 ms: Timed out`
-  /(?<!127\.0\.0\.1|localhost) port 6443\b.{0,60}(?:imed out|refused|connect)/,
+  new RegExp(
+    String.raw`(?<!127\.0\.0\.1|localhost) port 6443\b.{0,${maxGapLength}}(?:imed out|refused|connect)`,
+  ),
 ]
 
 /** Matches words such as "Restore", "restored" and "restoring". */
@@ -39,7 +47,7 @@ const rejectedSettingCause: Cause = {
 export const standaloneSymptoms: readonly Symptom[] = [
   {
     id: 'join-request-rejected',
-    precedenceGroup: 'container',
+    rankedAs: 'container-cannot-start',
     patterns: [/The requested URL returned error: 400/],
     meaning: 'The server rejects the request of curl.',
     causes: [
@@ -59,7 +67,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: Go, time.ParseDuration; the help of vcluster token create, which suggests 1d and 1w.
   {
     id: 'duration-unit',
-    precedenceGroup: 'input',
+    rankedAs: 'rejected-input',
     onlyFromSources: ['cli', 'unknown'],
     patterns: [/invalid duration: time: unknown unit \\?"[dw]\\?" in duration/],
     meaning: 'A duration has a unit above hours, which the program cannot read.',
@@ -74,7 +82,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: the preflight checks of kubeadm.
   {
     id: 'join-kubelet-running',
-    precedenceGroup: 'machine',
+    rankedAs: 'unprepared-machine',
     patterns: [
       kubeletAlreadyRunningPattern,
       /Port 10250 is in use/,
@@ -93,7 +101,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 3339.
   {
     id: 'standalone-config-missing',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     onlyInDeploymentMode: 'standalone',
     patterns: [/open \/etc\/vcluster\/vcluster\.yaml: no such file/],
     meaning: 'vCluster Standalone has no configuration file.',
@@ -114,7 +122,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: systemd, the journal of a unit.
   {
     id: 'standalone-restarts',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     onlyInDeploymentMode: 'standalone',
     patterns: [/vcluster\.service: (?:Main process exited|Failed with result|Scheduled restart job)/],
     meaning: 'The control plane exits, and systemd restarts it every 5 seconds.',
@@ -123,7 +131,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: systemd, the output of systemctl status.
   {
     id: 'standalone-unit-failed',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     onlyInDeploymentMode: 'standalone',
     needsEvidenceOfMode: true,
     patterns: [/Active: (?:activating \(auto-restart\)|failed)/],
@@ -132,7 +140,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
   },
   {
     id: 'standalone-wrong-port',
-    precedenceGroup: 'machine',
+    rankedAs: 'unprepared-machine',
     onlyInDeploymentMode: 'standalone',
     needsEvidenceOfMode: true,
     patterns: remotePort6443FailurePatterns,

@@ -1,8 +1,12 @@
+import { settingDiffersFrom, settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when the control plane rejects a setting at startup, each with its possible
 // causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version
 // of the virtual cluster, and `$SETTING` by the setting that the message is about.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Matches the signs that the control plane wrote a message, and not the vCluster CLI. */
 const writtenByControlPlanePattern = /parsing config bytes|"component": "vcluster"/
@@ -15,7 +19,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/config.
   {
     id: 'config-refused',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     // This is the fallback for all other messages of vCluster's checks at startup. The diagnosis recognises
     // them with a separate list of the messages in vCluster's code.
     patterns: [],
@@ -25,14 +29,14 @@ export const startupValidationSymptoms: readonly Symptom[] = [
         title: 'The control plane rejects $SETTING',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: '$SETTING has the value in the message.',
-        steps: [{ text: 'Correct the setting that the message names.', changesValues: true }],
+        steps: [{ text: 'Correct the setting that the message names.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/parse.go.
   {
     id: 'config-unknown-field',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /parsing config bytes: .*unknown field "([^"]+)"/,
       /error unmarshaling JSON: while decoding JSON: json: unknown field "([^"]+)"/,
@@ -42,7 +46,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
       {
         title: 'The image tag does not match the chart version',
         excludingPatterns: [/merge values: /],
-        requiredValues: [['controlPlane.statefulSet.image.tag', 'set']],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.image.tag')],
         isVersionMismatch: true,
         lintRuleId: 'image-tag-chart-skew',
         checkCommand:
@@ -51,7 +55,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Remove the image tag from controlPlane.statefulSet.image: the image then follows the chart.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -60,7 +64,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
         lintRuleId: 'value-key-unknown',
         checkCommand: 'helm show values vcluster --repo=https://charts.loft.sh --version=$VERSION',
         outputIfConfirmed: 'The setting is missing or is at another level.',
-        steps: [{ text: 'Correct the setting that the message names.', changesValues: true }],
+        steps: [{ text: 'Correct the setting that the message names.', editsValuesFile: true }],
       },
       {
         title: 'The vCluster CLI checks the values against its own version',
@@ -75,20 +79,20 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'central-admission',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/webhook client config was not valid/],
     meaning: 'A webhook for central admission is not valid.',
     causes: [
       {
         title: 'A central admission webhook is incomplete',
-        relatedSettings: ['policies.centralAdmission'],
+        suspectSettingPaths: ['policies.centralAdmission'],
         lintRuleId: 'central-admission',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A webhook in policies.centralAdmission lacks its service, url or caBundle.',
         steps: [
           {
             text: 'Complete clientConfig: either url or service, with a valid caBundle.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -97,18 +101,18 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'custom-resource-scope',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/unsupported scope \S+ for sync\.(toHost|fromHost)\.customResources/],
     meaning: 'A synced custom resource has the wrong scope.',
     causes: [
       {
         title: 'A cluster-wide resource is synced to the host cluster',
-        relatedSettings: ['sync.toHost.customResources'],
+        suspectSettingPaths: ['sync.toHost.customResources'],
         lintRuleId: 'sync-customresources',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.toHost.customResources contains the resource in the message.',
         steps: [
-          { text: 'Use sync.fromHost.customResources for cluster-wide resources.', changesValues: true },
+          { text: 'Use sync.fromHost.customResources for cluster-wide resources.', editsValuesFile: true },
         ],
       },
     ],
@@ -116,7 +120,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'custom-resource-twice',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /exists in sync\.toHost\.customResources and sync\.fromHost\.customResources/,
       /integration is enabled but \S+ custom resource/,
@@ -126,52 +130,52 @@ export const startupValidationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'An integration or the other direction already syncs the resource',
-        relatedSettings: ['sync.toHost.customResources', 'sync.fromHost.customResources', 'integrations'],
+        suspectSettingPaths: ['sync.toHost.customResources', 'sync.fromHost.customResources', 'integrations'],
         lintRuleId: 'sync-customresources',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'The resource appears in customResources and in another place.',
-        steps: [{ text: 'Remove the entry from customResources.', changesValues: true }],
+        steps: [{ text: 'Remove the entry from customResources.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'disruption-budget-both',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/minAvailable and maxUnavailable cannot be used together/],
     meaning: 'A disruption budget takes only one of minAvailable and maxUnavailable.',
     causes: [
       {
         title: 'Both numbers are set',
-        relatedSettings: ['controlPlane.advanced.podDisruptionBudget'],
+        suspectSettingPaths: ['controlPlane.advanced.podDisruptionBudget'],
         lintRuleId: 'pdb-both',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'podDisruptionBudget has minAvailable and maxUnavailable.',
-        steps: [{ text: 'Remove minAvailable, and keep maxUnavailable.', changesValues: true }],
+        steps: [{ text: 'Remove minAvailable, and keep maxUnavailable.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'export-server',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/exportKubeConfig\.Server has to be set to a valid URL/],
     meaning: 'The address for exported kubeconfigs is not a URL.',
     causes: [
       {
         title: 'exportKubeConfig.server lacks https://',
-        requiredValues: [['exportKubeConfig.server', 'set']],
+        requiredConditions: [settingIsSet('exportKubeConfig.server')],
         lintRuleId: 'export-server-scheme',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'exportKubeConfig.server begins with the host name.',
-        steps: [{ text: 'Add https:// before the host name.', changesValues: true }],
+        steps: [{ text: 'Add https:// before the host name.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'namespace-mapping',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /mismatched wildcard '\*' usage/,
       /conflicts with control plane namespace/,
@@ -181,14 +185,14 @@ export const startupValidationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A namespace is mapped twice, or * is used on one side only',
-        relatedSettings: ['sync.toHost.namespaces.mappings'],
+        suspectSettingPaths: ['sync.toHost.namespaces.mappings'],
         lintRuleId: 'sync-namespaces',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.toHost.namespaces.mappings has the entry in the message.',
         steps: [
           {
             text: 'Map each namespace once, not to the namespace of the control plane, and use * on both sides or on none.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -197,42 +201,42 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'priorityclasses-both',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/cannot sync priorityclasses to and from host at the same time/],
     meaning: 'Priority classes can be synced in one direction only.',
     causes: [
       {
         title: 'Priority classes are synced in both directions',
-        requiredValues: [
-          ['sync.toHost.priorityClasses.enabled', 'is', true],
-          ['sync.fromHost.priorityClasses.enabled', 'is', true],
+        requiredConditions: [
+          settingEquals('sync.toHost.priorityClasses.enabled', true),
+          settingEquals('sync.fromHost.priorityClasses.enabled', true),
         ],
         lintRuleId: 'sync-priorityclass-both',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.toHost.priorityClasses and sync.fromHost.priorityClasses are enabled.',
-        steps: [{ text: 'Disable one of them.', changesValues: true }],
+        steps: [{ text: 'Disable one of them.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'private-nodes-conflict',
-    precedenceGroup: 'startup',
-    // The second pattern repeats one case of the first on purpose: a pattern that is plain text is always
-    // tried on messages that wrap over several lines, too.
+    rankedAs: 'startup-failure',
+    // "is not supported" has a plain-text pattern of its own on purpose: only for such a pattern is it
+    // certain that it is also tried on messages that wrap over several lines.
     patterns: [/is (not|only) supported in private nodes mode/, /is not supported in private nodes mode/],
     meaning: 'This setting does not work together with private nodes.',
     causes: [
       {
         title: 'Private nodes and a feature for shared nodes are both enabled',
-        requiredValues: [['privateNodes.enabled', 'set']],
+        requiredConditions: [settingIsSet('privateNodes.enabled')],
         lintRuleId: 'private-nodes-conflict',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'privateNodes.enabled is true, and the setting in the message is set.',
         steps: [
           {
             text: 'Disable the named feature. Install tools such as metrics-server inside the virtual cluster instead.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -241,37 +245,37 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'pss-value',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/invalid argument enforce-pod-security-standard=/],
     meaning: 'The Pod Security Standard is not valid.',
     causes: [
       {
         title: 'policies.podSecurityStandard is misspelled',
-        requiredValues: [['policies.podSecurityStandard', 'set']],
+        requiredConditions: [settingIsSet('policies.podSecurityStandard')],
         lintRuleId: 'pss-value',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'The value is not privileged, baseline or restricted.',
-        steps: [{ text: 'Use one of these three words in lowercase.', changesValues: true }],
+        steps: [{ text: 'Use one of these three words in lowercase.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'scheduler-needs-nodes',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/sync\.fromHost\.nodes\.enabled is false, but required/],
     meaning: 'The virtual scheduler needs real nodes.',
     causes: [
       {
         title: 'The virtual scheduler is enabled without synced nodes',
-        requiredValues: [['sync.fromHost.nodes.enabled', 'not', true]],
+        requiredConditions: [settingDiffersFrom('sync.fromHost.nodes.enabled', true)],
         lintRuleId: 'scheduler-needs-nodes',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.fromHost.nodes.enabled is not true.',
         steps: [
           {
             text: 'Set sync.fromHost.nodes.enabled to true, which needs a ClusterRole, or disable the virtual scheduler.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -280,32 +284,32 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'snapshot-pair',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/when syncing volume snapshots/],
     meaning: 'Volume snapshots and their contents must be synced together.',
     causes: [
       {
         title: 'Only one of the two settings is enabled',
-        relatedSettings: ['sync.toHost.volumeSnapshots', 'sync.toHost.volumeSnapshotContents'],
+        suspectSettingPaths: ['sync.toHost.volumeSnapshots', 'sync.toHost.volumeSnapshotContents'],
         lintRuleId: 'volume-snapshot-pair',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'volumeSnapshots and volumeSnapshotContents differ.',
-        steps: [{ text: 'Enable both, or disable both.', changesValues: true }],
+        steps: [{ text: 'Enable both, or disable both.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'storageclasses-both',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/cannot enable both sync\.fromHost\.storageClasses/],
     meaning: 'Storage classes can be synced in one direction only.',
     causes: [
       {
         title: 'Storage classes are synced in both directions',
-        requiredValues: [
-          ['sync.toHost.storageClasses.enabled', 'is', true],
-          ['sync.fromHost.storageClasses.enabled', 'is', true],
+        requiredConditions: [
+          settingEquals('sync.toHost.storageClasses.enabled', true),
+          settingEquals('sync.fromHost.storageClasses.enabled', true),
         ],
         lintRuleId: 'sync-storageclass-both',
         checkCommand: 'helm get values $VC --namespace=$NS',
@@ -313,7 +317,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Keep sync.fromHost.storageClasses, unless tenants must create classes.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -322,7 +326,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'sync-mapping',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /mappings are empty/,
       /mappings has (key|value|key:value pair)( \S+)? ?(in invalid format|in invalid)/,
@@ -332,14 +336,14 @@ export const startupValidationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A mapping is not written as NAMESPACE/NAME',
-        relatedSettings: ['sync.fromHost.configMaps.mappings', 'sync.fromHost.secrets.mappings'],
+        suspectSettingPaths: ['sync.fromHost.configMaps.mappings', 'sync.fromHost.secrets.mappings'],
         lintRuleId: 'sync-mappings',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A key or value in the mappings lacks the slash.',
         steps: [
           {
             text: 'Use "host-namespace/name": "tenant-namespace/name". For all objects, end both sides with /*.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -348,34 +352,34 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'sync-patches',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/(can only use|need to use) one of: expression, labels or reference/, /have the same path/],
     meaning: 'A patch for synced objects is not valid.',
     causes: [
       {
         title: 'A patch combines several actions, or has none',
-        relatedSettings: ['sync.toHost'],
+        suspectSettingPaths: ['sync.toHost'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed:
           'A patch does not have exactly one of expression, labels and reference, or a path appears twice.',
-        steps: [{ text: 'Use exactly one of them for each path.', changesValues: true }],
+        steps: [{ text: 'Use exactly one of them for each path.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/config/validation.go.
   {
     id: 'two-distros',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/only one distribution can be enabled/],
     meaning: 'Two Kubernetes distributions are enabled.',
     causes: [
       {
         title: 'More than one distribution is enabled',
-        relatedSettings: ['controlPlane.distro'],
+        suspectSettingPaths: ['controlPlane.distro'],
         lintRuleId: 'distro-multiple',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.distro enables several entries.',
-        steps: [{ text: 'Keep the distribution that the running cluster uses.', changesValues: true }],
+        steps: [{ text: 'Keep the distribution that the running cluster uses.', editsValuesFile: true }],
       },
     ],
   },

@@ -1,8 +1,13 @@
+import { settingDiffersFrom, settingExceeds, settingIsSet } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when the control plane cannot use its stored data, for example after a
 // change of the backing store or the distribution, each with its possible causes and their repair. `$VC` and
 // `$NS` are replaced by the name and namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
 const stopControlPlaneCommand =
   'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS'
@@ -27,15 +32,15 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: vcluster chart, persistence.
   {
     id: 'data-lost-with-pod',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: lostDataComplaintPatterns,
     meaning: 'The virtual cluster started without its old data.',
     causes: [
       {
         title: 'The data was in an emptyDir, and went with the pod',
         supportingPatterns: [/No resources found in \S+ namespace/],
-        extraScoreIfSupported: 1,
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
+        supportingPatternStrength: 'strong',
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'No claim belongs to the control plane.',
         warningText: 'Do not delete synced pods or volumes on the host cluster: they are what is left.',
@@ -59,7 +64,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 314, 1154.
   {
     id: 'data-permission',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /mkdir \/data\S*: permission denied/,
       /(open|chmod|stat|unlink) \/(data|pki|binaries|tmp)\S*: permission denied/,
@@ -69,7 +74,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The control plane now runs as another user',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.security.podSecurityContext',
           'controlPlane.statefulSet.security.containerSecurityContext',
         ],
@@ -80,7 +85,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set controlPlane.statefulSet.security.podSecurityContext.fsGroup to the group of the container. Some drivers ignore it: then change the owner once with an init container.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -93,7 +98,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Run the control plane as root, or use another storage class for new clusters.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -102,13 +107,13 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: config/config.go.
   {
     id: 'distro-changed',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/seems like you were using (\S+) as a distro before and now have switched to (\S+?),/],
     meaning: 'The new values choose another Kubernetes distribution than the running cluster uses.',
     causes: [
       {
         title: 'The values do not name the distribution in use',
-        relatedSettings: ['controlPlane.distro'],
+        suspectSettingPaths: ['controlPlane.distro'],
         lintRuleId: 'distro-change',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'controlPlane.distro is missing, so the default k8s applies.',
@@ -116,7 +121,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set controlPlane.distro to the distribution that the message names first. With 0.25 to 0.32, a change from k3s to k8s keeps the data.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -132,7 +137,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: SQLite.
   {
     id: 'sqlite-damaged',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /database disk image is malformed/,
       /file is not a database/,
@@ -163,7 +168,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'sqlite-replicas',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /embedded database is not supported with multiple replicas/,
       /cannot use default embedded database \(sqlite\) in high availability mode/,
@@ -172,14 +177,17 @@ export const storedDataSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'SQLite is used with several replicas',
-        requiredValues: [['controlPlane.statefulSet.highAvailability.replicas', 'gt', 1]],
+        requiredConditions: [settingExceeds('controlPlane.statefulSet.highAvailability.replicas', 1)],
         lintRuleId: 'ha-sqlite-replicas',
         checkCommand:
           'kubectl get statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
         outputIfConfirmed: 'READY shows more than one replica.',
         warningText: 'Do not switch this cluster to etcd: it would start empty.',
         steps: [
-          { text: 'Set controlPlane.statefulSet.highAvailability.replicas back to 1.', changesValues: true },
+          {
+            text: 'Set controlPlane.statefulSet.highAvailability.replicas back to 1.',
+            editsValuesFile: true,
+          },
           { text: 'For several replicas, create a new cluster with etcd or an external database.' },
         ],
       },
@@ -188,7 +196,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: config/config.go ValidateStoreChanges.
   {
     id: 'sqlite-unexpected',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/Configuring sqlite3 database connection pooling/],
     countsOnlyIfValuesFit: true,
     meaning:
@@ -196,9 +204,9 @@ export const storedDataSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The external database is not enabled',
-        requiredValues: [
-          ['controlPlane.backingStore.database.external.enabled', 'not', true],
-          ['controlPlane.backingStore.database.external.dataSource', 'set'],
+        requiredConditions: [
+          settingDiffersFrom('controlPlane.backingStore.database.external.enabled', true),
+          settingIsSet('controlPlane.backingStore.database.external.dataSource'),
         ],
         lintRuleId: 'store-external-values-without-switch',
         checkCommand: 'helm get values $VC --namespace=$NS',
@@ -208,15 +216,15 @@ export const storedDataSymptoms: readonly Symptom[] = [
           stopEmptyClusterStep,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true. The old data is still in the database.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The external database is not enabled, and a connector is set',
-        requiredValues: [
-          ['controlPlane.backingStore.database.external.enabled', 'not', true],
-          ['controlPlane.backingStore.database.external.connector', 'set'],
+        requiredConditions: [
+          settingDiffersFrom('controlPlane.backingStore.database.external.enabled', true),
+          settingIsSet('controlPlane.backingStore.database.external.connector'),
         ],
         lintRuleId: 'store-external-values-without-switch',
         checkCommand: 'helm get values $VC --namespace=$NS',
@@ -226,7 +234,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
           stopEmptyClusterStep,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true, and use 0.25.1 or later.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -235,14 +243,14 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: config/config.go ValidateStoreChanges.
   {
     id: 'store-changed',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/seems like you were using (\S+) as a store before and now have switched to (\S+?),/],
     meaning:
       'The new values choose another backing store than the one with your data, and vCluster refuses to start empty.',
     causes: [
       {
         title: 'The backing store in the values changed',
-        relatedSettings: ['controlPlane.backingStore'],
+        suspectSettingPaths: ['controlPlane.backingStore'],
         lintRuleId: 'store-change',
         checkCommand:
           'kubectl get secret/vc-config-$VC --output=jsonpath={.metadata.annotations.vcluster\\.loft\\.sh/store} --namespace=$NS',
@@ -252,7 +260,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set controlPlane.backingStore to the store that the message names first: it still has the data.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           {
             text: 'To move from deployed to embedded etcd, set embedded.migrateFromDeployedEtcd to true in a later upgrade (0.24.2 or later).',
@@ -271,20 +279,20 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: SQLite.
   {
     id: 'sqlite-readonly',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/attempt to write a readonly database/],
     meaning: 'The control plane cannot write to its database.',
     causes: [
       {
         title: 'The database file belongs to another user',
-        relatedSettings: ['controlPlane.statefulSet.security.podSecurityContext.fsGroup'],
+        suspectSettingPaths: ['controlPlane.statefulSet.security.podSecurityContext.fsGroup'],
         lintRuleId: 'rootless-fsgroup',
         checkCommand: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -ln /data',
         outputIfConfirmed: 'The files belong to another user than the container.',
         steps: [
           {
             text: 'Set controlPlane.statefulSet.security.podSecurityContext.fsGroup to the group of the container.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -293,13 +301,13 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: kine pkg/server.
   {
     id: 'sqlite-locked',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     patterns: [/database is locked/],
     meaning: 'SQLite waits too long for the disk. The API server then restarts.',
     causes: [
       {
         title: 'The volume is too slow, as network file systems are',
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
         lintRuleId: 'storageclass-network-file',
         checkCommand:
           'kubectl get pvc --output=custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName --namespace=$NS',
@@ -312,12 +320,12 @@ export const storedDataSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster is too large for SQLite',
-        relatedSettings: ['controlPlane.backingStore'],
+        suspectSettingPaths: ['controlPlane.backingStore'],
         lintRuleId: 'store-sqlite-production',
         checkCommand: 'kubectl top pod --namespace=$NS',
         outputIfConfirmed: 'CPU is close to the limit.',
         steps: [
-          { text: 'Raise the CPU request for now, and plan a new cluster with etcd.', changesValues: true },
+          { text: 'Raise the CPU request for now, and plan a new cluster with etcd.', editsValuesFile: true },
         ],
       },
     ],
@@ -325,13 +333,13 @@ export const storedDataSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/migrate.go.
   {
     id: 'migration-k3s',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     patterns: [/migrate k3s to k8s: /, /failed to migrate k3s tls secret/],
     meaning: 'The conversion from k3s to k8s did not finish.',
     causes: [
       {
         title: 'The control plane cannot read or change the Secrets of k3s',
-        patternRequiredForChanges: 'forbidden',
+        proofRequiredForRepairCommands: 'forbidden',
         checkCommand:
           'kubectl auth can-i update secrets --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',

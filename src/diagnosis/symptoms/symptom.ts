@@ -42,8 +42,8 @@ export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | '
  */
 export interface Symptom {
   readonly id: string
-  /** If a log shows several symptoms, the one in the earliest group is taken as the cause of the others. */
-  readonly precedenceGroup: PrecedenceGroup
+  /** If a log shows several symptoms, the one whose group ranks first is taken as the cause of the others. */
+  readonly rankedAs: PrecedenceGroup
   /**
    * The symptom counts only in lines from these programs. For example, the same timeout has another cause in
    * a log of the control plane than in the vCluster CLI.
@@ -52,7 +52,7 @@ export interface Symptom {
   /**
    * Set if any Kubernetes cluster can write this message, so that it proves nothing about a virtual cluster.
    */
-  readonly occursInAnyCluster?: true
+  readonly alsoOccursWithoutVcluster?: true
   /**
    * Set if the API server of either the host cluster or a virtual one can send this message. The diagnosis
    * then adds a note on which one answered.
@@ -72,29 +72,32 @@ export interface Symptom {
    * This symptom shows that the program went on, so earlier lines of the same output that match this pattern
    * are no failure.
    */
-  readonly harmlessEarlierLinePattern?: RegExp
+  readonly earlierErrorsToIgnorePattern?: RegExp
   readonly onlyInDeploymentMode?: DeploymentMode
   /**
    * Set if other programs write the same message, so that it counts only if the values or other lines show
    * the mode in `onlyInDeploymentMode`.
    */
   readonly needsEvidenceOfMode?: true
-  /** If the message repeats for this many seconds, it shows the symptom `id` instead. */
-  readonly escalation?: { readonly seconds: number; readonly id: string }
+  /** If the message repeats for this many seconds, it shows another symptom instead. */
+  readonly escalation?: { readonly afterSeconds: number; readonly symptomId: string }
   /** A pattern for a later line which shows that the problem is over. */
   readonly resolvedPattern?: RegExp
   /** In a long log, the symptom is harmless if it makes up less than this share of the lines. */
-  readonly minShareOfLines?: number
+  readonly harmlessBelowShareOfLines?: number
   /** A sentence that says what the message itself proves. */
   readonly meaning: string
   /** The possible causes, the most frequent first. Harmless symptoms have none. */
   readonly causes?: readonly Cause[]
 }
 
-/** A condition on a setting in the values: `['sync.toHost.services.enabled', 'is', false]`. */
-export type SettingCondition =
-  | readonly [path: string, operator: 'set' | 'unset']
-  | readonly [path: string, operator: 'is' | 'not' | 'gt' | 'contains', value: Json]
+/** A condition on a setting in the values, such as `settingEquals('sync.toHost.services.enabled', false)`. */
+export interface SettingCondition {
+  readonly path: string
+  readonly operator: 'set' | 'unset' | 'is' | 'not' | 'gt' | 'contains'
+  /** The operators `set` and `unset` have no expected value. */
+  readonly expectedValue?: Json
+}
 
 /** A possible cause of a symptom, with the evidence for and against it. */
 export interface Cause {
@@ -104,7 +107,7 @@ export interface Cause {
    * role but `other`. A cause with only `other` is special for an object of unknown role: it ranks high if
    * any cluster can write the message and nothing points to vCluster, and low otherwise.
    */
-  readonly appliesToRoles?: readonly VclusterRole[]
+  readonly appliesToComponents?: readonly VclusterRole[]
   /**
    * The cause applies only to these deployment modes. Other causes are adapted to the mode
    * (`diagnosis/without-host.ts`).
@@ -118,27 +121,24 @@ export interface Cause {
   readonly dnsLookupOrigin?: 'inside' | 'outside'
   /** A match in the text makes this cause more likely. */
   readonly supportingPatterns?: readonly RegExp[]
-  /**
-   * Points that are added to the usual score of a match of `supportingPatterns`. The default is 0; see
-   * `likely-causes.ts` for the scale.
-   */
-  readonly extraScoreIfSupported?: number
+  /** Set if a match of `supportingPatterns` should count for more than it does for other causes. */
+  readonly supportingPatternStrength?: 'strong' | 'very-strong'
   /** A match of any of these patterns in the text rules the cause out. */
   readonly excludingPatterns?: readonly RegExp[]
   /**
    * The cause requires all of these conditions. If the values, including their defaults, break one, it is
    * ruled out.
    */
-  readonly requiredValues?: readonly SettingCondition[]
+  readonly requiredConditions?: readonly SettingCondition[]
   /**
    * If the values meet all of these conditions, the cause is more likely, but it is also possible without
    * them.
    */
-  readonly supportingValues?: readonly SettingCondition[]
+  readonly supportingConditions?: readonly SettingCondition[]
   /**
    * For a message that denies a permission: whether the chart's rendered RBAC roles must have it, or lack it.
    */
-  readonly requiredPermissionState?: 'rendered' | 'missing'
+  readonly requiredPermissionInChartRbac?: 'rendered' | 'missing'
   /**
    * Set if the cause is a wrong chart version. That is likely if only some versions have the setting in the
    * message, and ruled out if all or none do.
@@ -148,7 +148,7 @@ export interface Cause {
    * The source of a regular expression, in which names such as `$PVC` are filled in. Commands that change
    * something are shown only if the pasted text matches it.
    */
-  readonly patternRequiredForChanges?: string
+  readonly proofRequiredForRepairCommands?: string
   /**
    * The cause is possible only in chart versions with this defect, and only if `supportingPatterns` match.
    */
@@ -163,7 +163,7 @@ export interface Cause {
   /** The first release that has the bug of `fixedInVersions`. */
   readonly firstAffectedVersion?: string
   /** Further settings that may be involved. Only those that the values contain count. */
-  readonly relatedSettings?: readonly string[]
+  readonly suspectSettingPaths?: readonly string[]
   /** The ID of the lint rule that finds the same fault in the values. */
   readonly lintRuleId?: string
   /**
@@ -181,7 +181,7 @@ export interface Cause {
 export interface RepairStep {
   readonly text: string
   /** Whether the step changes the values file, which must then be applied. */
-  readonly changesValues?: boolean
+  readonly editsValuesFile?: boolean
   /** `apply` stands for the command that applies the values file. */
   readonly commands?: readonly string[]
   /** The section of the runbook with the commands of this step. */

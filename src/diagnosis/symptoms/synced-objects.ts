@@ -1,9 +1,13 @@
 import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
+import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when a single object is not synced, or vCluster protects it, each with its
 // possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages.
 
 /** Matches `Error syncing: patch virtual object`, which means that the virtual cluster rejected a write. */
 const virtualClusterRejectsSyncPattern = /Error syncing: (?:sync: )?(?:patch|update|create) virtual /
@@ -23,14 +27,14 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/pods/translate (v0.35.3, v0.36.1).
   {
     id: 'qos-immutable',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/status\.qosClass: Invalid value: "\w+": field is immutable/],
     meaning: 'Pods run, but never become ready in the virtual cluster, so Deployments keep waiting.',
     causes: [
       {
         title: 'The host cluster has a newer Kubernetes than this vCluster supports',
         requiredChartDefect: 'pods-never-ready',
-        relatedSettings: ['controlPlane.distro.k8s.version', 'controlPlane.distro.k8s.image.tag'],
+        suspectSettingPaths: ['controlPlane.distro.k8s.version', 'controlPlane.distro.k8s.image.tag'],
         lintRuleId: 'k8s-skew-ready-false',
         checkCommand: 'kubectl version',
         outputIfConfirmed: 'The host cluster has 1.34 or later, and the virtual cluster 1.33 or earlier.',
@@ -38,7 +42,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Upgrade vCluster to 0.35.3, 0.36.1 or later, which allow different Kubernetes versions.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -47,7 +51,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/mappings/store/store.go.
   {
     id: 'name-mapping-conflict',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/there is already another name mapping/],
     meaning: 'Two objects of workloads would get the same name on the host cluster.',
     causes: [
@@ -68,19 +72,19 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/networkpolicies.
   {
     id: 'network-policy-namespaces',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/Multi-Namespace Mode not supported for network policies/],
     meaning: 'Network policies cannot be synced when each tenant namespace has its own host namespace.',
     causes: [
       {
         title: 'Namespaces and network policies are both synced',
-        requiredValues: [['sync.toHost.namespaces.enabled', 'is', true]],
+        requiredConditions: [settingEquals('sync.toHost.namespaces.enabled', true)],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.toHost.namespaces and sync.toHost.networkPolicies are enabled.',
         steps: [
           {
             text: 'Set sync.toHost.networkPolicies.enabled to false, and create the policies on the host cluster.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -89,7 +93,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 4150.
   {
     id: 'pod-fields-fixed',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     needsEvidenceToPickCause: true,
     patterns: [/pod updates may not change fields other than/],
     meaning: 'The host cluster changed a pod, and vCluster cannot copy the change into the virtual cluster.',
@@ -106,7 +110,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/gatewayapi; vcluster-docs troubleshoot/gateway-api-sync.
   {
     id: 'route-not-permitted',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/RefNotPermitted/, /Gateway API reference not permitted/],
     meaning: 'A route refers to an object in another namespace, which nothing allows.',
     causes: [
@@ -128,13 +132,13 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/pods/validate_pod_security.go.
   {
     id: 'tenant-pod-security',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/Pod \S+ is forbidden: violates PodSecurity|pod creation not allowed/],
     meaning: 'The virtual cluster enforces a Pod Security Standard for workloads.',
     causes: [
       {
         title: 'The workload does not meet policies.podSecurityStandard',
-        requiredValues: [['policies.podSecurityStandard', 'set']],
+        requiredConditions: [settingIsSet('policies.podSecurityStandard')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'policies.podSecurityStandard is baseline or restricted.',
         steps: [{ text: 'Change the security context of the workload as the message says.' }],
@@ -144,19 +148,19 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, admission-control.
   {
     id: 'central-admission-protected',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/the resource \S+ is protected/],
     meaning: 'This webhook belongs to the administrator of the host cluster, so tenants cannot change it.',
     causes: [
       {
         title: 'policies.centralAdmission adds this webhook',
-        relatedSettings: ['policies.centralAdmission'],
+        suspectSettingPaths: ['policies.centralAdmission'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'policies.centralAdmission contains the webhook.',
         steps: [
           {
             text: 'Change the webhook in policies.centralAdmission of the virtual cluster.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -165,7 +169,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/gateways/syncer.go.
   {
     id: 'gateway-conflict',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [
       /GatewayClass "[^"]+" is not available in this virtual cluster/,
       /Gateway conflicts with (imported|unmanaged) host Gateway/,
@@ -175,23 +179,25 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The class is not synced, or another Gateway has this name',
-        relatedSettings: ['sync.fromHost.gatewayClasses'],
+        suspectSettingPaths: ['sync.fromHost.gatewayClasses'],
         checkCommand: wrapInVclusterConnect('kubectl get gatewayclasses'),
         outputIfConfirmed: 'The class in the message is missing.',
-        steps: [{ text: 'Enable sync.fromHost.gatewayClasses, or rename the Gateway.', changesValues: true }],
+        steps: [
+          { text: 'Enable sync.fromHost.gatewayClasses, or rename the Gateway.', editsValuesFile: true },
+        ],
       },
     ],
   },
   // Source: vcluster-docs, sync namespaces.
   {
     id: 'mappings-only',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/is not allowed by vcluster mappings/],
     meaning: 'This namespace is not mapped to the host cluster, and only mapped namespaces may have objects.',
     causes: [
       {
         title: 'sync.toHost.namespaces.mappingsOnly is enabled',
-        relatedSettings: ['sync.toHost.namespaces.mappings.byName'],
+        suspectSettingPaths: ['sync.toHost.namespaces.mappings.byName'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'mappingsOnly is true, and the namespace is missing in mappings.byName.',
         steps: [
@@ -205,33 +211,36 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/apiservice/protection.go.
   {
     id: 'protected-by-vcluster',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/deletion of vCluster-protected resources is denied/],
     meaning: 'This object belongs to the resource proxy of vCluster, which recreates it.',
     causes: [
       {
         title: 'experimental.proxy.customResources creates this object',
-        relatedSettings: ['experimental.proxy.customResources'],
+        suspectSettingPaths: ['experimental.proxy.customResources'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'The setting has an entry for this API.',
-        steps: [{ text: 'Remove the entry from experimental.proxy.customResources.', changesValues: true }],
+        steps: [{ text: 'Remove the entry from experimental.proxy.customResources.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster-docs troubleshoot/gateway-api-sync.
   {
     id: 'reference-not-synced',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/has no synced host object/],
     meaning: 'The object refers to a ConfigMap or Secret that is not synced to the host cluster.',
     causes: [
       {
         title: 'Only objects that pods use are synced',
-        relatedSettings: ['sync.toHost.configMaps.all', 'sync.toHost.secrets.all'],
+        suspectSettingPaths: ['sync.toHost.configMaps.all', 'sync.toHost.secrets.all'],
         checkCommand: wrapInVclusterConnect('kubectl get configmap,secret'),
         outputIfConfirmed: 'The object exists in the virtual cluster.',
         steps: [
-          { text: 'Set sync.toHost.configMaps.all or sync.toHost.secrets.all to true.', changesValues: true },
+          {
+            text: 'Set sync.toHost.configMaps.all or sync.toHost.secrets.all to true.',
+            editsValuesFile: true,
+          },
         ],
       },
     ],
@@ -239,7 +248,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, gateway-api-sync.
   {
     id: 'route-kind-unsupported',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     onlyFromSources: ['syncer', 'unknown'],
     patterns: [/(?:parentRef|backendRef) group "[^"]*" kind "[^"]*" is not supported/],
     meaning: 'vCluster does not sync routes with this kind of reference.',
@@ -255,7 +264,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 2248; pkg/controllers/servicesync/servicesync.go, commit 7d2bcf18d.
   {
     id: 'service-type-changed',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/status\.loadBalancer\.ingress: Forbidden/],
     meaning:
       'vCluster writes the address of a load balancer into a Service of another type, which Kubernetes rejects.',
@@ -265,17 +274,17 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
         requiredChartDefect: 'service-type-change',
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is older than vcluster-0.28.0.',
-        steps: [{ text: 'Upgrade vCluster to 0.28.0 or later.', changesValues: true }],
+        steps: [{ text: 'Upgrade vCluster to 0.28.0 or later.', editsValuesFile: true }],
       },
       {
         title: 'A replicated Service has the type LoadBalancer',
-        requiredValues: [['networking.replicateServices.fromHost', 'set']],
+        requiredConditions: [settingIsSet('networking.replicateServices.fromHost')],
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'A Service in networking.replicateServices.fromHost has the TYPE LoadBalancer.',
         steps: [
           {
             text: 'Replicate a Service of the type ClusterIP that selects the same pods.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -284,7 +293,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1324.
   {
     id: 'velero-restored-object',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [/unmanaged physical object exists with desired name/],
     meaning:
       'An object on the host cluster has the name of a synced object, but lacks the marks of vCluster.',
@@ -305,19 +314,19 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/pods/syncer.go.
   {
     id: 'node-name-unknown',
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/Given nodeName \S+ does not exist in virtual cluster/],
     meaning: 'The pod asks for a node that the virtual cluster does not have.',
     causes: [
       {
         title: 'The node is not synced',
-        relatedSettings: ['sync.fromHost.nodes'],
+        suspectSettingPaths: ['sync.fromHost.nodes'],
         checkCommand: wrapInVclusterConnect('kubectl get nodes'),
         outputIfConfirmed: 'The node in the message is missing.',
         steps: [
           {
             text: 'Enable sync.fromHost.nodes with a selector for this node, or remove nodeName from the workload.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -326,7 +335,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/syncer, pkg/patcher ("physical cluster" until 0.24, "host cluster" later).
   {
     id: 'sync-refused',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [hostRejectsSyncPattern, /Error syncing to (physical|host) cluster: /m],
     meaning:
       'vCluster could not copy this object to the host cluster. The text behind the colon is the answer of the host cluster.',
@@ -340,7 +349,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/patcher/apply.go, which names the side that it writes to.
   {
     id: 'sync-refused-inside',
-    precedenceGroup: 'consequence',
+    rankedAs: 'effect-of-another-fault',
     patterns: [virtualClusterRejectsSyncPattern],
     meaning:
       'vCluster could not write this object in the virtual cluster. The text behind the colon is the answer of the virtual cluster.',

@@ -1,10 +1,15 @@
 import { defects } from '../../core/chart/facts/defects.ts'
 import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
+import { settingEquals } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when the syncer, which copies objects between the virtual cluster and the
 // host cluster, lacks a CRD, a permission or an address range. Each has its possible causes and their repair.
 // `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
 /**
  * Matches `valid IPs is 10.100.0.0/16`, unless the range is the default of k3s (10.43.0.0/16) or of
@@ -31,13 +36,13 @@ const storedRangeAnnotationName = 'service-cidr'
 /** The roles that the chart renders for these values lack the denied permission. */
 const missingPermissionCause: Cause = {
   title: 'With these values, the chart does not give this right',
-  requiredPermissionState: 'missing',
+  requiredPermissionInChartRbac: 'missing',
   checkCommand: 'kubectl auth can-i --list --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
   outputIfConfirmed: 'The resource and verb of the message are missing.',
   steps: [
     {
       text: 'Add the right to rbac.role.extraRules, or to rbac.clusterRole.extraRules if it is needed outside the namespace.',
-      changesValues: true,
+      editsValuesFile: true,
     },
   ],
 }
@@ -48,14 +53,14 @@ const missingPermissionCause: Cause = {
  */
 const changedRoleCause: Cause = {
   title: 'The Role is older than the control plane, or was changed',
-  requiredPermissionState: 'rendered',
-  relatedSettings: ['rbac.role'],
+  requiredPermissionInChartRbac: 'rendered',
+  suspectSettingPaths: ['rbac.role'],
   checkCommand: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
   outputIfConfirmed: 'The resource and verb of the message are missing.',
   steps: [
     {
       text: 'Upgrade the release with the chart of the running version. Add a right that is still missing to rbac.role.extraRules.',
-      changesValues: true,
+      editsValuesFile: true,
     },
   ],
 }
@@ -68,7 +73,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: pkg/util/translate/translate.go.
   {
     id: 'custom-resource-missing',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [
       /seems like resource .* is not available in the physical cluster or vcluster has no access to it/,
       /could not find version "[^"]+" in physical CRD/,
@@ -78,7 +83,7 @@ export const syncerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The host cluster lacks the CRD or its version',
-        relatedSettings: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
+        suspectSettingPaths: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
         lintRuleId: 'sync-customresources',
         checkCommand:
           'kubectl get crd --output=custom-columns=NAME:.metadata.name,VERSIONS:.spec.versions[*].name',
@@ -86,37 +91,37 @@ export const syncerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Install the CRD on the host cluster, or correct the version behind the slash in the values.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The control plane cannot read CRDs',
-        requiredValues: [['rbac.clusterRole.enabled', 'is', false]],
+        requiredConditions: [settingEquals('rbac.clusterRole.enabled', false)],
         checkCommand:
           'kubectl auth can-i get customresourcedefinitions --as=system:serviceaccount:$NS:vc-$VC',
         outputIfConfirmed: 'The answer is "no".',
-        steps: [{ text: 'Set rbac.clusterRole.enabled to auto.', changesValues: true }],
+        steps: [{ text: 'Set rbac.clusterRole.enabled to auto.', editsValuesFile: true }],
       },
     ],
   },
   // Source: pkg/mappings/resources.
   {
     id: 'host-lacks-gateway-api',
-    precedenceGroup: 'startup',
+    rankedAs: 'startup-failure',
     patterns: [/host cluster does not advertise Gateway API resource/, /not found on host cluster/],
     meaning: 'The host cluster lacks an API that should be synced.',
     causes: [
       {
         title: 'The Gateway API is not installed on the host cluster',
-        relatedSettings: ['sync.toHost.gatewayApi', 'sync.fromHost.gatewayClasses'],
+        suspectSettingPaths: ['sync.toHost.gatewayApi', 'sync.fromHost.gatewayClasses'],
         lintRuleId: 'sync-gateways',
         checkCommand: 'kubectl api-resources --api-group=gateway.networking.k8s.io',
         outputIfConfirmed: 'The resource in the message is missing.',
         steps: [
           {
             text: 'Install the CRDs of the Gateway API on the host cluster, or disable the setting in the message.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -125,24 +130,24 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: pkg/util/servicecidr.
   {
     id: 'service-range-unknown',
-    precedenceGroup: 'store',
+    rankedAs: 'store-or-dependency-failure',
     patterns: [/no service cidrs found/, /failed to create test service \S+: .*forbidden/],
     meaning: 'vCluster could not find out which addresses the host cluster uses for Services.',
     causes: [
       {
         title: 'The control plane cannot create Services',
-        requiredValues: [['rbac.role.enabled', 'is', false]],
+        requiredConditions: [settingEquals('rbac.role.enabled', false)],
         checkCommand:
           'kubectl auth can-i create services --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
-        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', changesValues: true }],
+        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', editsValuesFile: true }],
       },
     ],
   },
   // Source: vcluster issues 399, 1289, 2732.
   {
     id: 'service-address-range',
-    precedenceGroup: 'connection',
+    rankedAs: 'internal-connection-failure',
     needsEvidenceToPickCause: true,
     patterns: [
       /failed to allocate IP \S+: the provided IP \([^)]+\) is not in the valid range/,
@@ -155,7 +160,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         supportingPatterns: [nonDefaultServiceRangePattern],
         // The chart versions with this defect do not store the range, so it cannot be outdated there.
         excludingChartDefect: 'service-range-fallback',
-        patternRequiredForChanges: storedRangeAnnotationName,
+        proofRequiredForRepairCommands: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'The annotation vcluster.loft.sh/service-cidr lacks the address in the message.',
         steps: [
@@ -171,15 +176,15 @@ export const syncerSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Syncing of Services is disabled',
-        requiredValues: [['sync.toHost.services.enabled', 'is', false]],
+        requiredConditions: [settingEquals('sync.toHost.services.enabled', false)],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'sync.toHost.services.enabled is false.',
-        steps: [{ text: 'Set sync.toHost.services.enabled to true.', changesValues: true }],
+        steps: [{ text: 'Set sync.toHost.services.enabled to true.', editsValuesFile: true }],
       },
       {
         ...buildDefectCause('service-range-fallback'),
         supportingPatterns: [fallbackServiceRangePattern],
-        patternRequiredForChanges: 'failed to detect service CIDR',
+        proofRequiredForRepairCommands: 'failed to detect service CIDR',
         checkCommand: buildSyncerLogCommand('--tail=-1'),
         outputIfConfirmed: 'The log contains "failed to detect service CIDR".',
       },
@@ -188,8 +193,8 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, pkg/registry/core/service/storage.
   {
     id: 'ip-family-missing',
-    precedenceGroup: 'connection',
-    occursInAnyCluster: true,
+    rankedAs: 'internal-connection-failure',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [
       /spec\.ipFamilies\[\d\]: Invalid value: "IPv[46]": not configured on this cluster/,
@@ -214,14 +219,14 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'This version of vCluster detects only one IP family of a dual-stack host cluster',
         requiredChartDefect: 'single-ip-family',
-        patternRequiredForChanges: storedRangeAnnotationName,
+        proofRequiredForRepairCommands: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed:
           'The annotation vcluster.loft.sh/service-cidr has one range, although the host cluster has two.',
         steps: [
           {
             text: 'Set serviceCIDR to both ranges, separated by a comma, the stored one first. An upgrade alone keeps the stored range.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -230,7 +235,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3965.
   {
     id: 'lease-rights',
-    precedenceGroup: 'leader-election',
+    rankedAs: 'leader-election-failure',
     patterns: [/leases\.coordination\.k8s\.io.* is forbidden: User "system:serviceaccount:[^:"]+:vc-/],
     meaning: 'The control plane may not write Leases on the host cluster.',
     causes: [
@@ -240,7 +245,10 @@ export const syncerSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'leases are missing.',
         steps: [
-          { text: 'Upgrade to 0.35.0 or later, or add leases to rbac.role.extraRules.', changesValues: true },
+          {
+            text: 'Upgrade to 0.35.0 or later, or add leases to rbac.role.extraRules.',
+            editsValuesFile: true,
+          },
         ],
       },
       changedRoleCause,
@@ -250,7 +258,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 259, 755, 765, 3951.
   {
     id: 'sync-rights',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [controlPlaneForbiddenPattern],
     meaning: 'The control plane lacks a right on the host cluster, so it cannot sync this kind of object.',
     causes: [
@@ -259,41 +267,41 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'The ClusterRole is disabled',
         excludingPatterns: [/" in the namespace "/],
-        requiredValues: [['rbac.clusterRole.enabled', 'is', false]],
-        requiredPermissionState: 'missing',
+        requiredConditions: [settingEquals('rbac.clusterRole.enabled', false)],
+        requiredPermissionInChartRbac: 'missing',
         checkCommand: 'kubectl get clusterrole',
         outputIfConfirmed: 'No ClusterRole begins with vc-$VC.',
         steps: [
           {
             text: 'Set rbac.clusterRole.enabled to auto, or disable what needs it: real nodes, ingress classes, storage classes.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'kubectl logs and exec need another right',
         supportingPatterns: [/nodes\/proxy|cannot get resource "nodes"/],
-        requiredPermissionState: 'missing',
+        requiredPermissionInChartRbac: 'missing',
         checkCommand:
           'kubectl auth can-i create pods/exec --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
         steps: [
           {
             text: 'Add the right to rbac.role.extraRules, or to rbac.clusterRole.extraRules for nodes/proxy.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'A restored volume claim needs another right',
         supportingPatterns: [/persistentvolumeclaims\/status/],
-        requiredPermissionState: 'missing',
+        requiredPermissionInChartRbac: 'missing',
         checkCommand: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'persistentvolumeclaims/status is missing.',
         steps: [
           {
             text: 'Add persistentvolumeclaims/status with the verbs update and patch to rbac.role.extraRules.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -308,7 +316,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         ...buildDefectCause('platform-key-binding'),
         supportingPatterns: [/platform-api-key" is forbidden/],
-        relatedSettings: ['external.platform.apiKey.namespace'],
+        suspectSettingPaths: ['external.platform.apiKey.namespace'],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'external.platform.apiKey.namespace is not $NS.',
       },
@@ -327,7 +335,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/{ingresses,pods,persistentvolumeclaims}/syncer.go.
   {
     id: 'class-not-selected',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [
       /did not sync (ingress|pod|persistent volume( claim)?) "[^"]+" to host because the (ingress|storage|priority|runtime) class/,
       /GatewayClass "[^"]+" does not match the selector under/,
@@ -337,7 +345,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'The selector in the values excludes the class',
         supportingPatterns: [/does not match the selector/],
-        relatedSettings: [
+        suspectSettingPaths: [
           'sync.fromHost.ingressClasses.selector',
           'sync.fromHost.storageClasses.selector',
           'sync.fromHost.gatewayClasses.selector',
@@ -347,7 +355,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Add the labels of the selector to the class on the host cluster, or change the selector that the message names, such as sync.fromHost.gatewayClasses.selector.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -364,7 +372,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   {
     id: 'crd-not-ready',
     needsEvidenceToPickCause: true,
-    precedenceGroup: 'client',
+    rankedAs: 'client-request-failure',
     patterns: [/failed to wait for CRD \S+ to become ready/],
     meaning: 'A CRD that vCluster copied into the virtual cluster did not become active.',
     causes: [
@@ -387,5 +395,5 @@ function buildDefectCause(
   defectId: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
 ): Omit<Cause, 'checkCommand'> {
   const { title, workaround } = defects[defectId].warning
-  return { requiredChartDefect: defectId, title, steps: [{ text: workaround, changesValues: true }] }
+  return { requiredChartDefect: defectId, title, steps: [{ text: workaround, editsValuesFile: true }] }
 }

@@ -1,12 +1,22 @@
 import { wrapInVclusterConnect } from './commands.ts'
-import { syncedPodMentionPattern, vclusterAndOtherRoles } from './shared-conditions.ts'
+import {
+  componentOutsideVcluster,
+  componentsInAndOutsideVcluster,
+  settingIsEmpty,
+  settingIsSet,
+  syncedPodMentionPattern,
+} from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a volume claim gets no volume, each with its possible causes and their
 // repair. `$NS` is replaced by the namespace of the virtual cluster, `$MEMBER` by a pod of the control plane
 // or of etcd, and `$STS` and `$PVC` by the StatefulSet and volume claim of that pod. The user fills in
-// VOLUME. Among equally likely causes, the earlier one is shown first. If several symptoms match,
-// `precedenceGroup` ranks them.
+// VOLUME. Among equally likely causes, the earlier one is shown first.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
 
 /** Matches a row of `kubectl get pvc`: `data-dev-0  Terminating`. */
 const terminatingClaimRowPattern = /^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m
@@ -41,9 +51,9 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, storage object in use protection.
   {
     id: 'claim-terminating',
-    // `input` is the group that ranks first. It is used here because data is at risk.
-    precedenceGroup: 'input',
-    occursInAnyCluster: true,
+    // No input was rejected. The symptom gets the very first rank because data is at risk.
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
     patterns: [terminatingClaimRowPattern],
     meaning: 'The volume claim with the data was deleted. The data exists only as long as the pod runs.',
     causes: [
@@ -72,16 +82,16 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'no-storage-class',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/no persistent volumes available for this claim and no storage class is set/],
     meaning: 'The volume claim names no storage class, and the cluster has no default.',
     causes: [
       {
         title: 'The host cluster has no default storage class',
-        appliesToRoles: ['control-plane', 'etcd'],
-        requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'unset']],
-        patternRequiredForChanges: pendingClaimRowSource,
+        appliesToComponents: ['control-plane', 'etcd'],
+        requiredConditions: [settingIsEmpty('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
+        proofRequiredForRepairCommands: pendingClaimRowSource,
         lintRuleId: 'storageclass-unset',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -90,14 +100,14 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list, or ask an administrator to mark one as the default.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           deletePendingClaimStep,
         ],
       },
       {
         title: 'The host cluster has no default storage class',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'No class is marked as "(default)".',
         steps: [
@@ -111,23 +121,23 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'storage-class-missing',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     patterns: [/storageclass(es)?\.storage\.k8s\.io "[^"]+" not found/],
     meaning: 'This storage class does not exist in the cluster.',
     causes: [
       {
         title: 'The volume claim names a storage class that does not exist',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'The list lacks the class of the message.',
         steps: [{ text: 'Create this class, or use one from the list for a new volume claim.' }],
       },
       {
         title: 'The storage class in the values does not exist',
-        appliesToRoles: ['control-plane', 'etcd'],
-        requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'set']],
-        patternRequiredForChanges: pendingClaimRowSource,
+        appliesToComponents: ['control-plane', 'etcd'],
+        requiredConditions: [settingIsSet('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
+        proofRequiredForRepairCommands: pendingClaimRowSource,
         lintRuleId: 'storageclass-not-builtin',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -136,30 +146,30 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list.',
-            changesValues: true,
+            editsValuesFile: true,
           },
           deletePendingClaimStep,
         ],
       },
       {
         title: 'A workload uses a class that only the virtual cluster has',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         supportingPatterns: [syncedPodMentionPattern, /persistent-volume-claim-syncer/],
-        relatedSettings: ['sync.fromHost.storageClasses.enabled'],
+        suspectSettingPaths: ['sync.fromHost.storageClasses.enabled'],
         checkCommand: wrapInVclusterConnect('kubectl get storageclass'),
         outputIfConfirmed: 'The class exists here, but not on the host cluster.',
         steps: [
           {
             text: 'Set sync.fromHost.storageClasses.enabled to true, and use a class of the host cluster.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'GKE has no class with this name',
-        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
         supportingPatterns: [/"(?:dynamic-rwo|pd-\w+)" not found/],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl get storageclass',
         warningText: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
         steps: [
@@ -171,11 +181,11 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      // This repeats the first cause for the objects of vCluster. It comes last, so that the more specific
-      // causes above take precedence.
+      // A missing storage class is listed again, now for the objects of vCluster. It comes last, so that more
+      // specific causes are shown first.
       {
         title: 'The volume claim names a storage class that does not exist',
-        appliesToRoles: ['control-plane', 'etcd', 'workload'],
+        appliesToComponents: ['control-plane', 'etcd', 'workload'],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'The list lacks the class of the message.',
         steps: [{ text: 'Create this class, or use one from the list for a new volume claim.' }],
@@ -185,10 +195,10 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioner-silent',
-    // Kubernetes says this about every new claim, so the late group `container` ranks the symptom after other
-    // faults of the volume.
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    // Kubernetes writes this message about every new claim, so it gets a later rank than the faults of a
+    // volume.
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /Waiting for a volume to be created either by the external provisioner/,
       /waiting for a volume to be created, either by external provisioner/,
@@ -223,7 +233,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       {
         title: 'EKS Auto Mode does not serve this storage class',
         supportingPatterns: [addOnClassInAutoModePattern],
-        extraScoreIfSupported: 1,
+        supportingPatternStrength: 'strong',
         checkCommand: 'kubectl get storageclass',
         steps: [
           {
@@ -246,8 +256,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioning-failed',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/ProvisioningFailed/, /failed to provision volume with StorageClass/],
     meaning: 'The storage driver could not create the volume. The end of the event names the reason.',
@@ -274,14 +284,14 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'no-storage-capacity',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/did not have enough free storage/],
     meaning: 'The storage driver reports too little free space for this volume.',
     causes: [
       {
         title: 'The volume is larger than the free storage of any node',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get csistoragecapacities --all-namespaces --output=custom-columns=CLASS:.storageClassName,FREE:.capacity',
         outputIfConfirmed: 'FREE is below the size of the claim, or its class is missing.',
@@ -292,14 +302,14 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'claim-missing',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/persistentvolumeclaim "[^"]+" not found/],
     meaning: 'The volume claim of this pod does not exist.',
     causes: [
       {
         title: 'The values name a claim that does not exist',
-        supportingValues: [['controlPlane.statefulSet.persistence.dataVolume', 'set']],
+        supportingConditions: [settingIsSet('controlPlane.statefulSet.persistence.dataVolume')],
         lintRuleId: 'datavolume-pvc-exists',
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'The claim in the message is missing.',
@@ -308,7 +318,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Create the claim, or remove controlPlane.statefulSet.persistence.dataVolume.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
@@ -325,14 +335,14 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`, pv_controller.go.
   {
     id: 'volume-lost',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/bound to non-existent (?:pv|persistentvolume)/, /Bound claim has lost its PersistentVolume/],
     meaning: 'The volume of this claim no longer exists.',
     causes: [
       {
         title: 'Someone deleted the persistent volume',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'STATUS is Lost.',
         steps: [
@@ -346,14 +356,14 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'claim-being-deleted',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/persistentvolumeclaim "[^"]+" is being deleted/, /pvc \S+ is being deleted/],
     meaning: 'The volume claim of this pod is being deleted, so no new pod can use it.',
     causes: [
       {
         title: 'Someone deleted the volume claim',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         warningText: 'Do not remove finalizers: they protect what is still there.',
         checkCommand: 'kubectl get pv',
         outputIfConfirmed:
@@ -369,10 +379,10 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-unbound',
-    // The message does not say why the volume is missing, so the late group `container` ranks the symptom
-    // after messages that give a reason.
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    // The message does not say why the volume is missing, so it gets a later rank than messages that give a
+    // reason.
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /unbound immediate Persist/,
       /didn't find available persistent volumes/,
@@ -382,7 +392,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume claim has no volume yet',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         warningText: 'Do not delete volume claims: they may hold data.',
         checkCommand: 'kubectl describe pvc --namespace=$NS',
         outputIfConfirmed: 'The last events name the reason.',
@@ -398,16 +408,16 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Amazon EKS user guide, storage/ebs-csi.adoc.
   {
     id: 'fargate-no-volume',
-    // The early group `object-name` ranks the symptom before the faults of the volume claim, whose repair
-    // would not help on Fargate.
-    precedenceGroup: 'object-name',
-    occursInAnyCluster: true,
+    // No name is invalid. This early rank puts the symptom before the faults of the volume claim, whose
+    // repair would not help on Fargate.
+    rankedAs: 'invalid-object-name',
+    alsoOccursWithoutVcluster: true,
     patterns: [/not supported on Fargate: volumes not supported/],
     meaning: 'Fargate cannot mount EBS volumes.',
     causes: [
       {
         title: 'A Fargate profile selects a pod with a volume',
-        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
         checkCommand: 'kubectl get nodes',
         steps: [
           {

@@ -1,11 +1,19 @@
 import { buildSyncerLogCommand } from './commands.ts'
-import { vclusterAndOtherRoles } from './shared-conditions.ts'
+import { componentOutsideVcluster, componentsInAndOutsideVcluster } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 
 // The known messages that appear when a node cannot attach or mount a volume, each with its possible causes
 // and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
-// by the affected pod. A cause for the role `other` is about pods that do not belong to vCluster.
+// by the affected pod.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
+// hidden until the user pastes output that matches this pattern.
+
+/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
+const maxGapLength = 60
 
 /** Matches the mention of a pod or volume claim of etcd. */
 const etcdMemberMentionPattern = combineAlternatives(
@@ -39,6 +47,11 @@ const mountedKeyMissingPattern = /references non-existent (?:secret|config) key:
 const otherMountFailurePattern =
   /MountVolume\.(SetUp|MountDevice) failed(?!.*(?:hostPath type check|-certs" not found))/
 
+/** Matches the signs that a node lacks a program or driver for a mount, such as `mount.nfs: not found`. */
+const missingMountProgramPattern = new RegExp(
+  String.raw`helper program|wrong fs type|(?:mount\.nfs|iscsiadm).{0,${maxGapLength}}not found|driver name \S+ not found`,
+)
+
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
@@ -47,14 +60,14 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: ESTALE in nfs(5), and the incident note of a home lab.
   {
     id: 'stale-mount',
-    precedenceGroup: 'volume-in-use',
-    occursInAnyCluster: true,
+    rankedAs: 'volume-attached-elsewhere',
+    alsoOccursWithoutVcluster: true,
     patterns: [/[Ss]tale (?:NFS )?file handle/],
     meaning: 'The mount of a network volume is stale: the server no longer knows its files by these handles.',
     causes: [
       {
         title: 'The file server was restarted, or its export has changed',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         warningText: 'Do not delete the volume claim.',
         steps: [
@@ -68,8 +81,8 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the reconciler in the attach/detach controller of Kubernetes.
   {
     id: 'multi-attach',
-    precedenceGroup: 'volume-in-use',
-    occursInAnyCluster: true,
+    rankedAs: 'volume-attached-elsewhere',
+    alsoOccursWithoutVcluster: true,
     patterns: [/Multi-Attach error for volume/],
     meaning: 'The volume is still attached to another node, and only one node can use it.',
     causes: [
@@ -107,16 +120,16 @@ export const volumeSymptoms: readonly Symptom[] = [
   },
   {
     id: 'disk-type-of-machine',
-    precedenceGroup: 'node',
-    occursInAnyCluster: true,
+    rankedAs: 'node-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [/features are not compatible/, /(?:pd|hyperdisk)-\w+ disk type cannot be used by/],
     meaning: 'This machine type cannot use this kind of disk.',
     causes: [
       {
         title: 'N4, C4 and newer machines on Google Cloud need Hyperdisk',
         supportingPatterns: [/\bpd-\w+(?: disk type cannot|, \S+ features are not)/],
-        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
-        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'The class of the claim uses pd-ssd or pd-balanced.',
         warningText: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
@@ -131,7 +144,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'E2, N2 and other older machines on Google Cloud cannot attach Hyperdisk',
-        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
         supportingPatterns: [/hyperdisk-\w+(?: disk type cannot|, \S+ features are not)/],
         checkCommand: 'kubectl get storageclass',
         warningText: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
@@ -142,8 +155,8 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the attach/detach controller of Kubernetes.
   {
     id: 'attach-failed',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/AttachVolume\.Attach failed/],
     meaning: 'The volume cannot be attached to the node.',
     causes: [
@@ -163,8 +176,8 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-in-other-zone',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /volume node affinity conflict/,
       /didn't match PersistentVolume's node affinity/,
@@ -174,7 +187,7 @@ export const volumeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The zone or node of the volume has no free node',
-        relatedSettings: [
+        suspectSettingPaths: [
           'controlPlane.statefulSet.scheduling.nodeSelector',
           'controlPlane.statefulSet.scheduling.affinity',
         ],
@@ -192,7 +205,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'The volume of an etcd member is out of reach',
         supportingPatterns: [etcdMemberMentionPattern],
-        patternRequiredForChanges: healthyEtcdMemberPattern.source,
+        proofRequiredForRepairCommands: healthyEtcdMemberPattern.source,
         lintRuleId: 'spread-zonal-volumes',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -219,8 +232,8 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `nodevolumelimits`.
   {
     id: 'volume-limit',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/exceed max volume count/],
     meaning: 'The node cannot attach more volumes.',
     causes: [
@@ -236,14 +249,14 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumerestrictions`.
   {
     id: 'claim-in-use',
-    precedenceGroup: 'scheduling',
-    occursInAnyCluster: true,
+    rankedAs: 'pod-without-node-or-volume',
+    alsoOccursWithoutVcluster: true,
     patterns: [/PersistentVolumeClaim with (?:the same name and )?ReadWriteOncePod access mode/],
     meaning: 'Only one pod at a time can use this volume claim.',
     causes: [
       {
         title: 'Another pod still uses the volume',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl describe pvc --namespace=$NS',
         outputIfConfirmed: '"Used By" names another pod.',
         steps: [
@@ -257,28 +270,28 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: pkg/volume/hostpath.
   {
     id: 'hostpath-missing',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [/hostPath type check failed/],
     meaning: 'A path that a pod mounts from its node does not exist there, or has another type.',
     causes: [
       {
         title: 'The host path mapper does not run on this node',
         supportingPatterns: [/\/tmp\/vcluster\//],
-        extraScoreIfSupported: 2,
-        relatedSettings: ['controlPlane.hostPathMapper.enabled'],
+        supportingPatternStrength: 'very-strong',
+        suspectSettingPaths: ['controlPlane.hostPathMapper.enabled'],
         checkCommand: 'kubectl get daemonset --namespace=$NS',
         outputIfConfirmed: 'No DaemonSet of the host path mapper runs on this node.',
         steps: [
           {
             text: 'controlPlane.hostPathMapper rewrites paths below /var/log to /tmp/vcluster. Install its DaemonSet on this node, or disable controlPlane.hostPathMapper.',
-            changesValues: true,
+            editsValuesFile: true,
           },
         ],
       },
       {
         title: 'The path is missing on the node',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
         outputIfConfirmed: 'NODE is the machine that lacks the path.',
         steps: [
@@ -292,23 +305,23 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: pkg/volume/secret, pkg/volume/configmap.
   {
     id: 'object-not-mounted',
-    precedenceGroup: 'container',
-    occursInAnyCluster: true,
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
     patterns: [mountedObjectMissingPattern, /references non-existent (secret|config) key/],
     meaning: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
     causes: [
       {
         title: 'The pod mounts a Secret or ConfigMap that does not exist',
-        appliesToRoles: ['other'],
+        appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
         steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
       },
       {
         title: 'Another program of the tenant creates this Secret, and has not done so yet',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         supportingPatterns: [syncedObjectMissingPattern],
-        extraScoreIfSupported: 2,
+        supportingPatternStrength: 'very-strong',
         checkCommand: 'kubectl get pods --namespace=$NS',
         outputIfConfirmed:
           'A pod of the same application is not ready: it creates the Secret when it starts.',
@@ -321,22 +334,22 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'CoreDNS is waiting for its list of nodes',
         supportingPatterns: [/NodeHosts/],
-        relatedSettings: ['sync.fromHost.nodes.enabled'],
+        suspectSettingPaths: ['sync.fromHost.nodes.enabled'],
         checkCommand: buildSyncerLogCommand('--tail=30'),
         outputIfConfirmed:
           'The log shows an error of the control plane. Without one, the entry follows after the first workload has started.',
-        steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', changesValues: true }],
+        steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', editsValuesFile: true }],
       },
       {
         title: 'The values name a Secret or ConfigMap that does not exist',
-        relatedSettings: ['controlPlane.statefulSet.persistence.addVolumes'],
+        suspectSettingPaths: ['controlPlane.statefulSet.persistence.addVolumes'],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
-        steps: [{ text: 'Create the object, or correct its name.', changesValues: true }],
+        steps: [{ text: 'Create the object, or correct its name.', editsValuesFile: true }],
       },
       {
         title: 'The Secret or ConfigMap exists, but the key in the message is missing',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         supportingPatterns: [mountedKeyMissingPattern],
         checkCommand: 'kubectl describe secrets --namespace=$NS',
         outputIfConfirmed: '"Data" lacks the key. If the message names a ConfigMap, describe that instead.',
@@ -348,21 +361,21 @@ export const volumeSymptoms: readonly Symptom[] = [
   {
     id: 'etcd-certs-missing',
     // This is normal in the first minute of an installation, so it ranks after all real faults.
-    precedenceGroup: 'warning',
-    occursInAnyCluster: true,
+    rankedAs: 'early-warning',
+    alsoOccursWithoutVcluster: true,
     patterns: [/MountVolume\.SetUp failed for volume "certs" *: secret "[^"]+-certs" not found/],
     meaning: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
     causes: [
       {
         title: 'etcd is waiting for its certificates',
-        appliesToRoles: ['control-plane', 'etcd'],
+        appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [/-etcd-\d/],
         checkCommand: 'kubectl describe pods --selector=app=vcluster,release=$VC --namespace=$NS',
         outputIfConfirmed: 'The control plane does not run yet. It creates this Secret in its first minute.',
       },
       {
         title: 'The pod mounts a Secret or ConfigMap that does not exist',
-        appliesToRoles: ['workload', 'other'],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
         steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
@@ -372,17 +385,15 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: the code of the kubelet.
   {
     id: 'mount-failed',
-    // The message is general, so this later group ranks it after the specific faults above.
-    precedenceGroup: 'startup',
-    occursInAnyCluster: true,
+    // The message is general, so it gets a later rank than the specific faults of a volume.
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [otherMountFailurePattern, /Unable to attach or mount volumes/],
     meaning: 'The volume cannot be mounted on the node.',
     causes: [
       {
         title: 'The node lacks the client for this file system',
-        supportingPatterns: [
-          /helper program|wrong fs type|(?:mount\.nfs|iscsiadm).{0,60}not found|driver name \S+ not found/,
-        ],
+        supportingPatterns: [missingMountProgramPattern],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'The event names nfs, iscsi or a driver that is not found.',
         steps: [

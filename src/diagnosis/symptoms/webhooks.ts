@@ -1,8 +1,12 @@
-import { vclusterAndOtherRoles } from './shared-conditions.ts'
+import { componentsInAndOutsideVcluster } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when a webhook or policy rejects or changes an object, each with its
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster.
+//
+// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
+// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
+// cluster, but to none outside it.
 
 /**
  * Matches `admission webhook "validate.kyverno.svc" denied the request`, except for the webhook that enforces
@@ -18,8 +22,8 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: API server admission.
   {
     id: 'webhook-denies',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [policyWebhookDeniesPattern],
     meaning: 'A policy of the cluster rejects this object.',
@@ -58,15 +62,15 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: apiserver admission/plugin/policy/validating.
   {
     id: 'admission-policy-denies',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/ValidatingAdmissionPolicy '[^']+' (?:with binding '[^']+' )?denied request/],
     meaning: 'A policy of the cluster rejects this object.',
     causes: [
       {
         title: 'The object breaks a rule of a validating admission policy',
-        appliesToRoles: vclusterAndOtherRoles,
+        appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings',
         outputIfConfirmed: 'The list contains the policy in the message.',
         steps: [
@@ -80,8 +84,8 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: the code of the API server.
   {
     id: 'webhook-unreachable',
-    precedenceGroup: 'admission',
-    occursInAnyCluster: true,
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
     patterns: [/failed calling webhook "/],
     meaning: 'The API server must ask a webhook about this object, and the webhook does not answer.',
@@ -130,8 +134,8 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 995.
   {
     id: 'istio-injection',
-    precedenceGroup: 'connection',
-    occursInAnyCluster: true,
+    rankedAs: 'internal-connection-failure',
+    alsoOccursWithoutVcluster: true,
     patterns: [
       /istio-(?:proxy|init).*(?:failed|Back-off|Unhealthy|not ready|refused)/,
       /linkerd-(?:proxy|init).*(?:failed|Back-off|Unhealthy|not ready|refused)/,
@@ -153,7 +157,7 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 394.
   {
     id: 'host-webhook-changes-pods',
-    precedenceGroup: 'operation',
+    rankedAs: 'feature-failure',
     patterns: [
       /pod-syncer.*(?:error in remove for path|invalid index referenced|Duplicate value)/,
       /SyncError.*(?:error in remove for path|invalid index referenced|Duplicate value)/,
