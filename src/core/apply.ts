@@ -36,7 +36,11 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
     invalidText = config.invalidText,
     notSecret: notSecretMarks = config.notSecret,
   } = patch
+  // Removing the last mark "Not a secret" removes the optional field, as if nothing had ever been marked.
   const hasNotSecretMarks = notSecretMarks !== undefined && notSecretMarks.length > 0
+  // `aside` holds the answers that the user has switched away from. Their content is not compared: a new list
+  // always counts as a change, unless it only clears a list that is already empty.
+  const savedAnswers = replaceUnlessSame(config.aside, patch.aside, areBothEmpty)
   const nextConfig: Config = {
     chart: patch.chart ?? config.chart,
     release: mergeFields(updateAssumedName(config, overrides), patch.release),
@@ -50,9 +54,7 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
       isSameJson([...a], [...b]),
     ),
     start: replaceUnlessSame(config.start, patch.start, isSameStartingPoint),
-    // These are the answers that the user has switched away from.
-    aside: replaceUnlessSame(config.aside, patch.aside, areBothEmpty),
-    // The field exists only while the user has marked a value as "Not a secret".
+    aside: savedAnswers,
     ...(hasNotSecretMarks && { notSecret: notSecretMarks }),
   }
   const isUnchanged = configFields.every((field) => nextConfig[field] === config[field])
@@ -77,14 +79,13 @@ function updateAssumedName(config: Config, newOverrides: JsonObject): Config['re
 }
 
 /**
- * Shallow-merges `changes` into `part` (the release or the cluster). Returns `part` itself if no field
- * differs.
+ * Shallow-merges `changes` into the release or the cluster. Returns `oldFields` itself if no field differs.
  */
-function mergeFields<Part extends object>(part: Part, changes: Partial<Part> | undefined): Part {
+function mergeFields<Fields extends object>(oldFields: Fields, changes: Partial<Fields> | undefined): Fields {
   const hasChange = Object.entries(changes ?? {}).some(
-    ([key, value]) => !Object.is(part[key as keyof Part], value),
+    ([key, value]) => !Object.is(oldFields[key as keyof Fields], value),
   )
-  return hasChange ? { ...part, ...changes } : part
+  return hasChange ? { ...oldFields, ...changes } : oldFields
 }
 
 /** Keeps the identity of `oldValue` if there is no new value, or if it has the same content. */

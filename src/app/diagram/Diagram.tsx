@@ -64,9 +64,11 @@ const PodDiagram = memo(function PodDiagram({
   readiness,
   hasValuesError,
 }: PodDiagramProps): React.JSX.Element {
-  // While the values have an error, the last ones that worked stay on the screen.
+  // While the values file has an error, the last plan that worked stays on the screen. If none has worked
+  // yet, the current installation is drawn despite the error.
   const lastWorkingPlan = useLastWorkingPlan(hasValuesError ? null : installation, footprint)
-  const drawnPlacement = useWorstPlacement(lastWorkingPlan?.installation ?? installation)
+  const installationToDraw = lastWorkingPlan?.installation ?? installation
+  const drawnPlacement = useWorstPlacement(installationToDraw)
   const drawnFootprint = lastWorkingPlan?.footprint ?? footprint
 
   const canSimulate = installation !== null && !isUnableToRun(readiness)
@@ -74,8 +76,11 @@ const PodDiagram = memo(function PodDiagram({
   const failure = canSimulate ? simulation.failure : null
   const failureTexts =
     drawnPlacement && failure ? describeNodeFailure(drawnPlacement.installation, failure) : null
-  const headlineWithoutFailure =
-    drawnPlacement && installation ? chooseDiagramHeadline(readiness, drawnPlacement.verdict) : readiness
+  // Without current pods to judge, the headline is the title of `readiness`, such as `2 errors`.
+  const hasCurrentPods = drawnPlacement !== null && installation !== null
+  const headlineWithoutFailure = hasCurrentPods
+    ? chooseDiagramHeadline(readiness, drawnPlacement.verdict)
+    : readiness
 
   const footer = hasValuesError ? (
     lastWorkingPlan && <span>{messages.showsLastWorkingFile()}</span>
@@ -139,31 +144,29 @@ function useWorstPlacement(installation: InstallationModel | null): WorstPlaceme
 interface NodeFailureSimulation {
   /** The failed nodes. Other kinds of failure, which the "What if" page offers, count as none. */
   readonly failure: Failure | null
+  /** Handles a click on a node. `newFailure` is null if no failed node is left. */
   readonly changeFailedNodes: (newFailure: Failure | null) => void
+  /** Fails all nodes of a zone. Restoring any node afterwards ends the whole failure. */
   readonly failZone: (zoneFailure: Failure) => void
   readonly clearFailure: () => void
 }
 
 function useNodeFailureSimulation(installation: InstallationModel | null): NodeFailureSimulation {
   const { failure: anyFailure, selectFailure } = useSimulatedFailure(installation)
+  // This tells whether the current failure began with `failZone`.
   const [isZoneDown, setZoneDown] = useState(false)
   const failure = anyFailure && 'nodes' in anyFailure ? anyFailure : null
 
+  const startOrEndFailure = (newFailure: Failure | null): void => {
+    selectFailure(newFailure)
+    setZoneDown(false)
+  }
   const changeFailedNodes = (newFailure: Failure | null): void => {
-    const isStartOrEndOfFailure = !failure || !newFailure
-    if (isStartOrEndOfFailure) {
-      selectFailure(newFailure)
-      setZoneDown(false)
-      return
-    }
+    if (!failure || !newFailure) return startOrEndFailure(newFailure)
     // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores the
     // whole zone.
     const isNodeRestored = listFailedNodes(newFailure).length < failure.nodes.length
-    if (isZoneDown && isNodeRestored) {
-      selectFailure(null)
-      setZoneDown(false)
-      return
-    }
+    if (isZoneDown && isNodeRestored) return startOrEndFailure(null)
     selectFailure(newFailure)
   }
   const failZone = (zoneFailure: Failure): void => {

@@ -12,8 +12,8 @@ import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from '.
 import { downloadZip } from './download-zip.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
-// Handles the download buttons. They offer the values file, the manifests, the files for the selected
-// installer, or everything.
+// Handles the download buttons. Each offers one `DeliveryKind`: the values file (`text`), the `manifests`,
+// the files for the selected installer (`tool`), or the files for all installers (`everything`).
 
 interface DownloadOptions {
   /** True if the page already shows the ways to handle secrets, so that no dialog needs to ask. */
@@ -52,9 +52,11 @@ function hasErrorsInValues(): boolean {
 
 /** Checks whether the files have secrets, and handle them in a way to which the user has not agreed yet. */
 function hasUnconfirmedSecrets(generatedFiles: GeneratedFiles): boolean {
-  const hasSecrets = generatedFiles.offeredSecretHandlings.length > 0
-  const confirmedHandling = generatedFiles.request.secretChoicesByKey[generatedFiles.secretChoiceKey]
-  return hasSecrets && confirmedHandling !== generatedFiles.secretHandling
+  const { request, offeredSecretHandlings, secretChoiceKey, secretHandling: currentHandling } = generatedFiles
+  const hasSecrets = offeredSecretHandlings.length > 0
+  // The user confirms a handling for one set of secrets, which the key identifies.
+  const confirmedHandling = request.secretChoicesByKey[secretChoiceKey]
+  return hasSecrets && confirmedHandling !== currentHandling
 }
 
 /** Downloads a single file directly, and several as a zip. */
@@ -82,7 +84,8 @@ export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
 function buildBaseName(request: DeliveryRequest): string {
   const { config, kind, installerId } = request
   const hasInstallerFiles = kind === 'tool' || kind === 'everything'
-  if (hasInstallerFiles && getFleetIfSupported(config.cluster)) return 'vclusters'
+  const isFleetDownload = hasInstallerFiles && Boolean(getFleetIfSupported(config.cluster))
+  if (isFleetDownload) return 'vclusters'
   const suffixesByKind = {
     // File names use the older spelling of the installer's ID.
     tool: `-${toLegacyInstallerId(installerId)}`,

@@ -15,7 +15,8 @@ import { formMessages } from './messages.ts'
 import { isEntryChanged, isEntryShown } from './shown.ts'
 
 // A collapsible section with the same scheduling fields for each component (such as the control plane or
-// etcd), on one tab each. The tab "All" writes to every component.
+// etcd), on one tab each. Each tab describes its fields in `entries`. The tab "All" writes to every
+// component.
 
 const messages = {
   sectionTitle: () => t`Selectors, tolerations and priority`,
@@ -41,12 +42,13 @@ interface TabOption {
 /** The section opens by itself when one of its fields gets a finding. */
 export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.Element {
   const tabIds = tabs.map(({ title }) => buildFieldSetId(group, title))
+  // The section has no ID of its own. It is open while any of its tabs is marked as open, because a link to a
+  // field marks only the tab of that field. So marking the first tab opens the section, and closing it must
+  // clear all marks.
   const [firstTabId = ''] = tabIds
   const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
   const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
   const changedCount = useWizard((state) => countChangedSettings(entries, state))
-  // A link to a field marks only the tab of that field as open. So one open tab ID is enough to open the
-  // section, and closing it must clear them all.
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => tabIds.some((id) => openSectionIds.has(id)))
   const hasFindings = useFieldFindings(entryIds).length > 0
   useEffect(() => {
@@ -162,16 +164,16 @@ function isEqualInAllComponents(allTabEntry: FieldEntry, { config, view }: Wizar
   )
 }
 
-interface TabOptionsAndEquality {
+interface TabSelectionInput {
   readonly tabOptions: readonly TabOption[]
   readonly areComponentsEqual: boolean
 }
 
-function useSelectedTabId(optionsAndEquality: TabOptionsAndEquality): string {
-  const { tabOptions, areComponentsEqual } = optionsAndEquality
+function useSelectedTabId(selectionInput: TabSelectionInput): string {
+  const { tabOptions, areComponentsEqual } = selectionInput
   const requestedTabId = useOpenTabAndSections((state) => state.selectedTabId)
   const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
-  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(optionsAndEquality)
+  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(selectionInput)
   // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
   // the other components.
   useEffect(() => {
@@ -181,7 +183,7 @@ function useSelectedTabId(optionsAndEquality: TabOptionsAndEquality): string {
 }
 
 /** Starts with "All" if the components have the same values, or else with the first component. */
-function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabOptionsAndEquality): string {
+function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabSelectionInput): string {
   const hasAllTab = tabOptions.some(({ value }) => value === allTabId)
   if (hasAllTab && areComponentsEqual) return allTabId
   const firstComponentOption = tabOptions.find(({ value }) => value !== allTabId)

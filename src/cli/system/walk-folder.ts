@@ -7,8 +7,11 @@ import {
   type UnreadReason,
 } from '../../repositories/index.ts'
 
-// Lists the files of a folder on disk, for the commands that take a folder. Each entry of the list has either
-// a function that reads the file later, or the reason why the entry is not read.
+// Lists the files of a folder on disk, for the commands that take a folder. The field `readerOrUnreadReason`
+// of an entry is one of two things:
+// - A function that reads the file, or returns why it cannot. It is called only for files whose name is of
+//   interest.
+// - The reason why the entry is not read, which is passed on whatever the name of the entry is.
 
 /** A file, folder or link. */
 interface DiskItem {
@@ -25,6 +28,9 @@ interface FolderWalk {
   /** The symbolic links, which are followed after everything else is listed. */
   readonly pendingLinks: DiskItem[]
 }
+
+/** The reason for not reading a pipe, a device or a link to a parent folder. */
+const notOrdinaryFileReason: UnreadReason = 'other-kind'
 
 /**
  * Lists all files in a folder and its subfolders, sorted, without folders such as `.git`. Returns null if the
@@ -101,11 +107,10 @@ function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void
     else addUnreadFile(walk, link, 'outside')
     return
   }
-  // A link to a parent folder could add the whole repository to the folder that was asked for. It gets the
-  // reason `other-kind`, like everything that is not an ordinary file.
+  // A link to a parent folder could add the whole repository to the folder that was asked for.
   const leadsToUnlistedParent =
     isFolder && containsPath(targetPath, link.diskPath) && !walk.displayPathsByDiskPath.has(targetPath)
-  if (leadsToUnlistedParent) addUnreadFolder(walk, link, 'other-kind')
+  if (leadsToUnlistedParent) addUnreadFolder(walk, link, notOrdinaryFileReason)
   else addFileOrFolder(walk, { displayPath: link.displayPath, diskPath: targetPath }, { isFolder })
 }
 
@@ -116,12 +121,15 @@ function canFollowLink(walk: FolderWalk, targetPath: string, repositoryRoot: str
   return !isInIgnoredFolder(relative(repositoryRoot, targetPath))
 }
 
-/** The entry states the reason directly, so that the folder is reported whatever its name is. */
+/** An unread folder may hide files of interest, so its entry has the reason itself, and no function. */
 function addUnreadFolder(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
   walk.entries.push({ name: displayPath, readerOrUnreadReason: reason })
 }
 
-/** The entry gives the reason only when it is read, so that files of no interest are not reported. */
+/**
+ * An unread file matters only if its name is of interest, so its entry has a function that returns the
+ * reason.
+ */
 function addUnreadFile(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
   walk.entries.push({ name: displayPath, readerOrUnreadReason: async () => reason })
 }
@@ -130,7 +138,7 @@ function readContent(filePath: string, maxBytes: number): Uint8Array | UnreadRea
   try {
     const stats = statSync(filePath)
     // Reading a pipe or a device may never end.
-    if (!stats.isFile()) return 'other-kind'
+    if (!stats.isFile()) return notOrdinaryFileReason
     return stats.size > maxBytes ? 'too-large' : readFileSync(filePath)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException

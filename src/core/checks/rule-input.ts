@@ -36,7 +36,10 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
    * The text of the values file, in which "TO FILL IN" comments mark missing values. Default: `config.text`.
    */
   readonly valuesFileText?: string | null
-  /** Finds values that Kubernetes rejects. The page shows these in its editor instead. */
+  /**
+   * Finds values that Kubernetes rejects. The page does not pass this function, because its editor already
+   * marks such values.
+   */
   readonly findKubernetesRejections?: KubernetesTypeProblemFinder
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasVclusterPlatform?: boolean
@@ -70,6 +73,7 @@ export function buildRuleInput(
   renderedConfig: RenderedConfig = renderConfig(config, chart, environment.fastEncodings),
 ): RuleInput {
   const { catalog, effectiveValues } = renderedConfig
+  // The config stores the purpose under the name `intent`.
   const purpose = resolvePurpose(config)
   const fileText = environment.valuesFileText ?? config.text
   const pathsInSecretsFile = listPathsLeftInSecretsFile(fileText, config.overrides)
@@ -102,12 +106,13 @@ function listAssumedInputs(
   purpose: Config['cluster']['intent'],
   { isInWebPage }: RuleEnvironment,
 ): readonly ('name' | 'purpose')[] {
-  const isPurposeStated = purpose === config.cluster.intent
+  // `resolvePurpose` departs from the stored purpose only if it has guessed production from the replicas.
+  const isPurposeGuessed = purpose !== config.cluster.intent
   // The page shows the purpose of a starting point in a field, where the user can correct it.
   const isPurposeShown = isInWebPage === true && config.start.presetId !== null
   const assumedInputs: ('name' | 'purpose')[] = []
   if (isReleaseNameAssumed(config)) assumedInputs.push('name')
-  if (!isPurposeStated && !isPurposeShown) assumedInputs.push('purpose')
+  if (isPurposeGuessed && !isPurposeShown) assumedInputs.push('purpose')
   return assumedInputs
 }
 
@@ -123,11 +128,15 @@ function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
   return fields
 }
 
-/** Host facts count only if vCluster runs on a host cluster, and they describe a real one. */
+/**
+ * Provides the deployment mode if vCluster runs without a host cluster, and otherwise the host facts with the
+ * requirements that the host does not meet.
+ */
 function buildHostFields(config: Config, { effectiveValues, renderResult }: RenderedConfig): OptionalFields {
   const deploymentMode = resolveHostlessMode(config)
   if (deploymentMode) return { deploymentMode }
   const { host } = config
+  // If kubectl was connected to a virtual cluster by mistake, the facts say nothing about the host cluster.
   if (!host || host.isVirtual) return {}
   const manifests = renderResult?.ok ? renderResult.manifests : []
   const unmetChecks = listHostChecks(config, { manifests, effectiveValues }).filter(

@@ -69,13 +69,14 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const clusterAndRelatives = listClusterAndRelatives(clusters, cluster)
   const relatives = clusterAndRelatives.slice(1)
   const reasonAgainstChangingAll = findReasonAgainstChangingAll(relatives, request.planInput)
-  const canChangeAll = reasonAgainstChangingAll === null
-  const clustersToChange = request.includesRelatives && canChangeAll ? clusterAndRelatives : [cluster]
+  const canChangeRelatives = reasonAgainstChangingAll === null
+  const clustersToChange = request.includesRelatives && canChangeRelatives ? clusterAndRelatives : [cluster]
 
   const draftPlans = await planEachCluster(request, clustersToChange)
-  const canSwitchToAll = canChangeAll && clustersToChange.length < clusterAndRelatives.length
+  // If the user has not included the relatives but could, the instructions may suggest that.
+  const areRelativesLeftOut = clustersToChange.length < clusterAndRelatives.length
   const { editByUpgradeId, patches, manualInstructions, files } = await writeUpgrades(request, draftPlans, {
-    canIncludeRelatives: canSwitchToAll,
+    canIncludeRelatives: canChangeRelatives && areRelativesLeftOut,
   })
 
   const clusterPlans: ClusterUpgradePlan[] = []
@@ -132,24 +133,25 @@ function findReasonAgainstChangingAll(
  * follow its changes.
  */
 async function planEachCluster(
-  { planInput: formInput, yieldToPage, files, isPasted }: FileChangeRequest,
+  { planInput: editedClusterInput, yieldToPage, files, isPasted }: FileChangeRequest,
   clusters: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
+  // `release` has the name and namespace of a cluster. Where its files lack them, those in the form are used.
   const clustersWithRelease = clusters.map((cluster) => ({
     cluster,
-    release: { ...formInput.config.release, ...cluster.importedRelease.release },
+    release: { ...editedClusterInput.config.release, ...cluster.importedRelease.release },
   }))
   const valuesInFiles = clusters[0]?.importedRelease.values ?? {}
   const changes = diffValues(
     valuesInFiles,
-    computeValuesToWrite(valuesInFiles, formInput, formInput.newRelease),
+    computeValuesToWrite(valuesInFiles, editedClusterInput, editedClusterInput.newRelease),
   )
 
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const clusterWithRelease of clustersWithRelease) {
     await yieldToPage?.()
     const { cluster } = clusterWithRelease
-    let clusterInput = formInput
+    let clusterInput = editedClusterInput
     const isRelative = clusterWithRelease !== clustersWithRelease[0]
     if (isRelative) {
       const newValues = applyChangesToRelative({
@@ -157,16 +159,16 @@ async function planEachCluster(
         relative: clusterWithRelease,
         editedClusterAndRelatives: clustersWithRelease,
       })
-      clusterInput = await buildRelativeInput(clusterWithRelease, newValues, formInput)
+      clusterInput = await buildRelativeInput(clusterWithRelease, newValues, editedClusterInput)
     }
     // The commands of the plan name the user's own files, which a pasted text is not.
     const filesOnDisk = isPasted ? [] : files
-    const input = {
+    const inputWithInstaller = {
       ...clusterInput,
       hasInstallerFile: true,
       installer: { ...clusterInput.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) },
     }
-    clusterPlans.push({ cluster, planInput: input, plan: buildPlan(input) })
+    clusterPlans.push({ cluster, planInput: inputWithInstaller, plan: buildPlan(inputWithInstaller) })
   }
   return clusterPlans
 }
@@ -178,28 +180,30 @@ async function planEachCluster(
 async function buildRelativeInput(
   { cluster: { importedRelease }, release }: ClusterWithRelease,
   newValues: JsonObject,
-  formInput: PlanInput,
+  editedClusterInput: PlanInput,
 ): Promise<PlanInput> {
-  const minor = importedRelease.declaredChart?.minor ?? formInput.runningRelease.catalog.minor
-  const chartOfMinor = (await loadChartOfMinor(minor)) ?? formInput.chart
+  const minor = importedRelease.declaredChart?.minor ?? editedClusterInput.runningRelease.catalog.minor
+  const chartOfMinor = (await loadChartOfMinor(minor)) ?? editedClusterInput.chart
   const runningChart = {
     ...chartOfMinor,
     catalog: getCatalogOfExactVersion(chartOfMinor.catalog, importedRelease.exactChartVersion ?? undefined),
   }
-  const targetVersion = formInput.newRelease.catalog.chartVersion
+  const targetVersion = editedClusterInput.newRelease.catalog.chartVersion
   const keepsVersion =
-    formInput.runningRelease.catalog.chartVersion === targetVersion ||
+    editedClusterInput.runningRelease.catalog.chartVersion === targetVersion ||
     isLaterPatchOfSameMinor(runningChart.catalog.chartVersion, targetVersion)
-  const chart = keepsVersion ? runningChart : { ...formInput.chart, catalog: formInput.newRelease.catalog }
+  const chart = keepsVersion
+    ? runningChart
+    : { ...editedClusterInput.chart, catalog: editedClusterInput.newRelease.catalog }
   const overrides = keepsVersion ? newValues : migrateValues(newValues, chart.catalog).values
 
   const previous = buildPreviousRelease(importedRelease, minor, release)
   const config = {
-    ...formInput.config,
+    ...editedClusterInput.config,
     release,
     overrides,
     text: '',
-    cluster: { ...formInput.config.cluster, previous },
+    cluster: { ...editedClusterInput.config.cluster, previous },
   }
   const runningRelease = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
   const newRelease = renderReleaseWithGivenPatchVersion(config, chart, overrides)

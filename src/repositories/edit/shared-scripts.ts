@@ -17,7 +17,9 @@ import {
 
 // An upgrade plan consists of blocks, such as a text or a command. This file turns blocks that differ only in
 // the names of their virtual clusters into one block with shell variables. It also builds the scripts that
-// set these variables: for each cluster in turn, or for the one that the reader has chosen.
+// set these variables: for each cluster in turn, or for the one that the reader has chosen. In these scripts,
+// the reader sets `$CLUSTER`. The scripts themselves set `$cluster`, which is the virtual cluster that they
+// are working on, and split it into `$namespace`, `$name` and `$app`.
 
 /** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
 export type ClusterNames = {
@@ -48,8 +50,9 @@ const namespaceAndNameAssignments = 'namespace=${cluster%%/*}; name=${cluster#*/
 const appAssignments = 'app=${name#*/}; name=${name%/*}'
 
 /**
- * Ends the script if the commands before it failed. `set -e` would miss a failure within `a && b`. Those
- * commands may also be a subshell with its own `set -e`, which a `||` right after it would turn off.
+ * A line that ends the script if the command before it has failed. Two shorter ways do not work:
+ * - `set -e` misses a failure of `a` in `a && b`.
+ * - `command || exit` turns off `set -e` inside the command, if that command is a subshell.
  */
 const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
 
@@ -79,7 +82,8 @@ export function parameterizeBlock(
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
   const blockWithoutCode = parameterizeExplanations(blocks, clusterNames)
-  if (blockWithoutCode?.kind !== 'command') return blockWithoutCode
+  if (blockWithoutCode === null) return null
+  if (blockWithoutCode.kind !== 'command') return blockWithoutCode
   const commandBlocks = blocks.filter((block) => block.kind === 'command')
   const sharedCommand = parameterizeCommand(commandBlocks, clusterNames)
   if (!sharedCommand) return null
@@ -164,11 +168,13 @@ function parameterizeCommand(
   if (texts.every((text) => text === firstCommand.text)) return firstCommand
 
   const commonText = parameterizeShellText(texts, clusterNames)
+  // The lines that the reader fills in stand once above the script, where `$name` is not set yet.
   const hasSameFillInLines = new Set(commands.map(readFillInLines)).size === 1
   // The script around the command would overwrite such a variable.
   const usesReservedVariable = reservedVariablePattern.test(firstCommand.text)
   if (commonText === null || !hasSameFillInLines || usesReservedVariable) return null
 
+  // A command lists each program that it runs, with the text of that call, for excerpts of the script.
   const programCalls = firstCommand.programCalls.map((call, position) => {
     const callTexts = commands.map((command) => command.programCalls[position]?.text ?? '')
     return { ...call, text: parameterizeShellText(callTexts, clusterNames) ?? call.text }

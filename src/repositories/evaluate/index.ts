@@ -83,11 +83,12 @@ export function evaluateRepository(
     findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
+  // A file "contributes" if a virtual cluster takes its name, version or values from it.
   const contributingFiles = new Set([...clusters, ...unreferencedClusters].flatMap(listClusterFilePaths))
   const relevantGaps = findRelevantGaps(repository, contributingFiles)
   const filesInRelevantGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
   return {
-    isLocatedLikeUsedFile: createUsedLocationTest(repository, contributingFiles),
+    isLocatedLikeUsedFile: createContributingLocationCheck(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
@@ -97,6 +98,7 @@ export function evaluateRepository(
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
     definesWhatIsInstalled,
+    // `appliedFiles` are the files whose releases and Applications the evaluation has followed.
     isFileFullyEvaluated: createCoverageCheck(repository, {
       contributingFiles,
       appliedFiles,
@@ -105,24 +107,26 @@ export function evaluateRepository(
   }
 }
 
-/** Creates the test `isLocatedLikeUsedFile`, from the files that contribute to a virtual cluster. */
-function createUsedLocationTest(
+/** Creates the check `isLocatedLikeContributingFile` of `EvaluatedRepository`. */
+function createContributingLocationCheck(
   repository: Repository,
   contributingFiles: ReadonlySet<string>,
 ): (path: string) => boolean {
+  // A shorter path, such as `a/values.yaml`, would give a pattern that matches that file in every top-level
+  // folder.
   const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
-  const usedPathPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
+  const contributingPathPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
 
-  const usedKustomizations = [...contributingFiles].filter(isKustomizationFile)
-  const includedPaths = findReachablePaths(usedKustomizations, (path) =>
+  const contributingKustomizations = [...contributingFiles].filter(isKustomizationFile)
+  const reachablePaths = findReachablePaths(contributingKustomizations, (path) =>
     listReferencedPaths(repository, path),
   )
-  const baseKustomizations = [...includedPaths].filter(
+  const baseKustomizations = [...reachablePaths].filter(
     (path) => isKustomizationFile(path) && !contributingFiles.has(path),
   )
   const baseFolders = new Set(baseKustomizations.map(getFolderPath))
   return (path) =>
-    usedPathPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
+    contributingPathPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
 }
 
 /**

@@ -78,7 +78,10 @@ export function compareClusterSnapshots(
   if (identityChanges.length > 0) {
     const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
     const addition = reportOnlyNewCluster(after, { mayBeHiddenBefore: false })
-    return [{ ...removal, identityChanges: isFullyEvaluated(before) ? identityChanges : [] }, addition]
+    // If neither snapshot is fully evaluated, the differences may come from missing overlays, and are not
+    // listed.
+    const certainIdentityChanges = isFullyEvaluated(before) ? identityChanges : []
+    return [{ ...removal, identityChanges: certainIdentityChanges }, addition]
   }
 
   const update = reportUpdate(before, after, uncertainty, predictOwnerLoss)
@@ -131,8 +134,9 @@ function reportUpdate(
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
   if (!areSetsEqual(before.unreadableValueNames, after.unreadableValueNames))
     unknownReasons.push('references')
-  const changesOnlyInGap = hasSameSettings && hasChangedGapInFile
-  if (changesOnlyInGap || !haveSameUnevaluatedInputs(before, after)) unknownReasons.push('inputs')
+  // The file has changed in a part that we cannot evaluate, although the evaluated settings are the same.
+  const hasChangeOnlyInGap = hasSameSettings && hasChangedGapInFile
+  if (hasChangeOnlyInGap || !haveSameUnevaluatedInputs(before, after)) unknownReasons.push('inputs')
 
   const losesNamespace = isNamespacePruned(before, after)
   const installerReport = compareInstallersInRepository(before, after, predictOwnerLoss)
@@ -186,13 +190,20 @@ function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapsh
  */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   const wasPrunable = before.isNamespacePrunable === true
-  const hasNamespaceLeftGit = after.isNamespacePrunable === undefined
-  return !isKnownNotToBeInstalled(before) && wasPrunable && hasNamespaceLeftGit
+  return !isKnownNotToBeInstalled(before) && wasPrunable && !isNamespaceInGit(after)
+}
+
+/** A snapshot says whether its Namespace is prunable only if Git has that Namespace. */
+function isNamespaceInGit({ isNamespacePrunable }: ClusterSnapshot): boolean {
+  return isNamespacePrunable !== undefined
 }
 
 function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): boolean {
   return first.size === second.size && [...first].every((name) => second.has(name))
 }
+
+// The next three functions name the three states of `isInstallerFound`: true if the files have an installer
+// for the cluster, false if they have none, and null if a gap may contain one.
 
 function isKnownToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === true
@@ -202,7 +213,6 @@ function isKnownNotToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean
   return isInstallerFound === false
 }
 
-/** `isInstallerFound` is null if a gap may contain the installer of the cluster. */
 function isFullyEvaluated({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound !== null
 }

@@ -29,7 +29,7 @@ import { findPositionLines, useManifestPosition } from './use-manifest-position.
 
 // The output tab "Manifests". It shows the Kubernetes objects that Helm would create, with an "explanation":
 // the settings that their lines come from. It opens at the control plane, and scrolls along as the user works
-// in the form.
+// in the form. The `objects` are the rendered manifests, prepared for display.
 
 /** The tab shows a list of the objects, all their lines, or only the lines from the user's values. */
 type ViewMode = 'objects' | 'all' | 'yours'
@@ -42,12 +42,13 @@ export default function ManifestsPane(): React.JSX.Element {
   const view = useShownMemberState('first-member', (state) => state.view)
   const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
   const explanationState = useExplanation(objects)
-  const explanation = explanationState.upToDate
+  // The explanation is computed after each edit, and is null until it describes the current objects.
+  const currentExplanation = explanationState.upToDate
   const findings = useFindingsAtLines(view, explanationState)
   const [position, setPosition] = useManifestPosition(objects, changes)
   const positionLines = useMemo(
-    () => findPositionLines(position, changes, explanation),
-    [position, changes, explanation],
+    () => findPositionLines(position, changes, currentExplanation),
+    [position, changes, currentExplanation],
   )
   const [viewMode, setViewMode] = useState<ViewMode>('all')
   useCopyableManifests(view)
@@ -83,7 +84,7 @@ export default function ManifestsPane(): React.JSX.Element {
         <ObjectOutline
           objects={objects}
           objectsBeforeEdit={objectsBeforeEdit}
-          explanation={explanation}
+          explanation={currentExplanation}
           findings={findings}
           onGoToLine={goToLine}
         />
@@ -129,16 +130,16 @@ function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
 }
 
 /**
- * Assigns the findings to lines of the manifests. The result is empty until the origins of all lines are
- * known.
+ * Assigns the findings to lines of the manifests. The explanation covers the user's own values first, and the
+ * chart defaults later. The result is empty until it covers both.
  */
 function useFindingsAtLines(
   { findings }: DerivedView,
-  { upToDate: explanation }: ExplanationState,
+  { upToDate: currentExplanation }: ExplanationState,
 ): readonly FindingAtLine[] {
   return useMemo(
-    () => (explanation?.areDefaultsTraced ? placeFindingsAtLines(explanation, findings) : []),
-    [explanation, findings],
+    () => (currentExplanation?.areDefaultsTraced ? placeFindingsAtLines(currentExplanation, findings) : []),
+    [currentExplanation, findings],
   )
 }
 

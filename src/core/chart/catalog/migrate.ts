@@ -10,8 +10,10 @@ import { type MovedSetting, movedSettings } from './moved-settings.ts'
 import { getBuiltInChartMinor } from './other-versions.ts'
 
 // Migrates the user's overrides to a newer chart version, following the entries of the table `movedSettings`.
-// A section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`. A part is "dropped"
-// if it has an effect now, but no place in the newer chart. A "leaf" is a single value with its path.
+// A section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`.
+//
+// A part is migrated if the table gives it a new place, or says that the newer chart does not need it. Any
+// other part is "ineffective" if removing it changes nothing, and otherwise "dropped": the user loses it.
 
 /**
  * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
@@ -49,7 +51,7 @@ interface MigratedParts {
 }
 
 /** The old paths of the parts that cannot be carried over. */
-interface LeftoverParts {
+interface UnmigratedParts {
   readonly droppedPaths: Path[]
   /** These parts have no effect anyway, so removing them loses nothing. */
   readonly ineffectivePaths: Path[]
@@ -62,12 +64,12 @@ interface LeftoverParts {
  * Migrating in several steps gives the same result as migrating at once. The exception are settings that one
  * version rejects and the next accepts again (volume snapshots in 0.36).
  */
-export function migrateValues(overrides: JsonObject, catalog: Catalog): Migration {
-  let migration: Migration = { values: overrides, moves: [], droppedPaths: [] }
+export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): Migration {
+  let migration: Migration = { values: originalOverrides, moves: [], droppedPaths: [] }
   for (const entry of movedSettings) {
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
-    const migratableParts = listMigratableParts(entry, oldValue, overrides)
+    const migratableParts = listMigratableParts(entry, oldValue, originalOverrides)
     migration = migrateSetting({ entry, oldValue, migratableParts }, migration, catalog)
   }
   return migration
@@ -82,7 +84,8 @@ function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): b
     chartMinor !== undefined && !isMinorAtLeast(chartMinor, `0.${entry.removedInMinor}`)
   if (isChartBeforeMove) return false
   if (entry.oldType) return hasOutdatedType(entry, value, catalog)
-  return chooseEntry(entry.oldPath, catalog) === entry && !supportsSetting(catalog, entry.oldPath)
+  const isPreferredEntry = chooseEntry(entry.oldPath, catalog) === entry
+  return isPreferredEntry && !supportsSetting(catalog, entry.oldPath)
 }
 
 /** Checks whether the value still has the old type of its setting, while the chart expects another. */
@@ -120,13 +123,13 @@ function listMigratableParts(
 function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog: Catalog): Migration {
   const { oldPath, successorPaths } = setting.entry
   const migratedParts = migrateParts(setting, migration.values, catalog)
-  const leftoverParts = findLeftoverParts(setting, migratedParts, migration)
-  const allDroppedPaths = [...migration.droppedPaths, ...leftoverParts.droppedPaths]
+  const unmigratedParts = findUnmigratedParts(setting, migratedParts, migration)
+  const allDroppedPaths = [...migration.droppedPaths, ...unmigratedParts.droppedPaths]
 
   // The move removes the whole old setting only if that loses nothing.
   const hasDroppedParts = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
   const pathsToUnset = hasDroppedParts
-    ? [...migratedParts.oldPaths, ...leftoverParts.ineffectivePaths]
+    ? [...migratedParts.oldPaths, ...unmigratedParts.ineffectivePaths]
     : [oldPath]
   const leavesToSet = migratedParts.newLeaves.filter(({ path }) =>
     needsSetEdit(path, oldPath, migration.values),
@@ -138,9 +141,11 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
     ),
     edits: buildEdits(pathsToUnset, leavesToSet),
   }
+  // If all parts of the setting are dropped, there is nothing to move.
+  const hasAnythingToMove = pathsToUnset.length > 0
   return {
     values: replaceOldSetting(migration.values, oldPath, leavesToSet),
-    moves: pathsToUnset.length > 0 ? [...migration.moves, move] : migration.moves,
+    moves: hasAnythingToMove ? [...migration.moves, move] : migration.moves,
     droppedPaths: allDroppedPaths,
   }
 }
@@ -149,8 +154,8 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
  * A new path that already has a value needs no edit, unless the path lies within the old setting, which is
  * removed.
  */
-function needsSetEdit(newPath: Path, oldPath: Path, values: JsonObject): boolean {
-  return isPathPrefix(oldPath, newPath) || getAtPath(values, newPath) === undefined
+function needsSetEdit(newPath: Path, oldPath: Path, overrides: JsonObject): boolean {
+  return isPathPrefix(oldPath, newPath) || getAtPath(overrides, newPath) === undefined
 }
 
 function buildEdits(pathsToUnset: readonly Path[], leavesToSet: readonly PathValue[]): readonly Edit[] {
@@ -161,8 +166,12 @@ function buildEdits(pathsToUnset: readonly Path[], leavesToSet: readonly PathVal
 }
 
 /** Unlike the edits of the move, this removes the old setting together with its dropped parts. */
-function replaceOldSetting(values: JsonObject, oldPath: Path, newLeaves: readonly PathValue[]): JsonObject {
-  let newValues = unsetAtPath(values, oldPath)
+function replaceOldSetting(
+  overrides: JsonObject,
+  oldPath: Path,
+  newLeaves: readonly PathValue[],
+): JsonObject {
+  let newValues = unsetAtPath(overrides, oldPath)
   for (const { path, value } of newLeaves) newValues = setAtPath(newValues, path, value)
   return newValues
 }
@@ -170,15 +179,16 @@ function replaceOldSetting(values: JsonObject, oldPath: Path, newLeaves: readonl
 /** Finds the new path and value of each part that the user has set. */
 function migrateParts(
   { entry, migratableParts }: OutdatedSetting,
-  values: JsonObject,
+  overrides: JsonObject,
   catalog: Catalog,
 ): MigratedParts {
   const migratedParts: MigratedParts = { oldPaths: [], newLeaves: [] }
   for (const part of migratableParts) {
     const partPath = [...entry.oldPath, ...part.subpath]
-    const partValue = getAtPath(values, partPath)
+    const partValue = getAtPath(overrides, partPath)
     if (partValue === undefined || partValue === null) continue
-    if (part.action === 'discard') {
+    const isUnneededInNewerChart = part.action === 'discard'
+    if (isUnneededInNewerChart) {
       migratedParts.oldPaths.push(partPath)
       continue
     }
@@ -188,7 +198,7 @@ function migrateParts(
     for (const { path: subpath, value } of relativeLeaves) {
       const newLeaf = { path: [...part.newPath, ...subpath], value }
       const canSetLeaf =
-        supportsSetting(catalog, newLeaf.path) && !hasOtherValue(values, newLeaf, entry.oldPath)
+        supportsSetting(catalog, newLeaf.path) && !hasOtherValue(overrides, newLeaf, entry.oldPath)
       if (!canSetLeaf) continue
       migratedParts.oldPaths.push([...partPath, ...subpath])
       migratedParts.newLeaves.push(newLeaf)
@@ -210,43 +220,43 @@ function listLeaves(value: Json, path: Path = []): readonly PathValue[] {
 }
 
 /** Checks whether the user has already set a different value at the path of a new leaf. */
-function hasOtherValue(values: JsonObject, newLeaf: PathValue, oldPath: Path): boolean {
+function hasOtherValue(overrides: JsonObject, newLeaf: PathValue, oldPath: Path): boolean {
   // A setting that only changes its type replaces itself.
   if (isSameJson(newLeaf.path, oldPath)) return false
-  const existingValue = getAtPath(values, newLeaf.path)
+  const existingValue = getAtPath(overrides, newLeaf.path)
   return existingValue !== undefined && !isSameJson(existingValue, newLeaf.value)
 }
 
-function findLeftoverParts(
+function findUnmigratedParts(
   { entry, oldValue }: OutdatedSetting,
   migratedParts: MigratedParts,
   migration: Migration,
-): LeftoverParts {
-  // An earlier entry of the table may have moved or dropped a key of this section. The section as a whole is
-  // then not a leftover; only its other keys are.
+): UnmigratedParts {
+  // An earlier entry of the table may have moved or dropped a key of this section. Then only the other keys
+  // of the section are unmigrated, and not the section as a whole.
   const pathsOfEarlierEntries = [...migration.moves.map((move) => move.oldPath), ...migration.droppedPaths]
-  const excludedPaths = [...migratedParts.oldPaths, ...pathsOfEarlierEntries]
-  const leftoverParts: LeftoverParts = { droppedPaths: [], ineffectivePaths: [] }
-  for (const path of listRemainingPaths(oldValue, entry.oldPath, excludedPaths)) {
+  const handledPaths = [...migratedParts.oldPaths, ...pathsOfEarlierEntries]
+  const unmigratedParts: UnmigratedParts = { droppedPaths: [], ineffectivePaths: [] }
+  for (const path of listUnhandledPaths(oldValue, entry.oldPath, handledPaths)) {
     const value = getAtPath(migration.values, path) ?? null
-    if (wouldRemovalMatter(entry, value)) leftoverParts.droppedPaths.push(path)
-    else leftoverParts.ineffectivePaths.push(path)
+    if (wouldRemovalMatter(entry, value)) unmigratedParts.droppedPaths.push(path)
+    else unmigratedParts.ineffectivePaths.push(path)
   }
-  return leftoverParts
+  return unmigratedParts
 }
 
 /**
- * Lists the largest sections of a value that contain none of the excluded paths. For
- * `{a: {x: 1, y: 2}, b: {z: 3}}` without `a.x`, these are `a.y` and `b`.
+ * Lists the largest sections of a value that contain none of the handled paths. For
+ * `{a: {x: 1, y: 2}, b: {z: 3}}` with `a.x` handled, these are `a.y` and `b`.
  */
-function listRemainingPaths(value: Json, valuePath: Path, excludedPaths: readonly Path[]): readonly Path[] {
-  const excludedPathsInValue = excludedPaths.filter((path) => isPathPrefix(valuePath, path))
-  if (excludedPathsInValue.length === 0) return [valuePath]
-  const isWholeValueExcluded = excludedPathsInValue.some((path) => path.length === valuePath.length)
-  if (isWholeValueExcluded || !isObject(value)) return []
-  const excludedPathsByChildKey = groupItems(excludedPathsInValue, (path) => path[valuePath.length] ?? '')
+function listUnhandledPaths(value: Json, valuePath: Path, handledPaths: readonly Path[]): readonly Path[] {
+  const handledPathsInValue = handledPaths.filter((path) => isPathPrefix(valuePath, path))
+  if (handledPathsInValue.length === 0) return [valuePath]
+  const isWholeValueHandled = handledPathsInValue.some((path) => path.length === valuePath.length)
+  if (isWholeValueHandled || !isObject(value)) return []
+  const handledPathsByChildKey = groupItems(handledPathsInValue, (path) => path[valuePath.length] ?? '')
   return Object.entries(value).flatMap(([key, child]) =>
-    listRemainingPaths(child, [...valuePath, key], excludedPathsByChildKey.get(key) ?? []),
+    listUnhandledPaths(child, [...valuePath, key], handledPathsByChildKey.get(key) ?? []),
   )
 }
 

@@ -29,7 +29,10 @@ const startPatterns = {
   scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
   /** Matches `app:` in `DB=app:hunter2@db`, or the colon in `DB=:hunter2@db`, which has no user. */
   user: /(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/,
-  /** Matches the position after a leading `NAME=`, or else the start of the word. */
+  /**
+   * Matches the empty position after `DB=` in `DB=user/pw@db`, or at the start of a word without such a
+   * prefix. The lookahead rules out a position at which another `NAME=` begins.
+   */
   value: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
   /** Matches `Server=` in `DB=Server=db;Pwd=abc`: the first key that no further key or quote follows. */
   connectionStringKey: /(?<![\w.-])\w{1,60}=(?!\w+=|')/,
@@ -58,7 +61,8 @@ const hostsAndPathPattern = new RegExp(
  * end of the secret.
  */
 const unusualLoginPatterns = [
-  // A line of `.pgpass` or of a list of proxies: `db:5432:app:user:PASSWORD`
+  // A line of `.pgpass` or of a list of proxies: `db:5432:app:user:PASSWORD`. The lookahead rules out a rest
+  // of only hexadecimal digits, colons and slashes, as in the IPv6 address `fd00:10:a:b::1`.
   /^(?:[a-z][\w.-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):(?![\da-f:/]*$)[a-z*][\w.-]*:(?<secret>.+)/i,
   // Oracle: `user/PASSWORD@//db`
   /^\w+\/(?<secret>.+)(?=@(?:\/\/|[\w.-]+:\d+[/:]|[A-Z]\w+$))/,
@@ -75,11 +79,15 @@ const unusualLoginPatterns = [
 export function scanTextForUrlSecrets(text: string): readonly SecretSpan[] {
   if (!urlSeparatorPattern.test(text)) return []
   return [
-    ...searchEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
-    ...searchEachMatch(text, quotedTextPattern, searchBetweenQuotes),
-    ...searchEachMatch(text, wordPattern, searchWord),
-    ...searchEachMatch(text, urlWithSpacesPattern, (urls) => searchEachListedUrl(urls, findUrlSecrets)),
+    ...findSecretsInEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
+    ...findSecretsInEachMatch(text, quotedTextPattern, findSecretsBetweenQuotes),
+    ...findSecretsInEachMatch(text, wordPattern, findSecretsInWord),
+    ...findSecretsInEachMatch(text, urlWithSpacesPattern, findSecretsInUrlList),
   ]
+}
+
+function findSecretsInUrlList(urlList: string): SecretSpan[] {
+  return searchEachListedUrl(urlList, findUrlSecrets)
 }
 
 /**
@@ -97,10 +105,10 @@ export function findSecretsInUrlValue(value: string): SecretSpan[] {
   const prefix = assignmentPrefixPattern.exec(value)?.[0]
   // In `Pwd=a:b;Server=db`, the prefix is the key of a password, and must not be cut off.
   if (prefix !== undefined && !passwordKeyPattern.test(prefix)) {
-    const spansAfterPrefix = searchInAllFormats(value.slice(prefix.length))
+    const spansAfterPrefix = findSecretsInAllFormats(value.slice(prefix.length))
     if (spansAfterPrefix.length > 0) return shiftSpans(spansAfterPrefix, prefix.length)
   }
-  return searchInAllFormats(value)
+  return findSecretsInAllFormats(value)
 }
 
 /** Searches each URL of a list such as `https://a,https://b`, and returns the positions in the whole list. */
@@ -128,25 +136,28 @@ export function parseUrlHostsAndPath(
  * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
  * a match.
  */
-function searchEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
+function findSecretsInEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
   return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
     const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
     return shiftSpans(findSecrets(unmaskedMatch), match.index)
   })
 }
 
-function searchBetweenQuotes(quotedText: string): SecretSpan[] {
+function findSecretsBetweenQuotes(quotedText: string): SecretSpan[] {
   const quoteLength = 1
   const textWithoutQuotes = quotedText.slice(quoteLength, -quoteLength)
   return shiftSpans(findSecretsInUrlValue(textWithoutQuotes), quoteLength)
 }
 
 /** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
-function searchInAllFormats(text: string): SecretSpan[] {
-  const urlSpans = leadingSchemeOrUserPattern.test(text)
-    ? searchEachListedUrl(text, (url) => (hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []))
-    : []
+function findSecretsInAllFormats(text: string): SecretSpan[] {
+  const startsLikeUrl = leadingSchemeOrUserPattern.test(text)
+  const urlSpans = startsLikeUrl ? searchEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
   return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
+}
+
+function findSecretsIfUrlHasCredentials(url: string): SecretSpan[] {
+  return hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []
 }
 
 function hasLoginOrPasswordParameter(url: string): boolean {
@@ -169,33 +180,39 @@ function findUnusualLoginSecrets(text: string): SecretSpan[] {
 }
 
 /** Searches a word in which other characters may precede the URL, login or connection string. */
-function searchWord(word: string): SecretSpan[] {
-  if (word.includes('://')) return searchEachListedUrl(word, searchFromScheme)
+function findSecretsInWord(word: string): SecretSpan[] {
+  if (word.includes('://')) return searchEachListedUrl(word, findSecretsFromScheme)
   const mayHaveLogin = word.includes('@')
   const mayHaveUnusualLogin = /[:@%]/.test(word)
   const mayHaveConnectionString = word.includes(';')
-  const loginSpans = mayHaveLogin ? searchFromFirstMatch(word, startPatterns.user, findUrlSecrets) : []
+  const loginSpans = mayHaveLogin ? findSecretsFromFirstMatch(word, startPatterns.user, findUrlSecrets) : []
   const unusualLoginSpans = mayHaveUnusualLogin
-    ? searchFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets)
+    ? findSecretsFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets)
     : []
   const connectionStringSpans = mayHaveConnectionString
-    ? searchFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets)
+    ? findSecretsFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets)
     : []
   return [...loginSpans, ...unusualLoginSpans, ...connectionStringSpans]
 }
 
-function searchFromScheme(text: string): SecretSpan[] {
-  return searchFromFirstMatch(text, startPatterns.scheme, (url) => [
-    ...findUrlSecrets(url),
-    ...findConnectionStringSecrets(url),
-  ])
+function findSecretsFromScheme(text: string): SecretSpan[] {
+  return findSecretsFromFirstMatch(text, startPatterns.scheme, findUrlAndConnectionStringSecrets)
+}
+
+/** A URL can also be a connection string, as in `jdbc:sqlserver://db;password=abc`. */
+function findUrlAndConnectionStringSecrets(url: string): SecretSpan[] {
+  return [...findUrlSecrets(url), ...findConnectionStringSecrets(url)]
 }
 
 /**
  * Searches from the first match to the end of the text. If the match is within single quotes, the search ends
  * at the last quote.
  */
-function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
+function findSecretsFromFirstMatch(
+  text: string,
+  startPattern: RegExp,
+  findSecrets: SecretFinder,
+): SecretSpan[] {
   const start = maskVariablesKeepingLength(text).search(startPattern)
   if (start < 0) return []
   const lastQuoteIndex = text.lastIndexOf("'")

@@ -27,7 +27,10 @@ const schemePattern = /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i
  */
 const schemeWithUserNamePattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
 
-/** With these schemes, the text before an `@` counts as a login even if it looks like a host and a path. */
+/**
+ * With these schemes, the text before an `@` counts as a login even if it looks like a host and a path, as in
+ * `nats://abc.def/ghi@host`.
+ */
 const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
 
 /** The addresses of files, sockets and containers have colons that do not start a password. */
@@ -130,6 +133,8 @@ function readLogin(afterScheme: string): string | null {
  * Finds the secret in the text before the `@`. All of it counts, except for what is certainly a user name.
  */
 function findLoginSecret(scheme: string, login: string): SecretSpan[] {
+  // The structure is read from the masked login, so that the colon in `${PORT:-5432}` does not count. Whether
+  // a part is a secret depends on its real text, which has the same offsets.
   const maskedLogin = maskVariablesKeepingLength(login)
   if (isHostInsteadOfLogin(scheme, maskedLogin)) return []
 
@@ -145,10 +150,14 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
     return couldBeLiteralSecret(password) ? [createUrlPasswordSpan(passwordStart, login.length)] : []
   }
 
+  // There is no ordinary `user:password`, so the whole login may be a token, as in `https://TOKEN@host`.
   const mayBeToken = !isCertainlyUserName(scheme, maskedUser) && couldBeLiteralSecret(login)
   return mayBeToken ? [createUrlPasswordSpan(0, login.length)] : []
 }
 
+/**
+ * Checks whether the `@` comes after the host, as in `https://example.com/app@v1`, so that there is no login.
+ */
 function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
   if (scheme === '' || schemeAlwaysWithLoginPattern.test(scheme)) return false
   return hostBeforePathPattern.test(beforeAtSign) || hostBeforeSpacePattern.test(beforeAtSign)

@@ -95,9 +95,11 @@ function readReleaseMap(
   const releaseValues = readReleaseFields(releaseMap, namespace, allObjects)
   if (!releaseValues.hasValuesFields && !hasInstallationFields(releaseMap)) return null
 
-  // Values that a Helmfile release inherits are not written in its map, so no path leads to them.
-  const { layers } = releaseValues
+  // The main source of values is normally a path into the written map. No path leads to values that a
+  // Helmfile release inherits, so the source then holds the values themselves. `applyHelmfileInheritance`
+  // returns the same object if nothing is inherited.
   const hasInheritedFields = releaseMap !== writtenMap
+  const { layers } = releaseValues
   const mainValuesSource = hasInheritedFields
     ? { decodedValues: resolveValuesSource(releaseMap, layers.mainValuesSource) }
     : layers.mainValuesSource
@@ -138,6 +140,8 @@ function findVclusterChart(
     .find((text) => text !== null && isVclusterChart(text))
   if (!name) return null
 
+  // Rancher stores a release as Helm does, where the `version` beside the chart is the revision of the
+  // release.
   const isStoredByRancher = rancherMetadata !== undefined
   if (isStoredByRancher) return { name, version: readVersion(chartMap) }
   return { name, version: readVersion(chartMap) ?? readVersion(releaseMap) }
@@ -203,7 +207,10 @@ function readDevSpaceDeploymentName({ path, documentValue }: ObjectInDocument): 
   return isDeploymentList ? readNonEmptyText(documentValue, [section, deploymentKey, 'name']) : deploymentKey
 }
 
-/** Kustomize renders the chart with Helm instead of installing it. The result is empty for other tools. */
+/**
+ * Kustomize runs Helm only to render the chart, so the installer is recorded as Helm with `isRendered`. The
+ * result is empty for other tools.
+ */
 function getKustomizeInstaller({ path, documentValue }: ObjectInDocument): Pick<FoundRelease, 'installer'> {
   const isKustomize =
     path[0] === 'helmCharts' || readNonEmptyText(documentValue, ['kind']) === 'HelmChartInflationGenerator'
@@ -220,15 +227,16 @@ function isHelmfile(documentValue: Json): boolean {
  */
 function getHelmfileInputs(
   mapInDocument: ObjectInDocument,
-  { valuesListItems, layers }: ReturnType<typeof readReleaseFields>,
+  { valuesListItems, layers: { setOptions } }: ReturnType<typeof readReleaseFields>,
 ): Pick<FoundRelease, 'unmergedInputs'> {
   if (!isHelmfile(mapInDocument.documentValue)) return {}
   return {
     unmergedInputs: {
       ...findKeyLineSpan(mapInDocument),
       tool: 'helm',
+      // Each item of Helmfile's `values` list is one layer, which overrides the items before it.
       layers: valuesListItems ?? [],
-      setOptions: layers.setOptions ?? [],
+      setOptions: setOptions ?? [],
     },
   }
 }

@@ -56,7 +56,10 @@ type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
 /** The outputs that have been collected so far, with the session from which they are read. */
 interface Collector extends HelmOutputs, SessionLines {
   readonly knownSettings: KnownSettingsTree
-  /** The commands whose output has not appeared yet. Several can be entered at once. */
+  /**
+   * The commands whose output has not appeared yet, oldest first. Several can be entered at once, so each set
+   * of values belongs to the oldest command, and removes that command from the list.
+   */
   pendingCommands: ValuesCommand[]
 }
 
@@ -189,16 +192,21 @@ function addValuesBelowHeading(
   // If one command prints both, the computed values only repeat the user's values with the defaults.
   if (includesChartDefaults && previousSection?.kind === 'userValues') return
 
-  const commandFacts = collector.pendingCommands.shift()?.facts ?? {}
+  const commandFacts = takeOldestPendingCommand(collector)?.facts ?? {}
   const headerFacts = findReleaseHeaderFacts(collector, previousSection)
-  const canBeSameRelease = commandFacts.name === undefined || commandFacts.name === headerFacts.name
-  const facts = canBeSameRelease ? { ...commandFacts, ...headerFacts } : commandFacts
+  // If the command names a release, the facts above the values count only if they have the same name.
+  const doesHeaderFitCommand = commandFacts.name === undefined || commandFacts.name === headerFacts.name
+  const facts = doesHeaderFitCommand ? { ...commandFacts, ...headerFacts } : commandFacts
   collector.printedValues.push({
     ...extractYaml(collector, section),
     valuesPath: [],
     includesChartDefaults,
     facts,
   })
+}
+
+function takeOldestPendingCommand({ pendingCommands }: Collector): ValuesCommand | undefined {
+  return pendingCommands.shift()
 }
 
 /**
@@ -214,6 +222,7 @@ function findReleaseHeaderFacts(
     line.startsWith('TEST SUITE:'),
   )
   if (!isReleaseHeader) return {}
+  // `addSection` has just added the facts of the previous section to the end of this list.
   return collector.singleReleaseFacts.at(-1) ?? {}
 }
 
@@ -248,7 +257,7 @@ function addUnlabelledOutput(collector: Collector, output: OutputText): void {
  * Without a heading, only the command tells whose values these are, and whether they include the defaults.
  */
 function addUnlabelledValues(collector: Collector, output: OutputText): void {
-  const { facts = {}, includesChartDefaults = false } = collector.pendingCommands.shift() ?? {}
+  const { facts = {}, includesChartDefaults = false } = takeOldestPendingCommand(collector) ?? {}
   collector.printedValues.push({ ...output, valuesPath: [], includesChartDefaults, facts })
 }
 

@@ -28,6 +28,7 @@ interface InputFile {
 /** The result of importing one file on its own. */
 interface ImportedFile {
   readonly name: string
+  /** The release as this file alone describes it. */
   readonly content: ImportedRelease
 }
 
@@ -50,34 +51,39 @@ export async function importFilesAsRelease(
  * Merges the values as Helm does and joins the lists. For most other fields, the last file that has one wins.
  */
 async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelease> {
-  const contents = files.map(({ content }) => content)
-  const values = mergeValuesInOrder(contents.map((content) => content.values))
-  const hasUnknownInputs = contents.some((content) => content.hasUnknownInputs)
-  const lastConvertedContent = contents.findLast(({ convertedFromDistro }) => convertedFromDistro !== null)
+  const fileReleases = files.map(({ content: fileRelease }) => fileRelease)
+  const values = mergeValuesInOrder(fileReleases.map((fileRelease) => fileRelease.values))
+  const hasUnknownInputs = fileReleases.some((fileRelease) => fileRelease.hasUnknownInputs)
+  const lastConvertedRelease = fileReleases.findLast(
+    ({ convertedFromDistro }) => convertedFromDistro !== null,
+  )
   const mergedRelease: ImportedRelease = {
     ok: true,
-    kind: contents.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
+    kind: fileReleases.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
     title: files.map(({ name }) => name).join(', '),
     values,
     locateValue: (path) => locateInFiles(files, path),
-    findSpelling: (path, value) => findLastContentWithPath(contents, path)?.findSpelling(path, value) ?? null,
-    release: mergeNameAndNamespace(contents),
-    installer: contents.findLast(({ installer }) => installer)?.installer ?? null,
+    findSpelling: (path, value) =>
+      findLastReleaseWithPath(fileReleases, path)?.findSpelling(path, value) ?? null,
+    release: mergeNameAndNamespace(fileReleases),
+    installer: fileReleases.findLast(({ installer }) => installer)?.installer ?? null,
     ...(hasUnknownInputs && { hasUnknownInputs: true }),
     definition: findLastInstallerDefinition(files),
-    wrapperKey: contents.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
-    ...selectChartVersion(contents),
+    wrapperKey: fileReleases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
+    ...selectChartVersion(fileReleases),
     ...(await findTargetAndCompatibleMinors(values)),
-    convertedFromDistro: lastConvertedContent?.convertedFromDistro ?? null,
+    convertedFromDistro: lastConvertedRelease?.convertedFromDistro ?? null,
     // The next four fields describe a single original text, which merged files do not have.
     valuesFileText: null,
     file: null,
     valuesOrigin: null,
     isValuesFile: false,
-    syntaxDefects: files.flatMap(({ name, content }) => addFileName(content.syntaxDefects, name)),
-    notes: files.flatMap(({ name, content }) => addFileName(content.notes, name)),
-    usedObjects: contents.flatMap(({ usedObjects }) => usedObjects),
-    hasValuesFromSecret: contents.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
+    syntaxDefects: files.flatMap(({ name, content: fileRelease }) =>
+      addFileName(fileRelease.syntaxDefects, name),
+    ),
+    notes: files.flatMap(({ name, content: fileRelease }) => addFileName(fileRelease.notes, name)),
+    usedObjects: fileReleases.flatMap(({ usedObjects }) => usedObjects),
+    hasValuesFromSecret: fileReleases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
   // A version from a header comment may be too old for the settings of the other files.
   return mergedRelease.declaredChart?.isFromHeader
@@ -89,23 +95,23 @@ function addFileName<Item>(items: readonly Item[], fileName: string): readonly (
   return items.map((item) => ({ ...item, file: fileName }))
 }
 
-function findLastContentWithPath(
-  contents: readonly ImportedRelease[],
+function findLastReleaseWithPath(
+  fileReleases: readonly ImportedRelease[],
   path: Path,
 ): ImportedRelease | undefined {
-  return contents.findLast(({ values }) => getAtPath(values, path) !== undefined)
+  return fileReleases.findLast(({ values }) => getAtPath(values, path) !== undefined)
 }
 
 /**
  * Later files win. But a values file only has a name and namespace in its header comment, so an installer's
  * file, such as a HelmRelease, always wins over it.
  */
-function mergeNameAndNamespace(contents: readonly ImportedRelease[]): ReleaseNameAndNamespace {
-  const valuesFiles = contents.filter(({ isValuesFile }) => isValuesFile)
-  const installerFiles = contents.filter(({ isValuesFile }) => !isValuesFile)
+function mergeNameAndNamespace(fileReleases: readonly ImportedRelease[]): ReleaseNameAndNamespace {
+  const valuesFiles = fileReleases.filter(({ isValuesFile }) => isValuesFile)
+  const installerFiles = fileReleases.filter(({ isValuesFile }) => !isValuesFile)
   let nameAndNamespace: ReleaseNameAndNamespace = {}
-  for (const content of [...valuesFiles, ...installerFiles]) {
-    nameAndNamespace = { ...nameAndNamespace, ...content.release }
+  for (const { release: nameAndNamespaceInFile } of [...valuesFiles, ...installerFiles]) {
+    nameAndNamespace = { ...nameAndNamespace, ...nameAndNamespaceInFile }
   }
   return nameAndNamespace
 }
@@ -115,13 +121,13 @@ function mergeNameAndNamespace(contents: readonly ImportedRelease[]): ReleaseNam
  * version in another way.
  */
 function selectChartVersion(
-  contents: readonly ImportedRelease[],
+  fileReleases: readonly ImportedRelease[],
 ): Pick<ImportedRelease, 'exactChartVersion' | 'declaredChart'> {
-  const contentsWithoutHeader = contents.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
-  const hasVersionOutsideHeader = contentsWithoutHeader.some(
+  const releasesWithoutHeader = fileReleases.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
+  const hasVersionOutsideHeader = releasesWithoutHeader.some(
     ({ exactChartVersion, declaredChart }) => exactChartVersion !== null || declaredChart !== null,
   )
-  const candidates = hasVersionOutsideHeader ? contentsWithoutHeader : contents
+  const candidates = hasVersionOutsideHeader ? releasesWithoutHeader : fileReleases
   return {
     exactChartVersion:
       candidates.findLast(({ exactChartVersion }) => exactChartVersion !== null)?.exactChartVersion ?? null,
@@ -131,9 +137,10 @@ function selectChartVersion(
 
 /** Returns the last Kubernetes object, Terraform block or Helmfile entry that installs the release. */
 function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDefinition | undefined {
-  for (const { name, content } of files.toReversed()) {
-    const { definition, installer } = content
+  for (const { name, content: fileRelease } of files.toReversed()) {
+    const { definition, installer } = fileRelease
     if (!definition) continue
+    // The import records no installer for a Helmfile, so its entries are recognised by their path.
     const isHelmfileEntry = definition.format === 'yaml' && definition.objectPath[0] === 'releases'
     if (installer || isHelmfileEntry) return { ...definition, file: name }
   }
@@ -157,7 +164,9 @@ export async function locateValuesAlsoInReferencedFiles(
 
   const locateValue: ValueLocator = (path) => {
     const locationInRelease = release.locateValue(path)
-    const candidateFiles = importedFiles.filter(({ content }) => !hasConflictingValue(content, release, path))
+    const candidateFiles = importedFiles.filter(
+      ({ content: fileRelease }) => !hasConflictingValue(fileRelease, release, path),
+    )
     const locationInFiles = locateInFiles(candidateFiles, path)
     const keysFoundInRelease = locationInRelease?.foundKeyCount ?? 0
     const isFileLocationMorePrecise =
@@ -168,11 +177,12 @@ export async function locateValuesAlsoInReferencedFiles(
 }
 
 /**
- * Checks whether a file has a scalar or list at the path that differs from the release's value. Such a value
- * was overridden, or belongs to another version of a template.
+ * Checks whether a file has a scalar or list at the path that differs from the release's value. The release
+ * has then taken its value from somewhere else: from a file that overrides this one, or from another version
+ * of a template of vCluster Platform.
  */
-function hasConflictingValue(fileContent: ImportedRelease, release: ImportedRelease, path: Path): boolean {
-  const valueInFile = getAtPath(fileContent.values, path)
+function hasConflictingValue(fileRelease: ImportedRelease, release: ImportedRelease, path: Path): boolean {
+  const valueInFile = getAtPath(fileRelease.values, path)
   if (valueInFile === undefined || isObject(valueInFile)) return false
   return !isSameJson(valueInFile, getAtPath(release.values, path))
 }
@@ -182,8 +192,8 @@ function hasConflictingValue(fileContent: ImportedRelease, release: ImportedRele
  */
 function locateInFiles(files: readonly ImportedFile[], path: Path): ReturnType<ValueLocator> {
   let bestLocation: ReturnType<ValueLocator> = null
-  for (const { name, content } of files) {
-    const location = content.locateValue(path)
+  for (const { name, content: fileRelease } of files) {
+    const location = fileRelease.locateValue(path)
     const mostKeysFound: number = bestLocation?.foundKeyCount ?? 0
     if (location && location.foundKeyCount >= mostKeysFound) bestLocation = { ...location, file: name }
   }

@@ -90,14 +90,15 @@ export function mergeMapsIntoRelease(
   const [firstDocument] = selectedDocuments
   if (!firstDocument) return null
   const areAllSelected = selectedDocuments.length === plainDocuments.documents.length
-  const isTemplate = hasConvertedTemplate(selectedDocuments, plainDocuments.documents)
+  // To read a template as YAML, the import has put its placeholders in quotes, and so changed its text.
+  const isTemplate = hasChangedDocument(selectedDocuments, plainDocuments.documents)
 
   const canKeepText = areAllSelected && !isTemplate
   const valuesText = canKeepText ? text : joinDocuments(selectedDocuments)
-  // An origin is one continuous piece of text. Unless the values span the whole text, their first document
-  // stands for them.
-  const spansWholeText = areAllSelected && selectedDocuments.length > 1
-  const valuesOrigin = spansWholeText
+  // The origin tells where the values are written, as one continuous piece of text. That is the first
+  // selected document, unless the values come from several documents that together make up the whole text.
+  const spansSeveralDocuments = areAllSelected && selectedDocuments.length > 1
+  const valuesOrigin = spansSeveralDocuments
     ? createTopLevelOrigin(text)
     : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
 
@@ -109,10 +110,7 @@ export function mergeMapsIntoRelease(
   }
 }
 
-/**
- * The text of a document differs from the original if it was a template whose placeholders had to be quoted.
- */
-function hasConvertedTemplate(
+function hasChangedDocument(
   selectedDocuments: readonly SourceDocument[],
   originalDocuments: readonly SourceDocument[],
 ): boolean {

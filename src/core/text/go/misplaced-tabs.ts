@@ -19,6 +19,14 @@ interface MisplacedTab {
   readonly canBecomeSpace: boolean
 }
 
+/**
+ * A document, map or list that has begun and not yet ended. Only a block, which has no brackets, sets an
+ * indentation.
+ */
+type EnclosingNode =
+  | { readonly kind: 'block'; readonly column: number }
+  | { readonly kind: 'document-or-brackets' }
+
 /** Matches each line of a text. */
 const linePattern = /^(?<leadingSpaces> *).*/gm
 /** Matches the spaces and tabs after each line break. */
@@ -27,31 +35,29 @@ const indentationPattern = /(?<=[\r\n])[ \t]+/g
 /** `events` are the result of parsing the text with js-yaml. */
 export function findMisplacedTabs(text: string, events: readonly Event[]): readonly MisplacedTab[] {
   const scanner = new TabScanner(text)
-  // This stack has the start column of each open map or list, and null for a document or a collection in
-  // brackets.
-  const openColumns: (number | null)[] = []
+  const enclosingNodes: EnclosingNode[] = []
   for (const event of events) {
-    if (event.type === EVENT_SCALAR) scanner.scanThroughScalar(event, getMinChildIndent(openColumns))
+    if (event.type === EVENT_SCALAR) scanner.scanThroughScalar(event, getMinChildIndent(enclosingNodes))
     else if (event.type === EVENT_ALIAS) scanner.scanThroughAlias(event.anchorStart, event.anchorEnd)
-    else if (event.type === EVENT_POP) openColumns.pop()
-    else openColumns.push(getBlockCollectionColumn(text, event))
+    else if (event.type === EVENT_POP) enclosingNodes.pop()
+    else enclosingNodes.push(toEnclosingNode(text, event))
   }
   scanner.scanBetweenValues(text.length)
   return scanner.misplacedTabs
 }
 
-/** Returns the column at which a map or list without brackets starts, and null for any other event. */
-function getBlockCollectionColumn(text: string, event: Event): number | null {
-  if (event.type !== EVENT_MAPPING && event.type !== EVENT_SEQUENCE) return null
-  if (event.style !== COLLECTION_STYLE.BLOCK) return null
+/** Converts the event with which a document, map or list begins. */
+function toEnclosingNode(text: string, event: Event): EnclosingNode {
+  const isCollection = event.type === EVENT_MAPPING || event.type === EVENT_SEQUENCE
+  if (!isCollection || event.style !== COLLECTION_STYLE.BLOCK) return { kind: 'document-or-brackets' }
   const lineStart = text.lastIndexOf('\n', event.start - 1) + 1
-  return event.start - lineStart
+  return { kind: 'block', column: event.start - lineStart }
 }
 
-/** A value must be indented further than the innermost map or list around it. */
-function getMinChildIndent(openColumns: readonly (number | null)[]): number {
-  const parentColumn = openColumns.findLast((column) => column !== null)
-  return parentColumn === undefined ? 0 : parentColumn + 1
+/** A value must be indented further than the innermost block around it. */
+function getMinChildIndent(enclosingNodes: readonly EnclosingNode[]): number {
+  const parentBlock = enclosingNodes.findLast((node) => node.kind === 'block')
+  return parentBlock ? parentBlock.column + 1 : 0
 }
 
 /** Moves through a text from one value to the next, and collects the misplaced tabs on the way. */
@@ -64,10 +70,10 @@ class TabScanner {
   /** Where a key could begin, a tab counts as indentation. */
   private canKeyBegin = true
   /**
-   * An unquoted scalar may continue on the next line, if that line has this indentation. It is null after any
-   * other value.
+   * The value that was scanned last, if it is an unquoted scalar. Such a scalar may continue on the next
+   * line, if that line has the `continuationIndent`.
    */
-  private continuationIndent: number | null = null
+  private lastUnquotedScalar: { readonly continuationIndent: number } | null = null
 
   constructor(text: string) {
     this.text = text
@@ -77,7 +83,7 @@ class TabScanner {
     this.scanBetweenValues(start)
     this.offset = end
     this.canKeyBegin = false
-    this.continuationIndent = null
+    this.lastUnquotedScalar = null
   }
 
   scanThroughScalar({ style, valueStart, valueEnd }: ScalarEvent, minIndent: number): void {
@@ -88,13 +94,14 @@ class TabScanner {
     const isUnquoted = style === SCALAR_STYLE.PLAIN && valueEnd > valueStart
     if (isBlock) this.scanBlockScalar(valueStart, valueEnd)
     this.offset = valueEnd
+    // A `|` or `>` block includes its last line break, so the scanner is now at the start of a line.
     this.canKeyBegin = isBlock
-    this.continuationIndent = isUnquoted ? minIndent : null
+    this.lastUnquotedScalar = isUnquoted ? { continuationIndent: minIndent } : null
   }
 
   /** Scans the white space, comments and punctuation from the last value up to an offset. */
   scanBetweenValues(end: number): void {
-    if (this.continuationIndent !== null) this.scanAfterUnquotedScalar(this.continuationIndent, end)
+    if (this.lastUnquotedScalar) this.scanAfterUnquotedScalar(this.lastUnquotedScalar.continuationIndent, end)
     while (this.offset < end) {
       const character = this.text.charAt(this.offset)
       if (character === '#') {
@@ -154,6 +161,7 @@ class TabScanner {
       const [line] = match
       const spaceCount = match.groups?.['leadingSpaces']?.length ?? 0
       const isBlankLine = line.trim() === ''
+      // The block's indentation is known from the first line that has text after at least one space.
       const isIndentKnown = blockIndent > 0
       const isWithinIndentation = !isIndentKnown || spaceCount < blockIndent
       if (isWithinIndentation && line.charAt(spaceCount) === '\t') {

@@ -55,29 +55,30 @@ export function readTracedDataKey(object: TracedMap, key: string): TracedString 
   const sealedText = isSealedSecret(object) ? getTracedString(object, ['spec', 'encryptedData', key]) : null
   if (sealedText)
     return createUnreadableTextPlaceholder(keyDescription, sealedText.value, sealedText.location)
-  const content = readDecodedText(object, key)
-  if (!content || !isEncryptedText(content.value)) return content
-  return createUnreadableTextPlaceholder(keyDescription, content.value, content.location)
+  const decodedText = readDecodedText(object, key)
+  if (!decodedText || !isEncryptedText(decodedText.value)) return decodedText
+  return createUnreadableTextPlaceholder(keyDescription, decodedText.value, decodedText.location)
 }
 
 /** Reads a key of `stringData` or `data`. In a Secret, `data` is Base64, unless it is encrypted. */
 function readDecodedText(object: TracedMap, key: string): TracedString | null {
-  const stringDataEntry = getTracedValue(object, ['stringData', key])
-  const entry = stringDataEntry ?? getTracedValue(object, ['data', key])
-  if (entry?.kind !== 'scalar') return null
-  const text = String(entry.value ?? '')
-  const isBase64 =
-    getEffectiveKindAndName(object).kind === 'Secret' && !stringDataEntry && !isEncryptedText(text)
-  return isBase64 ? decodeEntry(entry, text) : { ...entry, value: text, locateLine: entry.locateLine }
+  const stringDataValue = getTracedValue(object, ['stringData', key])
+  const scalar = stringDataValue ?? getTracedValue(object, ['data', key])
+  if (scalar?.kind !== 'scalar') return null
+  const text = String(scalar.value ?? '')
+  const isSecret = getEffectiveKindAndName(object).kind === 'Secret'
+  const isBase64 = isSecret && !stringDataValue && !isEncryptedText(text)
+  return isBase64 ? decodeBase64Scalar(scalar, text) : { ...scalar, value: text }
 }
 
 /** Returns null if the text is not valid Base64. */
-function decodeEntry(entry: TracedScalar, base64Text: string): TracedString | null {
+function decodeBase64Scalar(scalar: TracedScalar, base64Text: string): TracedString | null {
   const value = decodeBase64(base64Text.replaceAll(/\s/g, ''))
   if (value === null) return null
-  // `locateLine` maps a line of the text to its place in a file, but the lines of wrapped Base64 are not
-  // those of the decoded text. Base64 on one line has a `locateLine` only if Kustomize has generated it, and
-  // that function then points into the original file.
+  // `locateLine` tells where each line of the text is in a file. If Kustomize has generated the Base64 from a
+  // file, it points into that file, and fits the decoded text. For Base64 that is wrapped over several lines,
+  // it points to those lines, which the decoded text does not have.
   const isWrapped = base64Text.includes('\n')
-  return { ...entry, value, locateLine: isWrapped ? undefined : entry.locateLine }
+  const locateDecodedLine = isWrapped ? undefined : scalar.locateLine
+  return { ...scalar, value, locateLine: locateDecodedLine }
 }

@@ -23,9 +23,6 @@ interface VariableSource extends HostObjectReference {
   readonly sourceObject: TracedMap | undefined
 }
 
-/** The `encryptedText` of a placeholder for a text that the repository does not have. */
-const absentEncryptedText = ''
-
 /**
  * Returns the variables of a Kustomization, and reports the sources that we cannot read. Returns null if it
  * has no variables, because Flux then leaves the text as it is.
@@ -114,9 +111,8 @@ function toVariable(scalar: TracedScalar): FluxVariable {
  * `${Secret db, key password}`.
  */
 function createMissingVariable(name: string, source: VariableSource, kustomization: TracedMap): FluxVariable {
-  return createUnreadableTextPlaceholder(
-    formatKeyReference(source, name),
-    absentEncryptedText,
-    kustomization.location,
-  )
+  const placeholderName = formatKeyReference(source, name)
+  // The placeholder for an encrypted value keeps its encrypted text. A missing source has no such text.
+  const encryptedText = ''
+  return createUnreadableTextPlaceholder(placeholderName, encryptedText, kustomization.location)
 }

@@ -47,23 +47,24 @@ export function applyPatchAndAdapt(
   if (host !== undefined) factsPatch.host = host
   const configWithOldFacts = applyPatch(config, otherChanges)
   const configWithNewFacts = applyPatch(configWithOldFacts, factsPatch)
-  if (haveSameGeneratorInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
+  if (haveSameStartingPointInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
 
-  // For an installed release, a new name only corrects the name that we had assumed, so the values keep the
-  // old one.
+  // For an installed release, a new name only corrects the name that we had assumed. Its values must then
+  // stay as they are: no selector is renamed, and the starting point (or "preset") is not generated again.
   const isInstalled = Boolean(configWithOldFacts.cluster.previous)
   const oldName = configWithOldFacts.release.name
-  const isNameCorrected = isInstalled && configWithNewFacts.release.name !== oldName
+  const newName = configWithNewFacts.release.name
+  const nameInSelectors = isInstalled ? oldName : newName
   const adaptValues = (values: JsonObject): JsonObject => {
-    const newName = isInstalled ? oldName : configWithNewFacts.release.name
-    const renamedValues = renameInSelectors(values, oldName, newName) as JsonObject
+    const renamedValues = renameInSelectors(values, oldName, nameInSelectors) as JsonObject
     return adaptSetUpsToPlatform(
       renamedValues,
       configWithOldFacts.cluster.platform,
       configWithNewFacts.cluster.platform,
     )
   }
-  const regeneratedConfig = isNameCorrected
+  const isInstalledReleaseRenamed = isInstalled && newName !== oldName
+  const regeneratedConfig = isInstalledReleaseRenamed
     ? configWithNewFacts
     : patchAndRegeneratePreset(configWithOldFacts, factsPatch)
   const adaptedConfig = applyPatch(regeneratedConfig, { overrides: adaptValues(regeneratedConfig.overrides) })
@@ -71,7 +72,7 @@ export function applyPatchAndAdapt(
 }
 
 /** Checks whether two configs agree in all facts from which a starting point is generated. */
-function haveSameGeneratorInput(oldConfig: Config, newConfig: Config): boolean {
+function haveSameStartingPointInput(oldConfig: Config, newConfig: Config): boolean {
   // The copies are for TypeScript, which does not accept an interface as JSON.
   return isSameJson({ ...buildStartingPointInput(oldConfig) }, { ...buildStartingPointInput(newConfig) })
 }

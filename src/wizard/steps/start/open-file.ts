@@ -61,10 +61,9 @@ interface TextChange {
  * opening another file.
  */
 export function buildEditorChangePatch(config: Config, newText: string, shownText: string): ConfigPatch {
-  const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(
-    config.invalidText ?? shownText,
-    newText,
-  )
+  // If the user has left invalid YAML in the editor, that is the text that they have changed.
+  const oldText = config.invalidText ?? shownText
+  const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(oldText, newText)
   if (!isPasted) return buildTypedTextPatch(config, newText, shownText)
 
   const isDownload = parseDownloadComments(newText) !== null
@@ -75,6 +74,7 @@ export function buildEditorChangePatch(config: Config, newText: string, shownTex
   // Text that replaces invalid text is normally merged with the current values. Another file must not be.
   const configWithoutInvalidText = { ...config, invalidText: null }
   const filePatch = buildTypedTextPatch(configWithoutInvalidText, newText, shownText)
+  // An installed virtual cluster keeps its chart version and name, whatever the comments of the file say.
   const isInstalled = Boolean(config.cluster.previous)
   if (isInstalled) return completeOpenFilePatch(config, filePatch)
   return completeOpenFilePatch(config, { ...filePatch, ...buildVersionAndNamePatch(newText) })
@@ -93,8 +93,8 @@ export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): C
   const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
   if (isInstalled || isInvalidYaml) return patch
-  const { start, text } = withDetectedPreset(openedConfig)
-  return { ...patch, start, text }
+  const { start: detectedStartingPoint, text } = withDetectedPreset(openedConfig)
+  return { ...patch, start: detectedStartingPoint, text }
 }
 
 /** Returns null unless the wizard wrote the file. */
@@ -153,11 +153,12 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
     (minor) => version === minor || version.startsWith(`${minor}.`),
   )
   const versionPatch = chartMinor ? { chart: chartMinor } : {}
-  if (namespace) return { ...versionPatch, release: { name, namespace } }
-  if (!name) return versionPatch
-  // An old download has no namespace, and its name only in the label selectors.
-  return {
-    ...versionPatch,
-    release: inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release),
-  }
+  const isNamespaceKnown = namespace !== unknownRelease.namespace
+  if (isNamespaceKnown) return { ...versionPatch, release: { name, namespace } }
+  const isNameKnown = name !== unknownRelease.name
+  if (!isNameKnown) return versionPatch
+  // An old download has no namespace, and its name only in the label selectors. Renaming the default release
+  // after the selectors also gives the default namespace for that name.
+  const release = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release)
+  return { ...versionPatch, release }
 }

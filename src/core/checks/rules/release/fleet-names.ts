@@ -74,16 +74,22 @@ function checkSharedSecret({ values, release }: RuleContext, secretPath: Path): 
 /** Reports each address that all virtual clusters would share. */
 export function checkSharedAddresses(context: RuleContext): readonly RawFinding[] {
   const { values } = context
-  // Settings with the same host name share one finding, but each store gets its own.
-  const pathGroups = groupItems(findSharedAddressPaths(values), (path) =>
-    isStoreSetting(path) ? path.join('.') : (extractUncheckedHost(read.string(values, path)) ?? ''),
-  )
+  const pathGroups = groupItems(findSharedAddressPaths(values), (path) => getFindingKey(values, path))
   return [...pathGroups.values()].map((addressPaths) => reportSharedAddress(context, addressPaths))
+}
+
+/**
+ * Addresses with the same key share one finding. Each backing store has its own key. Addresses of the API are
+ * grouped by host name, and those without a readable host name form one group.
+ */
+function getFindingKey(values: JsonObject, addressPath: Path): string {
+  if (isBackingStoreSetting(addressPath)) return addressPath.join('.')
+  return extractUncheckedHost(read.string(values, addressPath)) ?? ''
 }
 
 function reportSharedAddress(context: RuleContext, addressPaths: readonly Path[]): RawFinding {
   const [mainPath = []] = addressPaths
-  const message = isStoreSetting(mainPath)
+  const message = isBackingStoreSetting(mainPath)
     ? t`All virtual clusters would overwrite each other in this store. Put ${namePlaceholder} into its address: each gets its own name there.`
     : t`All virtual clusters would have this address. Put ${namePlaceholder} into it: each gets its own name there.`
   const isDataSource = isPathPrefix(valuePaths.externalDataSource, mainPath)
@@ -94,8 +100,9 @@ function reportSharedAddress(context: RuleContext, addressPaths: readonly Path[]
 
 /** Finds the addresses that must differ for each virtual cluster, but lack the placeholder. */
 function findSharedAddressPaths(values: JsonObject): readonly Path[] {
-  return [...listApiAddressPaths(values), ...listStoreAddressPaths(values)].filter((path) => {
+  return [...listApiAddressPaths(values), ...listBackingStoreAddressPaths(values)].filter((path) => {
     const address = read.string(values, path)
+    // `localhost` always means the caller's own machine or pod, so the virtual clusters do not share it.
     const isLocal = address.includes('//localhost')
     return address !== '' && !isLocal && !hasNamePlaceholder(address)
   })
@@ -110,8 +117,10 @@ function listApiAddressPaths(values: JsonObject): readonly Path[] {
   ]
   for (const sectionPath of exposureSectionPaths) {
     const isEnabled = read.isTrue(values, [...sectionPath, 'enabled'])
-    if (isEnabled && !isEnabledWithExampleHostname(values, sectionPath))
-      addressPaths.push([...sectionPath, 'host'])
+    // The chart's example host, `my-host.com`, is a value that the user has yet to fill in, and no real
+    // address.
+    const hasRealHost = isEnabled && !isEnabledWithExampleHostname(values, sectionPath)
+    if (hasRealHost) addressPaths.push([...sectionPath, 'host'])
   }
   addressPaths.push(
     externalDnsPath,
@@ -127,7 +136,7 @@ function listApiAddressPaths(values: JsonObject): readonly Path[] {
   return addressPaths
 }
 
-function listStoreAddressPaths(values: JsonObject): readonly Path[] {
+function listBackingStoreAddressPaths(values: JsonObject): readonly Path[] {
   const addressPaths: Path[] = []
   if (read.isTrue(values, valuePaths.externalDatabaseEnabled))
     addressPaths.push(valuePaths.externalDataSource)
@@ -252,7 +261,7 @@ function listAdditionalSecretPaths(values: JsonObject): readonly Path[] {
   return read.list(values, listPath).map((_, index) => [...listPath, String(index)])
 }
 
-function isStoreSetting(path: Path): boolean {
+function isBackingStoreSetting(path: Path): boolean {
   return path.includes('backingStore')
 }
 

@@ -12,7 +12,8 @@ import type { ImportReader, ReaderInput } from './reader.ts'
 
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
 // the text on to the next reader. They share the result of `getParsedYaml`, which has already selected the
-// best release in the text.
+// best release in the text. That release comes either from a Kubernetes object, or from the "plain maps": the
+// documents that are maps, but no Kubernetes objects.
 
 const maxUnreadableDocumentNotes = 5
 
@@ -30,9 +31,14 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
 
 /** Reads a values file with settings of the chart. */
 export const readPlainValuesRelease: ImportReader = (input) => {
-  const { selectedPlainValues: release, firstFailure, plainMaps, parsedDocuments } = input.getParsedYaml()
+  const {
+    selectedPlainValues: release,
+    firstFailure: syntaxFailure,
+    plainMaps,
+    parsedDocuments,
+  } = input.getParsedYaml()
   if (!release) return null
-  if (firstFailure) return firstFailure
+  if (syntaxFailure) return syntaxFailure
   // Helm rejects a values file with a document that is not a map.
   const hasNonMapDocument = plainMaps.length < parsedDocuments.length
   if (input.options.shouldReadLikeHelm && release.isValuesFile && hasNonMapDocument) {
@@ -48,6 +54,8 @@ export const readKubernetesObjectRelease: ImportReader = (input) => {
   const selection = input.getParsedYaml().selectedRelease
   if (!selection) return null
   if (selection.ok) return addReportOnOtherDocuments(selection, [selection.document], input)
+  // If there are several releases, the user must choose one. After any other failure, such as a release of
+  // another chart, a later reader may still find a virtual cluster in the text.
   const hasSeveralReleases = selection.reason === 'several'
   return hasSeveralReleases ? selection : null
 }
@@ -70,7 +78,8 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
   const plainDocuments = { documents: getDocuments(), plainMaps, canBeValuesFile }
-  return mergeMapsIntoRelease(text, plainDocuments, plainMaps)
+  const mapsToMerge = plainMaps
+  return mergeMapsIntoRelease(text, plainDocuments, mapsToMerge)
 }
 
 function findHelmReadFailure(text: string): ImportFailure | null {

@@ -17,11 +17,12 @@ export type { DownloadFile }
 /** What the files of a format are built from. */
 export interface DownloadInput {
   readonly config: Config
-  /** Facts for the config's chart minor version; `chartVersion` is the installed one. */
+  /** The settings and defaults of the chart. Its `chartVersion` is the exact version to install. */
   readonly catalog: Catalog
   readonly view: Pick<DerivedView, 'minimalOverrides' | 'valuesYaml' | 'manifests' | 'helmRejections'>
   /**
-   * `redactedSecrets` lists the secret settings that move into private files. Null keeps them in the values.
+   * The secret settings that move out of the values into private files. It is null if all secrets stay in the
+   * values.
    */
   readonly secrets: Pick<RedactedValues, 'redactedSecrets'> | null
   readonly options: {
@@ -62,14 +63,23 @@ export interface DownloadFormat {
    * Adapts the usual instruction, which is to keep the private folder out of Git; null if that one is enough.
    */
   readonly adaptSecretsInstruction: ((defaultInstruction: SecretsInstruction) => SecretsInstruction) | null
-  /** How the licence arrives. With `login-or-secret`, a login is enough unless the values name a Secret. */
+  /**
+   * How the virtual cluster gets its licence:
+   * - `secret`: the user creates a Secret with an access key of vCluster Platform.
+   * - `login`: the user logs in to vCluster Platform.
+   * - `login-or-secret`: a login is enough, unless the values name a Secret.
+   * - `provided`: the installer gets the licence itself.
+   */
   readonly licenceDelivery: 'secret' | 'login' | 'login-or-secret' | 'provided'
   /**
    * Where its install command reads the values: on standard input, or only in a file. Unset if its own files
    * contain them.
    */
   readonly valuesSource?: 'input' | 'file'
-  /** Set if it can also deploy workloads into the virtual cluster. */
+  /**
+   * Writes the step that registers the virtual cluster with the installer, which can then deploy workloads
+   * into it. Only some installers can do that.
+   */
   readonly writeWorkloadDeployment?: ClusterRegistrationWriter
   /** Its commands run the Helm CLI. */
   readonly runsHelm?: true

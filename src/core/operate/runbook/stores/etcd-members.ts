@@ -17,8 +17,11 @@ import { type EtcdAccess, etcdctl, selectEtcdMember } from './etcd-access.ts'
 import { buildEtcdBackupBlocks } from './etcd.ts'
 import { buildWaitForRolloutCommand } from './procedure.ts'
 
-// The commands that replace or back up a single etcd member. The user sets the shell variables in capitals,
-// and the scripts set those in lowercase.
+// Builds the commands that replace or back up a single etcd member. They use three shell variables for pods:
+//
+//   $BROKEN   the pod to replace, which the user fills in if we do not know it
+//   $member   the pod to replace, which the script sets from the known name or from `$BROKEN`
+//   $MEMBER   the pod to back up, which the user fills in
 
 /** The pods that matter when a member is replaced. Each is null if it is not known. */
 interface MemberPodNames {
@@ -26,7 +29,7 @@ interface MemberPodNames {
   readonly healthyPod: string | null
 }
 
-/** The script that replaces a member keeps the name of the broken pod in `$member`. */
+// The script that replaces a member refers to the broken pod and its volume claim by these words.
 const brokenPodName = wordWithShellVariables('$member')
 const brokenPodRef = wordWithShellVariables('pod/$member')
 const brokenClaimRef = wordWithShellVariables('pvc/data-$member')
@@ -91,7 +94,7 @@ export function buildMemberBackupBlocks(access: EtcdAccess): readonly RunbookBlo
 function buildRejoinCommands(access: EtcdAccess, containerName: string): readonly PrintedCommand[] {
   const { name, namespace } = access.config.release
   const peerUrl = concatShellWords('https://', brokenPodName, `.${name}-etcd-headless.${namespace}:2380`)
-  // Deployed etcd always has a StatefulSet. Only an external etcd has none.
+  // Only an external etcd has no StatefulSet, so the fallback is never used for deployed etcd.
   const statefulSetRef = access.statefulSetRef ?? ''
   const { joinPatch, undoPatch } = buildJoinPatches(containerName)
   return [
