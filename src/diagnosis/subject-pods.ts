@@ -7,9 +7,9 @@ import type { ObjectOfLine } from './evidence/subject.ts'
 // does not belong to vCluster.
 
 /** Matches the end of `web-0` and `web-5d9c6b7f4d-x2k4q`. Kubernetes leaves vowels out of random names. */
-const podSuffixPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
+const anyPodSuffixPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
 /** Matches what follows the release name in its pods: `-0`, `-etcd-0` or `-5d9c6b7f4d-x2k4q`. */
-const releasePodSuffixPattern = /^(?:-etcd)?-\d{1,5}$|^-?\w+-\w{5}$/
+const podNameAfterReleasePattern = /^(?:-etcd)?-\d{1,5}$|^-?\w+-\w{5}$/
 /** Matches the `-0` of a StatefulSet's pod. Five digits could be the random end of a Deployment's pod. */
 const statefulSetPodSuffixPattern = /-\d{1,4}$/
 /** Matches the name of a volume claim, such as `data-team-a-0`. */
@@ -24,8 +24,8 @@ const maxNameLength = 63
  */
 export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): string | undefined {
   const { name = '', kind } = subject
-  const isVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
-  if (name === releaseName || isVolumeClaim) return undefined
+  const looksLikeVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
+  if (name === releaseName || looksLikeVolumeClaim) return undefined
   if (isControlPlaneOrEtcd(subject)) {
     if (isOtherObjectOfRelease(name, releaseName)) return undefined
     // Events outlive the pods of a Deployment, whereas a StatefulSet reuses its names.
@@ -42,14 +42,17 @@ export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): 
 function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
   const mayBeCut = name.length >= maxNameLength
   if (mayBeCut || !name.startsWith(releaseName)) return false
-  return !releasePodSuffixPattern.test(name.slice(releaseName.length))
+  return !podNameAfterReleasePattern.test(name.slice(releaseName.length))
 }
 
 function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
   if (kind === 'pod') return true
   const isKindUnknown = kind === '' || kind === 'event'
   if (!isKindUnknown) return false
-  return role === 'other' || syncedNamePattern.test(name) || podSuffixPattern.test(name)
+  // Without a kind, vCluster's own objects are recognized as pods by their names. We know no naming scheme
+  // for other objects, so they are taken for pods.
+  const isOutsideVcluster = role === 'other'
+  return isOutsideVcluster || syncedNamePattern.test(name) || anyPodSuffixPattern.test(name)
 }
 
 /**
@@ -61,10 +64,10 @@ export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: st
   const { name = '', role } = subject
   const firstPod = role === 'etcd' ? `${releaseName}-etcd-0` : `${releaseName}-0`
   if (!isControlPlaneOrEtcd(subject)) return firstPod
-  const isVolumeClaim = name.startsWith(`${claimPrefix}${releaseName}-`)
-  const podOrWorkload = isVolumeClaim ? name.slice(claimPrefix.length) : name
+  const isClaimOfRelease = name.startsWith(`${claimPrefix}${releaseName}-`)
+  const podOrWorkload = isClaimOfRelease ? name.slice(claimPrefix.length) : name
   const isWorkload = podOrWorkload === releaseName || podOrWorkload === `${releaseName}-etcd`
-  if (isWorkload || !podSuffixPattern.test(podOrWorkload)) return firstPod
+  if (isWorkload || !anyPodSuffixPattern.test(podOrWorkload)) return firstPod
   return keepIfValidWord('name', podOrWorkload) ?? firstPod
 }
 

@@ -200,14 +200,14 @@ function buildCells(
       }
     }
 
-    // A pod fails directly if it restarts or loses its volume. A failed node is marked as a whole column
-    // instead.
-    const hasPodFailed = hasAnyPod(pods, listDirectlyFailedPodNames(failure))
+    // A pod that restarts or loses its volume is marked in its cell. If its node fails, the whole column is
+    // marked instead.
+    const hasPodFailedOnHealthyNode = hasAnyPod(pods, listDirectlyFailedPodNames(failure))
     const runsWithoutQuorum = !hasNodeFailed && component === context.componentWithoutQuorum
-    const shouldShowRecovery = isLarge && (hasNodeFailed || hasPodFailed)
+    const shouldShowRecovery = isLarge && (hasNodeFailed || hasPodFailedOnHealthyNode)
     return {
       instanceCount,
-      state: hasPodFailed || runsWithoutQuorum ? 'notWorking' : undefined,
+      state: hasPodFailedOnHealthyNode || runsWithoutQuorum ? 'notWorking' : undefined,
       note: shouldShowRecovery ? describeRecovery(pods, installation, failure) : volumeSize,
     }
   })
@@ -223,12 +223,12 @@ function describeRecovery(pods: readonly Pod[], installation: InstallationModel,
   if ('disks' in failure) return labels.volumeLost()
   if ('restart' in failure) return labels.restarts()
   const { back: recoveriesByPodName } = predictFailureOutcome(installation, failure)
-  const recoveries = pods.map(({ name }) =>
-    Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name] : undefined,
+  // A pod comes back by `itself`, after a step by `hand`, or only when something else is available again.
+  const waysOfRecovery = pods.map(({ name }) =>
+    Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name]?.until : undefined,
   )
-  // `until` says how a pod comes back: by `itself`, or after a step by `hand`.
-  const recoversAutomatically = recoveries.every((recovery) => recovery?.until === 'itself')
+  const recoversAutomatically = waysOfRecovery.every((way) => way === 'itself')
   if (recoversAutomatically) return labels.moves()
-  const needsManualStep = recoveries.some((recovery) => recovery?.until === 'hand')
+  const needsManualStep = waysOfRecovery.includes('hand')
   return needsManualStep ? labels.stuck() : labels.pending()
 }

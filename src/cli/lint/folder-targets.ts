@@ -25,23 +25,26 @@ export interface LintTarget {
   readonly filePath: string
   /** The content of that file, so that a file with many virtual clusters is read only once. */
   readonly alreadyReadFile?: NamedText | undefined
-  /** All files of the folder in which it was found. */
+  /** All files of the folder in which the virtual cluster was found. */
   readonly folderFiles?: readonly NamedFile[] | undefined
   /** Selects the virtual cluster, if the file installs several. */
   readonly releaseIdInFile?: string
   readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
 
-  // A virtual cluster that was evaluated with its whole repository has the next three fields.
+  // A virtual cluster that was evaluated as Flux, Argo CD or Kustomize would build it has these fields.
 
+  /** The release with the merged values of all its sources. */
   readonly releaseFromRepository?: ImportedRelease
   readonly repositoryValuesFiles?: readonly NamedFile[]
-  /** All files of the repository, and the virtual cluster with the file and line of each of its values. */
+  /**
+   * `traced` is the evaluated virtual cluster, with the file and line of each value. `files` is the same list
+   * as `folderFiles`.
+   */
   readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
 
-  /**
-   * Any other virtual cluster in a folder has this instead: the import of its file, to which a script in the
-   * folder may have added a name and a version.
-   */
+  // A virtual cluster that was imported from a single file of a folder has this field instead.
+
+  /** The release in that file, to which a script in the folder may have added a name and a version. */
   readonly releaseFromFolder?: ImportedRelease
 }
 
@@ -114,8 +117,9 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
 }
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
-async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
-  if (isGap || file.unreadReason) return false
+async function isBrokenByItself({ file, isGap: isUnevaluatedPart }: ImportProblem): Promise<boolean> {
+  // A part that we do not evaluate, such as a remote Kustomize base, is no fault of the file.
+  if (isUnevaluatedPart || file.unreadReason) return false
   // Import it as if the user had named it on the command line.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
   if (importResult === null || importResult.ok) return false

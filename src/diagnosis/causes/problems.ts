@@ -28,6 +28,7 @@ export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSour
 
 /** The parsed text, and the virtual clusters that it is about. */
 export interface OutputWithClusters {
+  /** The lines and objects of the pasted text. */
   readonly evidence: ParsedOutput
   /** Virtual clusters that the text itself names. */
   readonly clustersNamedInText: VirtualClusters
@@ -86,13 +87,15 @@ const extraServicePattern = /-(?:headless|lb|etcd)$/
 
 /**
  * Lists all problems, with causes before their consequences. `stateProblems` were concluded from the state of
- * objects instead of from a message.
+ * objects instead of from a message. If a pod calls the API at an outdated address, that problem is added at
+ * the front, because the text proves it.
  */
 export function findProblems(
   symptomMatches: readonly SymptomMatch[],
   stateProblems: readonly ObservedProblem[],
   output: OutputWithClusters,
 ): readonly ObservedProblem[] {
+  // The list has an entry for every line of the text, so its indices are line indices.
   const latestRestartLineIndex = output.evidence.faultCandidateLines.findLastIndex((text) =>
     programStartPattern.test(text),
   )
@@ -150,6 +153,7 @@ function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters)
   const closestFirst = occurrences.toSorted(
     (a, b) => compareDistances(a.distance, b.distance) || b.lineIndex - a.lineIndex,
   )
+  // A match has at least one line, so the fallback only satisfies the compiler.
   const closest = closestFirst[0] ?? examineLine(lastLineIndex)
   return { symptom, logSources, lastLineIndex, matchLength: longestMatchLength, ...closest }
 }
@@ -200,9 +204,9 @@ export const createProblem = (id: string, lineIndex: number, subject: ObjectOfLi
 export const createProblemAtLine = (
   id: string,
   lineIndex: number,
-  context: OutputWithClusters,
+  output: OutputWithClusters,
 ): ObservedProblem =>
-  createProblem(id, lineIndex, findObjectOfLine(lineIndex, context.evidence, context.knownClusters))
+  createProblem(id, lineIndex, findObjectOfLine(lineIndex, output.evidence, output.knownClusters))
 
 /**
  * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer

@@ -132,8 +132,13 @@ class ApplySimulation {
   applyObjects(objects: readonly TracedMap[], hostClusterId: string, parent: InstallerTask | null): void {
     this.repository.chargeWorkBudget(objects.length)
     for (const object of objects) {
-      if (isInstallerObject(object)) this.queueTask({ object, hostClusterId, parent })
-      else this.storeObject(object, hostClusterId, parent)
+      if (isInstallerObject(object)) {
+        this.queueTask({ object, hostClusterId, parent })
+      } else {
+        // Installers may refer to such an object, for example to a ConfigMap with values.
+        this.getObjectStore(hostClusterId).add(object)
+        this.recordIfGitOpsNamespace(object, hostClusterId, parent)
+      }
     }
   }
 
@@ -174,6 +179,7 @@ class ApplySimulation {
       const installsItself = taskKey === formatInstallerTaskKey(parent)
       if (!installsItself) this.nestedInstallers.push(object)
       const directOwners = this.directOwnersByTaskKey.get(taskKey) ?? []
+      // If the parent is an ApplicationSet, the owner is the Application that it has generated.
       directOwners.push(parent.application ?? parent.object)
       this.directOwnersByTaskKey.set(taskKey, directOwners)
     }
@@ -182,9 +188,14 @@ class ApplySimulation {
     else reportEndlessInstaller(object, this.repository)
   }
 
-  /** Keeps an object that installs nothing, such as a ConfigMap, for the installers that refer to it. */
-  private storeObject(object: TracedMap, hostClusterId: string, parent: InstallerTask | null): void {
-    this.getObjectStore(hostClusterId).add(object)
+  /**
+   * Records a Namespace that a GitOps tool installs, so that the virtual clusters in it can name its owner.
+   */
+  private recordIfGitOpsNamespace(
+    object: TracedMap,
+    hostClusterId: string,
+    parent: InstallerTask | null,
+  ): void {
     if (!parent || getStringOrEmpty(object, ['kind']) !== 'Namespace') return
     const [owner] = describeGitOpsOwners(listTaskOwnerObjects(parent))
     if (!owner) return
@@ -245,6 +256,7 @@ class ApplySimulation {
   private runFluxKustomization(task: InstallerTask): void {
     const context = this.createEvaluationContext(task)
     this.installedSourceIds.add(formatFileLine(task.object.location))
+    // Other Kustomizations may wait for this one with `dependsOn`, and look for it in the store.
     context.store.add(task.object)
     const objects = evaluateFluxKustomization(task.object, context)
     this.applyObjects(objects, findFluxTargetClusterId(task), task)
@@ -277,6 +289,7 @@ class ApplySimulation {
   private createEvaluationContext({ hostClusterId }: InstallerTask) {
     return {
       repository: this.repository,
+      // The evaluators add the path of each file or chart that they install to this set.
       installedPaths: this.installedSourceIds,
       store: this.getObjectStore(hostClusterId),
     }

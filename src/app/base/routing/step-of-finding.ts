@@ -75,9 +75,8 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
  * Returns the paths that locate a finding in the form. A finding about the default backing store has no
  * paths, so it gets the path that enables SQLite.
  */
-function listFormPaths({ paths, configField, skipIfAmbiguous }: Finding): readonly Path[] {
-  // `skipIfAmbiguous` names the choice on which the finding depends.
-  const dependsOnBackingStore = skipIfAmbiguous === 'store'
+function listFormPaths({ paths, configField, skipIfAmbiguous: decidingChoice }: Finding): readonly Path[] {
+  const dependsOnBackingStore = decidingChoice === 'store'
   const isAboutDefaultStore = dependsOnBackingStore && paths.length === 0 && !configField
   return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
 }
@@ -116,12 +115,14 @@ function findStepByParentSection({ severity, paths }: Finding): string | null {
  * comes before the field for the whole value.
  */
 function findLensAndFieldLocations(path: Path): readonly FormLocation[] {
-  // A lens has the ID `<dotted path of the value>/<name of the part>`.
-  const lastKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
+  // The lens for the key `team` of `statefulSet.labels` would have the ID `statefulSet.labels/team`.
+  const parentPath = path.slice(0, -1)
+  const lastKeyLensId = `${parentPath.join('.')}/${path.at(-1)}`
   // A list of network policy rules has a field that edits only the namespaces which the rules admit.
   const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
   const lensIds = [lastKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
-  // Locations are indexed by dotted path, so a lens is found by passing its ID as the only key.
+  // `findFormLocations` joins the keys of a path with dots, and looks the result up. A lens ID already has
+  // that form, so it is passed as a path with one key.
   const lensLocations = lensIds.flatMap((id) => findFormLocations([id]))
   return [...lensLocations, ...findFormLocations(path)]
 }

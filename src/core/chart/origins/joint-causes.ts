@@ -11,6 +11,7 @@ import type { RunTrial, TrialDifference } from './compare.ts'
 export interface JointCause {
   /** How that field differs if all of the user's settings are reset. */
   readonly difference: TrialDifference
+  /** Empty if the search could not prove which settings are needed. */
   readonly settings: readonly Path[]
 }
 
@@ -29,9 +30,10 @@ type Outcome = 'altered' | 'same' | 'unknown' | 'untried'
 /** A computation that yields null after each render, so that the page can respond in between. */
 type Pausable<Result> = Generator<null, Result>
 
-type GetOutcome = (fieldPath: Path) => Outcome
+/** Tells what a finished trial did to a field. It does not render. */
+type OutcomeLookup = (fieldPath: Path) => Outcome
 
-/** Tells what happens to a field of the manifests if some settings are reset. */
+/** Runs the trial that resets some settings, and tells what it did to a field of the manifests. */
 type TryReset = (settings: readonly Path[], fieldPath: Path) => Pausable<Outcome>
 
 /** The search for the causes of one field. */
@@ -60,7 +62,7 @@ export function* findJointCauses(
   for (const difference of [...alterations, ...alterations.flatMap(listGoneRbacRules)]) {
     if (isExplained(difference.path)) continue
     const settings = yield* findMinimalGroup({ tryReset, fieldPath: difference.path }, userSettings)
-    yield { difference, settings }
+    yield { difference, settings: settings ?? [] }
   }
 }
 
@@ -83,9 +85,12 @@ function listGoneRbacRules(difference: TrialDifference): readonly TrialDifferenc
 
 /**
  * Narrows down a group of settings whose reset alters a field, by dropping halves, then quarters, and so on.
- * Returns an empty list unless each remaining setting is proven to be needed.
+ * Returns null unless each remaining setting is proven to be needed.
  */
-function* findMinimalGroup(search: FieldSearch, userSettings: readonly Path[]): Pausable<readonly Path[]> {
+function* findMinimalGroup(
+  search: FieldSearch,
+  userSettings: readonly Path[],
+): Pausable<readonly Path[] | null> {
   let group = userSettings
   let chunkSize = group.length
   // Dropping one setting can make another one needless, even if an earlier round had to keep it. So the
@@ -93,9 +98,9 @@ function* findMinimalGroup(search: FieldSearch, userSettings: readonly Path[]): 
   while (true) {
     chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
     const round = yield* dropNeedlessChunks(search, group, chunkSize)
-    if (!round) return []
+    if (!round) return null
     const isMinimal = chunkSize === 1 && round.keptSettings.length === group.length
-    if (isMinimal) return round.hasUnknownOutcome ? [] : group
+    if (isMinimal) return round.hasUnknownOutcome ? null : group
     group = round.keptSettings
   }
 }
@@ -126,19 +131,23 @@ function* dropNeedlessChunks(
  * Each group is rendered only once, because the searches for different fields try many of the same groups.
  */
 function createCachedTryReset(runTrial: RunTrial, overrides: JsonObject): TryReset {
-  const outcomesByGroup = new Map<string, GetOutcome>()
+  const lookupsByGroup = new Map<string, OutcomeLookup>()
   return function* (settings, fieldPath) {
     if (settings.length === 0) return 'same'
     const groupKey = JSON.stringify(settings)
-    const hasTrialsLeft = outcomesByGroup.size < maxJointTrials
-    if (!outcomesByGroup.has(groupKey) && hasTrialsLeft) {
-      const differences = runTrial(resetSettings(overrides, settings))
-      const isRejectedByChart = differences === null
-      outcomesByGroup.set(groupKey, isRejectedByChart ? () => 'unknown' : indexOutcomes(differences))
-      yield null
-    }
-    const getOutcome = outcomesByGroup.get(groupKey)
-    return getOutcome ? getOutcome(fieldPath) : 'untried'
+    const cachedLookup = lookupsByGroup.get(groupKey)
+    if (cachedLookup) return cachedLookup(fieldPath)
+
+    const usedTrialCount = lookupsByGroup.size
+    if (usedTrialCount >= maxJointTrials) return 'untried'
+    const differences = runTrial(resetSettings(overrides, settings))
+    const isRejectedByChart = differences === null
+    const lookUpOutcome: OutcomeLookup = isRejectedByChart
+      ? () => 'unknown'
+      : createOutcomeLookup(differences)
+    lookupsByGroup.set(groupKey, lookUpOutcome)
+    yield null
+    return lookUpOutcome(fieldPath)
   }
 }
 
@@ -150,7 +159,7 @@ function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonOb
  * Returns a function that tells what a trial did to a field. If a block around the field was altered or is
  * ambiguous, so is the field.
  */
-function indexOutcomes(differences: readonly TrialDifference[]): GetOutcome {
+function createOutcomeLookup(differences: readonly TrialDifference[]): OutcomeLookup {
   const alteredBlocks = new PathSet(differences.filter(isAlteration).map(({ path }) => path))
   const ambiguousBlocks = new PathSet(
     differences.filter(({ kind }) => kind === 'ambiguous').map(({ path }) => path),
@@ -160,8 +169,10 @@ function indexOutcomes(differences: readonly TrialDifference[]): GetOutcome {
   return (fieldPath) => {
     if (alteredBlocks.hasPathOrAncestor(fieldPath)) return 'altered'
     if (ambiguousBlocks.hasPathOrAncestor(fieldPath)) return 'unknown'
-    // A list item that differs inside may be another item that took its place.
-    return differingItemKeys.has(JSON.stringify(fieldPath)) ? 'unknown' : 'same'
+    // If the verbs of `rules.0` differ, either that rule has changed, or it is gone and the next rule has
+    // moved up. So the outcome for the item as a whole is not known.
+    const isItemWithInnerDifference = differingItemKeys.has(JSON.stringify(fieldPath))
+    return isItemWithInnerDifference ? 'unknown' : 'same'
   }
 }
 

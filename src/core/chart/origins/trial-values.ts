@@ -42,6 +42,7 @@ export function* listTracedSettings(
  * example, `3` has one group: 4, or else 2.
  */
 export function listTrialValueGroups(value: Json): readonly Alternatives[] {
+  // A text of several lines, such as a manifest, gets no trial value. It is traced only by resetting it.
   if (isMultilineText(value)) return []
   // `auto` behaves like either boolean, so both need a trial.
   if (value === 'auto') return [[true], [false]]
@@ -57,10 +58,10 @@ function listAlternatives(value: Json): Alternatives {
     return [listOfStrings, listOfMaps]
   }
   if (isObject(value)) return [{ trial: 'trial' }, { trial: { enabled: true } }]
-  // The setting may be a version, which the chart rejects unless it is valid. So the second alternative is a
-  // valid version for an empty value, and changes only the last digit of any other text.
   const isEmpty = typeof value !== 'string' || value === ''
+  // An empty setting may expect a version. The chart then rejects `trial`, so a valid version follows.
   if (isEmpty) return ['trial', 'v1.30.0']
+  // The chart may likewise reject `v1.33.4x`, but accept `v1.33.1`.
   const withOtherLastDigit = value.replace(lastDigitPattern, (digit) => (digit === '1' ? '2' : '1'))
   return [`${value}x`, withOtherLastDigit]
 }

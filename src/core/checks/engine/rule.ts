@@ -43,7 +43,8 @@ export interface Rule {
    */
   readonly examples: { readonly bad: readonly RuleExample[]; readonly good: readonly RuleExample[] }
 
-  // The following fields limit where the rule applies.
+  // The following fields limit where the rule applies. A skipped rule does not run. A hidden finding is
+  // computed, but not reported.
 
   /** The chart versions that the rule applies to. Default: all. */
   readonly versions?: VersionRange
@@ -55,7 +56,7 @@ export interface Rule {
   /** The rule is skipped unless these facts about the host cluster are known. */
   readonly requiredHostFacts?: readonly (keyof HostFacts)[]
   /**
-   * The rule judges the backing store or its storage class. Its findings are dropped for a vCluster Platform
+   * The rule judges the backing store or its storage class. Its findings are hidden for a vCluster Platform
    * instance without values, which gets its store from a template that we cannot see.
    */
   readonly isSkippedIfStoreUnknown?: true
@@ -72,11 +73,14 @@ export interface Rule {
 
   // The following fields keep several rules from reporting the same fault.
 
-  /** If this rule has a finding, the listed rules report nothing, whichever settings they are about. */
+  /**
+   * If this rule has a finding, all findings of the listed rules are hidden, whichever settings they are
+   * about.
+   */
   readonly hidesAllFindingsOf?: readonly RuleId[]
   /**
    * This rule explains the fault better than the listed rules, so their findings about the same setting are
-   * dropped.
+   * hidden.
    */
   readonly hidesSameSettingFindingsOf?: readonly RuleId[]
   /**
@@ -145,7 +149,9 @@ export interface RawFinding {
 
 /** A violation together with the ID, severity and texts of the rule that found it. */
 export interface Finding extends RawFinding {
-  /** The ID of the rule. This field and the next six are copied from the `Rule`. */
+  // These fields come from the `Rule`.
+
+  /** The ID of the rule. */
   readonly rule: string
   readonly severity: Severity
   readonly skipIfAmbiguous?: 'store' | 'distro'
@@ -153,6 +159,9 @@ export interface Finding extends RawFinding {
   readonly why: string
   readonly docs: readonly string[]
   readonly teamName?: string
+
+  // These fields are added for each finding.
+
   /** The team lists the rule under `neverAccept`, so the user cannot accept this finding. */
   readonly isEnforcedByTeam?: boolean
   /**
@@ -265,8 +274,9 @@ export interface RuleInput {
    */
   readonly changes?: ChangeAnalysis
   /**
-   * Renders the release with other overrides, to judge what a fix would do to a running virtual cluster. It
-   * is set only if one may be running. If the running values are unknown, those of the file are used instead.
+   * Renders a whole release with other overrides, in the form that can be compared with the running release.
+   * It is used to simulate a fix, and is set only if a virtual cluster may be running. If the running values
+   * are unknown, the values of the file are used instead.
    */
   readonly renderRelease?: ChangeAnalysis['render']
 

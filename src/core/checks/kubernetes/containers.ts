@@ -45,10 +45,10 @@ interface ContainerInPod {
 const defaultGracePeriodSeconds = 30
 
 /**
- * Kubernetes 1.34 introduced restart policies for all containers. Their feature gate is off in that version,
- * so the API server removes the field instead of rejecting it (seen in 1.34.3).
+ * Before Kubernetes 1.34, only a sidecar may have a `restartPolicy`. From 1.34 on, the API server accepts the
+ * field on any container, although 1.34 itself silently drops it (seen in 1.34.3).
  */
-const firstKubeMinorWithRestartPolicies = 34
+const firstKubeMinorAcceptingRestartPolicies = 34
 
 /**
  * Matches the fields of a pod that a variable can read, such as `metadata.labels['app']` or `status.podIP`.
@@ -88,6 +88,7 @@ export function validatePodContainers(
       const usedHostPorts = isInitContainer ? new Set<string>() : hostPortsOfMainContainers
       validateNameAndImage(container, usedNames, reporter)
       validateRestartPolicy(containerInPod, reporter, context)
+      validateRunOnceContainer(containerInPod, reporter)
       validateProbes(container, reporter)
       validateResizePolicy(container, reporter)
       validateSleepHooks(containerInPod, reporter)
@@ -111,21 +112,28 @@ function validateNameAndImage(
   }
 }
 
+function isSidecar({ container, isInitContainer }: ContainerInPod): boolean {
+  return isInitContainer && container.restartPolicy === 'Always'
+}
+
 function validateRestartPolicy(
-  { container, isInitContainer }: ContainerInPod,
+  containerInPod: ContainerInPod,
   reporter: FaultReporter,
   { kubeMinor }: ValidationContext,
 ): void {
-  const isSidecar = isInitContainer && container.restartPolicy === 'Always'
-  if (isSidecar) return
-  if (container.restartPolicy && kubeMinor < firstKubeMinorWithRestartPolicies) {
+  if (isSidecar(containerInPod)) return
+  if (containerInPod.container.restartPolicy && kubeMinor < firstKubeMinorAcceptingRestartPolicies) {
     reporter.reject(
       t`Kubernetes before 1.34 allows only Always, and only for init containers`,
       'restartPolicy',
     )
   }
-  if (!isInitContainer) return
-  // An init container that is no sidecar runs only once, so it can have neither hooks nor probes.
+}
+
+/** An init container that is no sidecar runs only once, so it can have neither hooks nor probes. */
+function validateRunOnceContainer(containerInPod: ContainerInPod, reporter: FaultReporter): void {
+  const { container, isInitContainer } = containerInPod
+  if (!isInitContainer || isSidecar(containerInPod)) return
   for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     if (container[field]) reporter.reject(explainOnlyAllowedWith('restartPolicy: Always'), field)
   }
@@ -285,7 +293,9 @@ function validateExposedResource(
   { resource = '', divisor = 0n }: { readonly resource?: string; readonly divisor?: bigint },
   reporter: FaultReporter,
 ): void {
-  if (divisor !== 0n && !isValidResourceDivisor(divisor, resource)) {
+  // Kubernetes treats a divisor of 0 like a missing one.
+  const hasDivisor = divisor !== 0n
+  if (hasDivisor && !isValidResourceDivisor(divisor, resource)) {
     reporter.reject(explainAllowedValues(['1', '1Ki', '1Mi', '1Gi']), 'divisor')
   }
   if (resource && !exposableResourcePattern.test(resource)) {

@@ -84,6 +84,8 @@ export function planIntermediateUpgrades(
   charts: UpgradeCharts,
 ): readonly IntermediateUpgrade[] {
   const versions = listIntermediateVersions(runningRelease, targetRelease, charts)
+  // What an upgrade does to the backing store depends on the chart of the first installation. Only the
+  // running release allows an estimate of that chart, so each release hands the estimate on to the next.
   const firstInstalledMinor = estimateFirstInstalledMinor(runningRelease)
   const upgrades: IntermediateUpgrade[] = []
   let precedingRelease: RenderedRelease = { ...runningRelease, firstInstalledMinor }
@@ -189,9 +191,9 @@ function planUpgrade(
   // Each round of corrections starts from the result of the one before: image versions, findings of the
   // rules, and what would damage the cluster.
   const imageCorrections = listImageCorrections(version.release, surroundings)
-  const releaseWithRightImages = applyCorrections(version.release, imageCorrections, render)
+  const releaseWithRightImages = renderWithCorrections(version.release, imageCorrections, render)
   const ruleCorrections = charts.listRuleCorrections?.(releaseWithRightImages) ?? []
-  const releaseAfterRuleCorrections = applyCorrections(releaseWithRightImages, ruleCorrections, render)
+  const releaseAfterRuleCorrections = renderWithCorrections(releaseWithRightImages, ruleCorrections, render)
   const damagePrevention = applyValueCorrections(precedingRelease, releaseAfterRuleCorrections, render)
 
   const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
@@ -221,7 +223,7 @@ function listIntermediateOnlyEffects(
   return effects
 }
 
-function applyCorrections(
+function renderWithCorrections(
   release: RenderedRelease,
   corrections: readonly ValueCorrection[],
   render: RenderOverrides,
@@ -259,14 +261,21 @@ export function correctPinnedImageTag(
   { overrides, catalog }: RenderedRelease,
 ): readonly ValueCorrection[] {
   const pinnedTag = read.string(overrides, imageTagPath)
-  const { prefix, version, minor, suffix } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
-  const isPinnedToRunningChart = version === runningRelease.catalog.chartVersion
-  const hasMinorOfThisChart = minor === catalog.minor
-  // Within a minor version, an image of another patch release than the running chart's is deliberate.
-  const isTagOutdated = hasMinorOfThisChart
-    ? isPinnedToRunningChart && version !== catalog.chartVersion
-    : minor === runningRelease.catalog.minor
-  if (!isTagOutdated) return []
+  const {
+    prefix,
+    version: tagVersion,
+    minor: tagMinor,
+    suffix,
+  } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
+  const runningCatalog = runningRelease.catalog
+  const isLeftAtRunningMinor = tagMinor === runningCatalog.minor && tagMinor !== catalog.minor
+  // In an upgrade from 0.33.1 to 0.33.4, the tag 0.33.1 is outdated, but the tag 0.33.2 is a deliberate
+  // choice.
+  const isLeftAtRunningPatch =
+    tagMinor === catalog.minor &&
+    tagVersion === runningCatalog.chartVersion &&
+    tagVersion !== catalog.chartVersion
+  if (!isLeftAtRunningMinor && !isLeftAtRunningPatch) return []
   const newTag = `${prefix}${catalog.chartVersion}${suffix}`
   return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value: newTag })
 }

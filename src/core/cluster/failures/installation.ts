@@ -72,6 +72,9 @@ interface RenderedWorkloads {
   readonly coredns: Workload | null
 }
 
+/** A Kubernetes version that cannot be parsed counts as older than every real one. */
+const unparsableKubeMinor = 0
+
 /**
  * Builds the model from the rendered workloads, the effective values and what is known about the host
  * cluster. Returns null if no control plane is rendered.
@@ -104,7 +107,7 @@ export function buildInstallationModel(
   }
   return {
     ...hostModel,
-    kubeMinor: parseMinorNumber(cluster.kubeVersion ?? defaultKubeVersion) ?? 0,
+    kubeMinor: parseMinorNumber(cluster.kubeVersion ?? defaultKubeVersion) ?? unparsableKubeMinor,
     store,
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     dns: dnsLocation,
@@ -144,10 +147,12 @@ function modelWorkload(
   context: WorkloadContext,
 ): SimulatedWorkload {
   const { hostKnowledge, hostModel, manifests, store, taintedNodeCount } = context
-  // Tainted nodes matter unless there are none, or the affinity of the pods already excludes the
-  // control-plane nodes of the host cluster.
-  const canTaintedNodesMatter = taintedNodeCount !== 0 && !avoidsHostControlPlaneNodes(workload)
-  const areTaintedNodesCertain = canTaintedNodesMatter && taintedNodeCount !== null
+  const isTaintedNodeCountKnown = taintedNodeCount !== null
+  const mayHaveTaintedNodes = taintedNodeCount !== 0
+  // The tainted nodes are assumed to be the control-plane nodes of the host cluster. If the node affinity of
+  // the pods excludes those nodes, their taints make no difference.
+  const mayBeAffectedByTaintedNodes = mayHaveTaintedNodes && !avoidsHostControlPlaneNodes(workload)
+  const isAffectedByTaintedNodes = mayBeAffectedByTaintedNodes && isTaintedNodeCountKnown
   const placementRules = readPlacementRules(workload)
   const simulatedWorkload: SimulatedWorkload = {
     component,
@@ -157,10 +162,10 @@ function modelWorkload(
     persistentVolumeScope: findPersistentVolumeScope(workload, hostKnowledge),
     tolerationSeconds: readUnreachableTolerationSeconds(workload),
     startSeconds: recoverySecondsRanges.start[component],
-    placementRules: areTaintedNodesCertain ? placementRules.map(accountForTaintedNodes) : placementRules,
+    placementRules: isAffectedByTaintedNodes ? placementRules.map(accountForTaintedNodes) : placementRules,
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
-    canSpreadCountTaintedNodes: canTaintedNodesMatter,
+    canSpreadCountTaintedNodes: mayBeAffectedByTaintedNodes,
     ...findAllowedNodes(hostKnowledge, hostModel, workload),
     storesClusterData: isDataStoredInComponent(component, store),
     disruptionBudget: findDisruptionBudget(workload, manifests),

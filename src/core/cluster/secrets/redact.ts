@@ -87,7 +87,7 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMa
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
 export const redactTextAndCopies = (text: string, values: readonly JsonObject[]): string =>
-  redactWithCopySearch(text, createValuesCopySearch(values))
+  redactFoundSecrets(text, createValuesCopySearch(values))
 
 /** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => redactTextAndCopies(text, [])
@@ -111,17 +111,18 @@ export function redactConfig(config: Config): RedactedConfig {
       cluster: redactRunningRelease(config.cluster, marks),
       overrides: values,
       text: redactValuesFile(config.text, redaction, marks, findCopies),
-      invalidText: config.invalidText === null ? null : redactWithCopySearch(config.invalidText, findCopies),
+      invalidText: config.invalidText === null ? null : redactFoundSecrets(config.invalidText, findCopies),
       mutes: redactMuteReasons(config.mutes, findCopies),
-      // `aside` has the answers that the user has switched away from. Each keeps two sets of overrides.
-      aside: config.aside.map((savedAnswer) => ({
-        ...savedAnswer,
-        plain: redact(savedAnswer.plain).values,
-        wanted: redact(savedAnswer.wanted).values,
-      })),
+      aside: config.aside.map(redactSavedAnswer),
     },
     redactedSecrets,
   }
+}
+
+/** Redacts an answer that the user has switched away from, and that the config keeps in case they return. */
+function redactSavedAnswer(savedAnswer: Config['aside'][number]): Config['aside'][number] {
+  const { plain: overridesOfAnswer, wanted: overridesOfUser } = savedAnswer
+  return { ...savedAnswer, plain: redact(overridesOfAnswer).values, wanted: redact(overridesOfUser).values }
 }
 
 /** Redacts the user's values file, including its comments, and keeps its layout. */
@@ -137,10 +138,15 @@ function redactValuesFile(
   const writeRedactedValues = (text: string): string =>
     hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, noDefaults) : text
 
+  // First the values are redacted, and then the rest of the text, such as comments.
   const textWithRedactedValues = writeRedactedValues(fileText)
-  let text = redactWithCopySearch(textWithRedactedValues, findCopies)
-  // Redacting copies may also hit a name that equals a password. Writing the values again restores that name.
-  if (text !== textWithRedactedValues) text = redactText(writeRedactedValues(text))
+  let text = redactFoundSecrets(textWithRedactedValues, findCopies)
+
+  // With the password `postgres`, the search for copies also replaces the name of a Secret called `postgres`.
+  // Writing the values again restores that name.
+  const mayHaveLostNames = text !== textWithRedactedValues
+  if (mayHaveLostNames) text = redactText(writeRedactedValues(text))
+
   // Redacting a text ignores the "Not a secret" marks, so the marked values are written back into it.
   return hasMarks ? writeRedactedValues(text) : text
 }
@@ -158,7 +164,7 @@ function redactRunningRelease(
 
 function redactMuteReasons(mutes: MuteReasonsByRuleId, findCopies: SecretSearch): MuteReasonsByRuleId {
   return Object.fromEntries(
-    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactWithCopySearch(reason, findCopies)]),
+    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactFoundSecrets(reason, findCopies)]),
   )
 }
 
@@ -190,7 +196,7 @@ export function listSecrets(input: string | JsonObject): readonly string[] {
 }
 
 /** Replaces the secrets that a text reveals by itself, and those that `findCopies` knows from elsewhere. */
-function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
+function redactFoundSecrets(text: string, findCopies: SecretSearch): string {
   const spans = [...findSecretsInAnyText(text), ...findCopies(text)]
   return redactInRounds(text, spans, findSecretsInAnyText)?.text ?? text
 }
@@ -269,7 +275,11 @@ function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNo
   return isSuspectedByName && !isPasswordOrToken
 }
 
-/** Returns a search that finds the secrets of `values` wherever another text repeats them. */
+/**
+ * Returns a search that finds the secrets of `values` wherever another text, such as a comment, repeats them.
+ * It also looks for passwords that are not distinctive, which the search within the values leaves out because
+ * it would change unrelated settings.
+ */
 function createValuesCopySearch(
   values: readonly JsonObject[],
   marks?: readonly NotSecretMark[],

@@ -100,17 +100,16 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
 
   const steps: ChangeStep[] = []
   for (const stepId of orderedStepIds) {
-    const introduction: RunbookBlock[] = []
-    if (stepId === firstStepDepartingFromGit) {
-      steps.push(...pauseSteps)
-      introduction.push(...buildRestartHint(upgrade))
-    }
-    if (stepId === firstStepWithNewFiles) {
-      steps.push(...buildPatchStepsWithWarning(input, upgrade))
-      if (stepId !== mainStepId) introduction.push(...buildPrepareFilesWarning(input))
-    }
+    const isFirstDepartureFromGit = stepId === firstStepDepartingFromGit
+    const isFirstUseOfNewFiles = stepId === firstStepWithNewFiles
+    if (isFirstDepartureFromGit) steps.push(...pauseSteps)
+    if (isFirstUseOfNewFiles) steps.push(...buildPatchStepsWithWarning(input, upgrade))
+
+    const restartHint = isFirstDepartureFromGit ? buildRestartHint(upgrade) : []
+    const needsFilesBeforeMainStep = isFirstUseOfNewFiles && stepId !== mainStepId
+    const filesWarning = needsFilesBeforeMainStep ? buildPrepareFilesWarning(input) : []
     const step = buildStepById(input, stepId, context)
-    if (step) steps.push({ ...step, blocks: [...introduction, ...step.blocks] })
+    if (step) steps.push({ ...step, blocks: [...restartHint, ...filesWarning, ...step.blocks] })
   }
   return steps
 }
@@ -129,21 +128,27 @@ function buildUpgradeContext(
   upgrade: PlannedUpgrade,
 ): Omit<UpgradeContext, 'isInstallerPaused'> | null {
   const { from, to, effects, file, undoMethod } = upgrade
-  const oldInstallation = findRunbookContextOfState(input, from)
-  const newInstallation = findRunbookContextOfState(input, to)
-  if (!oldInstallation || !newInstallation) return null
-  const hasOwnRollback =
+  const contextBeforeChange = findRunbookContextOfState(input, from)
+  const contextAfterChange = findRunbookContextOfState(input, to)
+  if (!contextBeforeChange || !contextAfterChange) return null
+  // The rollback commands are for the step "If it fails halfway", and help only if a rollback can undo the
+  // upgrade.
+  const shouldPrintRollback =
     undoMethod.kind === 'roll-back' && listRequiredStepIds(upgrade).has('finish-or-roll-back')
+  const fieldsForVerification = chooseDeploymentEvidence(from, to)
   return {
-    before: oldInstallation,
-    contextAfterChange: newInstallation,
+    before: contextBeforeChange,
+    contextAfterChange,
     effects,
     installer: getInstallerForCommands(input),
     valuesFile: file,
     overridingValuesFiles: listSecretValuesFiles(input, upgrade),
-    ...chooseDeploymentEvidence(from, to),
-    rollback: hasOwnRollback ? buildRollbackBlocks(input, [upgrade]) : [],
-    obsoleteObjects: findObsoleteObjects(oldInstallation.view.manifests, newInstallation.view.manifests),
+    ...fieldsForVerification,
+    rollback: shouldPrintRollback ? buildRollbackBlocks(input, [upgrade]) : [],
+    obsoleteObjects: findObsoleteObjects(
+      contextBeforeChange.view.manifests,
+      contextAfterChange.view.manifests,
+    ),
   }
 }
 

@@ -47,7 +47,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const versionCorrections = [...findImageTagCorrections(input)]
   if (hasVersionErrors)
     versionCorrections.push(...findAutomaticCorrections(input, newRelease, isVersionError))
-  const releaseForNewVersion = applyCorrections(input, versionCorrections)
+  const releaseForNewVersion = renderWithCorrections(input, versionCorrections)
 
   const lastUpgrade = applyValueCorrections(precedingRelease, releaseForNewVersion, renderNewChart)
   const effectCorrections = lastUpgrade.corrections.map((correction) => ({
@@ -83,7 +83,10 @@ function findImageTagCorrections({ runningRelease, newRelease }: PlanInput): rea
 }
 
 /** Returns the new release with the corrections made to its values. */
-function applyCorrections(input: PlanInput, corrections: readonly CorrectionWithReason[]): RenderedRelease {
+function renderWithCorrections(
+  input: PlanInput,
+  corrections: readonly CorrectionWithReason[],
+): RenderedRelease {
   const { newRelease } = input
   const edits = corrections.flatMap((correction) => correction.edits)
   if (edits.length === 0) return newRelease
@@ -126,8 +129,8 @@ export function buildMigrationSteps(
 }
 
 /**
- * Returns the step that lists the errors in the new values which no correction removes; empty unless the
- * upgrade has the effect `value-invalid`.
+ * Returns the step that lists the errors in the new values which no correction removes. There is no such step
+ * if other effects of the upgrade already report all the invalid settings.
  */
 export function buildInvalidValuesSteps(
   {
@@ -146,8 +149,9 @@ export function buildInvalidValuesSteps(
   // ones. The first path of an error is its main setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
   const { effects } = analyseUpgrade(oldRelease, uncorrectedRelease, invalidPaths)
-  const hasInvalidValueEffect = effects.some(({ name }) => name === 'value-invalid')
-  if (!hasInvalidValueEffect) return []
+  // An invalid setting gets the effect `value-invalid` only if no other effect reports an error for it.
+  const hasOtherwiseUnreportedError = effects.some(({ name }) => name === 'value-invalid')
+  if (!hasOtherwiseUnreportedError) return []
   const blocks = runbookBlock.list(remainingErrors.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }

@@ -31,11 +31,11 @@ export function chooseMainStepTitle(
   installerTitle: string,
 ): string {
   const { id, targetVersionLabel, kubernetesOnlyEdit } = upgrade
-  const changesOnlyValues = targetVersionLabel === ''
+  const hasTargetVersion = targetVersionLabel !== ''
   const hasGitPatches = input.patchesByUpgradeId !== undefined
   const mustEditFilesByHand = !canPlanPassValuesFile(input) && !hasGitPatches
   const isSingleManualUpgrade = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
-  if (changesOnlyValues || isSingleManualUpgrade) return installerTitle
+  if (!hasTargetVersion || isSingleManualUpgrade) return installerTitle
   if (!kubernetesOnlyEdit) return t`Upgrade to ${targetVersionLabel}`
   const kubeMinor = id.slice(kubernetesIdPrefix.length)
   return t`Upgrade Kubernetes to ${kubeMinor}`
@@ -84,13 +84,14 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
 
 function buildValueChangeBlocks(
   input: PlanInput,
-  { changes, addedFileName, file }: PlannedUpgrade,
+  { changes: valueChanges, addedFileName: generatedFileName, file: appliedFileName }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
   const hasGitPatches = input.patchesByUpgradeId !== undefined
-  if (changes.length === 0 || hasGitPatches) return []
+  if (valueChanges.length === 0 || hasGitPatches) return []
+  const changedFileName = generatedFileName ?? appliedFileName
   return [
-    runbookBlock.introduction(t`${addedFileName ?? file} has these changes:`),
-    ...runbookBlock.list(changes),
+    runbookBlock.introduction(t`${changedFileName} has these changes:`),
+    ...runbookBlock.list(valueChanges),
   ]
 }
 
@@ -109,7 +110,10 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   if (canPlanPassValuesFile(input)) return []
 
   const { chartVersion } = to.catalog
-  const changesChart = input.hasLegacyValuesFormat === true || chartVersion !== from.catalog.chartVersion
+  // If a chart before 0.20 is running, `from` holds the values after their conversion to a newer chart, so
+  // its version is not the one in the user's file.
+  const isLegacyChartRunning = input.hasLegacyValuesFormat === true
+  const changesChart = isLegacyChartRunning || chartVersion !== from.catalog.chartVersion
   const versionSentence = changesChart ? describeVersionChange(input, fileLabel, chartVersion) : ''
   const text = `${versionSentence} ${describeValuesToUse(upgrade)}`.trim()
   return text === '' ? [] : [runbookBlock.introduction(text)]
@@ -141,8 +145,11 @@ export function describeVersionChange({ installer }: PlanInput, fileLabel: strin
   const wrapperKey = installer.wrapper
   const isWrappedInOtherChart = wrapperKey !== undefined
   if (!isWrappedInOtherChart) return t`Change ${fileLabel} to chart ${version}.`
-  const areChartFilesKnown = installer.chartFolder !== undefined && installer.areInputsKnown !== false
-  if (areChartFilesKnown) {
+  // If we know the chart's folder and all else that the release is deployed from, the plan prints the
+  // commands that deploy it. Otherwise the user must be told how to prepare the chart.
+  const hasUnknownInputs = installer.areInputsKnown === false
+  const canPrintCommands = installer.chartFolder !== undefined && !hasUnknownInputs
+  if (canPrintCommands) {
     return t`In Chart.yaml, set the vCluster dependency to ${version}. The values stay below ${wrapperKey}.`
   }
   return t`In Chart.yaml, set the vCluster dependency to ${version}, raise the version of your chart, and run helm dependency update. The values stay below ${wrapperKey}.`

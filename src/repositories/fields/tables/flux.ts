@@ -19,6 +19,9 @@ import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.t
 //
 // `harmlessIfOneOfElse(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
 // Any other value gets `otherRole`, which is `unchecked` by default.
+//
+// `roleUnlessPlaceholder(role)` gives `origin` instead of `role` to a placeholder such as `${VERSION}`, from
+// which we can compute nothing.
 
 const commonMetadata: FieldTable = { annotations: labelAndAnnotationTable, labels: labelAndAnnotationTable }
 

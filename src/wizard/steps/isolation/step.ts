@@ -115,10 +115,11 @@ const limitRangeRow: FormRow = {
       : null,
 }
 
-const noLevelAnswer = ''
+/** The answer "None", which leaves the Pod Security level unset. */
+const unsetLevelAnswer = ''
 
 const notesByPodSecurityLevel = {
-  none: () => t`Privileged pods can take over a node.`,
+  unrestricted: () => t`Privileged pods can take over a node.`,
   baseline: () => t`No privileged pods, no host paths.`,
   restricted: () =>
     t`Pods must run as non-root, drop all capabilities and set seccomp. Many charts need changes for that.`,
@@ -130,27 +131,27 @@ export const podSecurityQuestion: QuestionEntry = {
   title: 'Pod Security level',
   help: '',
   answers: () => [
-    { value: noLevelAnswer, title: t`None` },
+    { value: unsetLevelAnswer, title: t`None` },
     // "Privileged" restricts no more than "None", so `isUserDefined` offers it only if the values use it.
     { value: 'privileged', title: 'Privileged', isUserDefined: true },
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
   ],
   read: ({ view }) => {
-    const level = getDottedValue(view.effectiveValues, podSecurityPath) ?? noLevelAnswer
-    const restrictsNothing = level === noLevelAnswer || level === 'privileged'
-    if (restrictsNothing) return level
-    // This is `baseline` or `restricted`, or null for an invalid level.
-    return readPodSecurityLevel(view)
+    const level = getDottedValue(view.effectiveValues, podSecurityPath) ?? unsetLevelAnswer
+    const isOfferedLevel =
+      level === unsetLevelAnswer || level === 'privileged' || level === 'baseline' || level === 'restricted'
+    // An invalid level, such as a typo, selects no answer.
+    return isOfferedLevel ? level : null
   },
   applyAnswer: (_, level) => [
-    buildSetOrUnsetEdit(podSecurityPath, level === noLevelAnswer ? undefined : level),
+    buildSetOrUnsetEdit(podSecurityPath, level === unsetLevelAnswer ? undefined : level),
   ],
 }
 
 const podSecurityRow: FormRow = {
   title: 'Pod Security level',
-  note: (_, view) => notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'none'](),
+  note: (_, view) => notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'unrestricted'](),
   entries: [podSecurityQuestion],
 }
 
@@ -173,6 +174,8 @@ const networkRow: FormRow = {
       lens: buildNamespacesLens('from'),
       when: syncsWorkloadsToHost,
     },
+    // The setting for the egress rules of workloads was renamed in chart 0.31, so only one of these fields is
+    // shown.
     defineAllowToField('workload.egress', allOf(syncsWorkloadsToHost, sinceVersion('0.31'))),
     defineAllowToField('extraWorkloadRules', allOf(syncsWorkloadsToHost, beforeVersion('0.31'))),
   ]),
@@ -267,6 +270,7 @@ export const isolationStep: Step = {
 export function summariseIsolation(view: DerivedView, config: Config): string {
   const syncsToHost = syncsWorkloadsToHost(config, view)
   const policyNames: string[] = []
+  // A quota normally brings the default limits with it, so the limits are named only if there is no quota.
   if (syncsToHost && hasQuota(config, view)) policyNames.push(t`quota`)
   else if (syncsToHost && hasLimitRangePolicy(config, view)) policyNames.push(t`default limits`)
   const podSecurityLevel = readPodSecurityLevel(view)

@@ -36,7 +36,9 @@ export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding
   const explainNodeDns = nodeDnsExplanations[platform]
   const requiredEgressRule = dnsEgressByPlatform[platform]
   if (!explainNodeDns || !requiredEgressRule || !areOnlyChartPoliciesActive(context)) return []
-  const blockedSides = findSidesWithoutDns(context, readPeerRanges(requiredEgressRule))
+  // A peer that selects pods instead of addresses has an empty range.
+  const resolverRanges = readPeerRanges(requiredEgressRule).filter((range) => range !== '')
+  const blockedSides = findSidesWithoutDns(context, resolverRanges)
   if (blockedSides.length === 0) return []
 
   const effect = blockedSides.includes('controlPlane')
@@ -81,18 +83,19 @@ function doWorkloadsNeedDnsRule(context: RuleContext): boolean {
   // The policies do not apply to workloads on private nodes.
   if (read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))) return false
   // The resolvers of GKE and AKS have link-local addresses, which public egress may include already.
-  const hasLinkLocalResolver = context.cluster.platform !== 'eks'
+  const { platform } = context.cluster
+  const hasLinkLocalResolver = platform === 'gke' || platform === 'aks'
   const canReachResolver = hasLinkLocalResolver && publicEgressReaches(context, linkLocalCidr)
   return !canReachResolver
 }
 
 /** Checks whether an egress rule allows DNS to a resolver on the node, by its address or by its pod label. */
 function allowsNodeDns(egressRule: Json, resolverRanges: readonly string[]): boolean {
-  const ranges = [linkLocalCidr]
-  // A rule without ports counts only for link-local addresses.
+  // The resolver's ranges may include all private addresses. A rule without ports for one of them is probably
+  // meant for an unrelated server, such as a database, so such a rule counts only if it covers link-local
+  // addresses.
   const hasPorts = read.list(egressRule, ['ports']).length > 0
-  const namedResolverRanges = resolverRanges.filter((range) => range !== '')
-  if (hasPorts) ranges.push(...namedResolverRanges)
+  const ranges = hasPorts ? [linkLocalCidr, ...resolverRanges] : [linkLocalCidr]
   const allowsResolverAddress = ranges.some((range) => allowsEgressToRange(egressRule, range, dnsPort))
   if (allowsResolverAddress) return true
 

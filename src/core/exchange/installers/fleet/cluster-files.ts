@@ -49,15 +49,15 @@ export function getFleetValuesFilesField({
   kind,
   secrets,
 }: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
-  // A fleet either lists its virtual clusters by name, or has one for each pull request. Only the first kind
-  // has a file for each name.
-  const isNamedFleet = kind === 'several'
+  // A fleet either lists `several` virtual clusters by name, or has one for each pull request, whose names
+  // are not known in advance.
+  const hasFileForEachName = kind === 'several'
   const valuesFiles = [`${fleetFolder}/values.yaml`]
   if (secrets) {
-    const hasUnsharedSecrets = isNamedFleet && containsClusterName(secrets, name)
+    const hasUnsharedSecrets = hasFileForEachName && containsClusterName(secrets, name)
     valuesFiles.push(hasUnsharedSecrets ? getUnsharedSecretFilePath(name) : secretValuesFile)
   }
-  if (isNamedFleet) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
+  if (hasFileForEachName) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
   return { valuesFiles }
 }
 
@@ -90,14 +90,14 @@ function getUnsharedSecretFilePath(name: string): string {
   return `${secretsFolder}/${name}.values.yaml`
 }
 
-/** If two arbitrary names give the same secret values, no secret contains the name. */
+/** Checks a whole fleet: if two arbitrary names give the same secret values, no secret contains the name. */
 function areSecretsShared({ getSecretValues }: FleetInput): boolean {
   return isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
 }
 
 /**
- * Checks whether the secrets of one virtual cluster contain its name, or the placeholder that the user can
- * type for it. This serves callers that have no `FleetInput` for `areSecretsShared`.
+ * Checks one member of a fleet, whose secrets cannot be computed for other names as in `areSecretsShared`.
+ * They are searched for its name instead, and for the placeholder that the user can type for the name.
  */
 function containsClusterName(secrets: JsonObject, name: string): boolean {
   const secretsJson = JSON.stringify(secrets)

@@ -128,33 +128,34 @@ function checkLockedGatesInFlag(
   flag: ComponentFlag,
   { kubeMinor, emulatedMinor }: ComponentVersion,
 ): readonly RawFinding[] {
-  const gates = parseGates(flag)
-  const isLocked = (gate: Gate): boolean =>
-    isOptionSupported(getFeatureGates(), gate.name, kubeMinor) &&
-    findConflictingLockMinor(gate, emulatedMinor) !== null
-  const lockedGates = gates.filter(isLocked)
-  const [firstLockedGate] = lockedGates
-  if (!firstLockedGate) return []
-  const names = [...new Set(lockedGates.map(({ name }) => name))].join(', ')
-  const lockMinor = findConflictingLockMinor(firstLockedGate, emulatedMinor) ?? kubeMinor
-  const remainingTexts = gates.filter((gate) => !isLocked(gate)).map(({ text }) => text)
+  const conflicts: { gate: Gate; lockMinor: number }[] = []
+  const remainingTexts: string[] = []
+  for (const gate of parseGates(flag)) {
+    const isKnownGate = isOptionSupported(getFeatureGates(), gate.name, kubeMinor)
+    const lockMinor = isKnownGate ? findConflictingLockMinor(gate, emulatedMinor) : null
+    if (lockMinor === null) remainingTexts.push(gate.text)
+    else conflicts.push({ gate, lockMinor })
+  }
+  const [firstConflict] = conflicts
+  if (!firstConflict) return []
+  const names = [...new Set(conflicts.map(({ gate }) => gate.name))].join(', ')
   return [
     {
       paths: [flag.path],
-      message: t`${names} cannot be set to ${firstLockedGate.value} since Kubernetes 1.${lockMinor}, so ${flag.component} will not start.`,
+      message: t`${names} cannot be set to ${firstConflict.gate.value} since Kubernetes 1.${firstConflict.lockMinor}, so ${flag.component} will not start.`,
       fix: fix.toConfirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingTexts)),
     },
   ]
 }
 
 /**
- * Returns the minor version since which the gate is locked to the opposite value, or null if `kubeMinor`
- * accepts the value.
+ * Returns the minor version since which the gate is locked to the opposite value, or null if a component that
+ * behaves like `effectiveMinor` accepts the value.
  */
-function findConflictingLockMinor({ name, value }: Gate, kubeMinor: number): number | null {
+function findConflictingLockMinor({ name, value }: Gate, effectiveMinor: number): number | null {
   const { lockedFrom: lockMinor = Infinity, lockedTo: lockedValue } = getFeatureGates().byName.get(name) ?? {}
   const isEnabled = trueSpellings.includes(value)
-  const hasConflict = lockMinor <= kubeMinor && lockedValue !== isEnabled
+  const hasConflict = lockMinor <= effectiveMinor && lockedValue !== isEnabled
   return hasConflict ? lockMinor : null
 }
 
