@@ -53,20 +53,20 @@ export function suggestNextCommand(
   subject: ObjectOfLine = unknownSubject,
   lineIndex?: number,
 ): string {
-  const { evidence: pastedOutput, deploymentMode } = outputWithClusters
+  const { evidence, deploymentMode } = outputWithClusters
   const cluster = guessCluster(subject, outputWithClusters)
   // Without a host cluster, only workloads have pods. Anything else shows in the log of the control plane.
   if (deploymentMode && !isNamedPod(subject)) {
-    const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(pastedOutput))
+    const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence))
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
   }
-  const placeholderValues = resolveCommandPlaceholders(subject, cluster, pastedOutput)
-  const pastedKubeContext = pastedOutput.findSection(lineIndex ?? 0).command?.kubeContext
+  const placeholderValues = resolveCommandPlaceholders(subject, cluster, evidence)
+  const pastedKubeContext = evidence.findSection(lineIndex ?? 0).command?.kubeContext
   const commands = listTemplates(subject, placeholderValues, outputWithClusters, lineIndex).map(
     (template) =>
       fillCommandTemplate(template, placeholderValues, chooseKubeContext(template, pastedKubeContext)).text,
   )
-  const newCommand = commands.find((command) => !containsCommandOutput(command, pastedOutput))
+  const newCommand = commands.find((command) => !containsCommandOutput(command, evidence))
   return newCommand ?? fillCommandTemplate(followUpTemplates.events, placeholderValues).text
 }
 
@@ -83,19 +83,24 @@ function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithCluste
 function resolveCommandPlaceholders(
   subject: ObjectOfLine,
   guessedCluster: VirtualCluster | null,
-  pastedOutput: ParsedOutput,
+  evidence: ParsedOutput,
 ): PlaceholderValues {
-  // A pod of unknown origin need not be in the namespace of the guessed cluster.
-  const isPodOfUnknownOrigin = !subject.cluster && isPod(subject, guessedCluster)
-  const cluster = isPodOfUnknownOrigin ? null : guessedCluster
+  // A pod that the text does not assign to a virtual cluster need not be in the namespace of the guessed one,
+  // so the guess is not used for that pod.
+  const isPodOfUnknownOrigin = !subject.cluster && isSubjectPod(subject, guessedCluster)
+  const subjectCluster = isPodOfUnknownOrigin ? null : guessedCluster
+  // The commands run on the host cluster, where a namespace inside a virtual cluster means nothing.
   const hostNamespace = subject.isInsideVirtualCluster
     ? guessedCluster?.namespace
-    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(pastedOutput))
-  return resolvePlaceholderValues({ subject, cluster, namespace: hostNamespace })
+    : (subject.namespace ?? subjectCluster?.namespace ?? findOnlyNamespace(evidence))
+  return resolvePlaceholderValues({ subject, cluster: subjectCluster, namespace: hostNamespace })
 }
 
-/** The kind of a subject is often unknown, so this checks whether its name would be filled in for `$POD`. */
-function isPod(subject: ObjectOfLine, cluster: VirtualCluster | null): boolean {
+/**
+ * Checks whether the subject is a pod. Its `kind` is often unknown. But the placeholder `$POD` gets the name
+ * of the subject only if that is a pod, so the two names are compared.
+ */
+function isSubjectPod(subject: ObjectOfLine, cluster: VirtualCluster | null): boolean {
   const podName = resolvePlaceholderValues({ subject, cluster, namespace: undefined }).POD
   return subject.name === podName
 }
@@ -123,23 +128,24 @@ function chooseKubeContext(template: string, pastedKubeContext: string | undefin
 function listTemplates(
   subject: ObjectOfLine,
   placeholderValues: PlaceholderValues,
-  { evidence: pastedOutput, deploymentMode }: OutputWithClusters,
+  { evidence, deploymentMode }: OutputWithClusters,
   lineIndex: number | undefined,
 ): readonly string[] {
-  const subjectTemplates = listTemplatesForSubject(subject, placeholderValues, pastedOutput)
+  const subjectTemplates = listTemplatesForSubject(subject, placeholderValues, evidence)
+  // The other templates ask about a host cluster or a Helm release, which Standalone and Docker do not have.
   if (deploymentMode) return [...subjectTemplates, followUpTemplates.events]
-  const messageTemplates = lineIndex === undefined ? [] : listTemplatesForMessage(lineIndex, pastedOutput)
+  const messageTemplates = lineIndex === undefined ? [] : listTemplatesForMessage(lineIndex, evidence)
   return [...messageTemplates, ...subjectTemplates, ...lastResortTemplates]
 }
 
 /**
- * Chooses templates by the kind of the subject. A subject that belongs to the release is described with the
- * whole release.
+ * Chooses the templates that look at the subject as closely as the known names allow: one object, the whole
+ * release, or all pods.
  */
 function listTemplatesForSubject(
   subject: ObjectOfLine,
   placeholderValues: PlaceholderValues,
-  pastedOutput: ParsedOutput,
+  evidence: ParsedOutput,
 ): readonly string[] {
   const { kind, role } = subject
   if (kind === 'node') return [followUpTemplates.faultyNode]
@@ -148,20 +154,23 @@ function listTemplatesForSubject(
   if (kind === 'service') return [followUpTemplates.services]
 
   const isReleaseKnown = hasKnownReleaseName(placeholderValues)
+  // The description of the release includes the pods of the control plane and etcd, so only another pod is
+  // described by itself.
   const isPartOfRelease = isReleaseKnown && (role === 'control-plane' || role === 'etcd')
   if (hasKnownPodName(placeholderValues) && !isPartOfRelease) {
     return [
       followUpTemplates.podDescription,
-      ...listPodLogTemplates(placeholderValues, pastedOutput),
+      ...listPodLogTemplates(placeholderValues, evidence),
       followUpTemplates.events,
     ]
   }
+  // Without the name of the release, its description cannot be relied on to show the claim.
   if (kind === 'persistentvolumeclaim' && !isReleaseKnown) return [followUpTemplates.volumeClaims]
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return [followUpTemplates.events]
   const canSelectRelease = isReleaseKnown || hasKnownNamespace(placeholderValues)
   if (canSelectRelease)
-    return [kubectlDescribeReleaseTemplate, ...listPodLogTemplates(placeholderValues, pastedOutput)]
+    return [kubectlDescribeReleaseTemplate, ...listPodLogTemplates(placeholderValues, evidence)]
   return [followUpTemplates.allPods]
 }
 

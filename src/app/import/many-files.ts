@@ -103,6 +103,7 @@ async function readDroppedFolders(
       return
     }
     for (const child of children) {
+      // The parent folders have passed this check, so the name of the child is enough.
       if (isInIgnoredFolder(child.name)) continue
       const filePath = `${pathPrefix}${child.name}`
       if (child.isDirectory) await collectEntries(child as FileSystemDirectoryEntry, `${filePath}/`)
@@ -110,8 +111,10 @@ async function readDroppedFolders(
     }
   }
 
+  // A single folder is the root of all paths. Several folders keep their names, to tell their files apart.
+  const keepsFolderNames = folders.length > 1
   for (const folder of folders) {
-    await collectEntries(folder, folders.length > 1 ? `${folder.name}/` : '')
+    await collectEntries(folder, keepsFolderNames ? `${folder.name}/` : '')
   }
   return readRelevantEntries(entries)
 }
@@ -159,6 +162,8 @@ async function readZipFile(
   const zipBytes = new Uint8Array(await zipFile.arrayBuffer())
   const result = await run.readers.unzip(zipBytes)
   if (!result.ok) throw new ImportRejection(result.message)
+  // Only a zip file that is imported alone stands for the whole repository. Among several archives, the
+  // wrapper folders keep equal paths apart.
   const isRepositoryArchive = isOnlyFile && endsWithCommitHash(zipBytes)
   return isRepositoryArchive ? stripWrapperFolder(result.files, zipFile.name) : result.files
 }
@@ -200,8 +205,8 @@ async function loadReaders() {
 }
 
 /**
- * Creates an entry that reads its file on demand. It returns the bytes, or the reason why they cannot be
- * read.
+ * Creates an entry with a reader, which is called only if the file is needed. The reader returns the bytes of
+ * the file, or the reason why they cannot be read, such as `too-large`.
  */
 function createEntry(run: ImportRun, filePath: string, getFile: () => Promise<File>): FolderEntry {
   return {
@@ -224,7 +229,8 @@ function countTowardsLimits(run: ImportRun, file: File): void {
     unpackedBytes: maxTotalBytes,
     entryCount: maxFileCount,
   } = run.readers.zipLimits
-  // A manifest may be larger than the usual limit for one file, but only that much of it is counted.
+  // The reader may be given a higher limit for a file with manifests. Such a file counts only up to the usual
+  // limit, so that it does not use up the total of the whole import.
   run.totalBytes += Math.min(file.size, maxCountedBytesPerFile)
   run.fileCount++
   if (run.totalBytes > maxTotalBytes || run.fileCount > maxFileCount) throw createTooMuchContentError(run)

@@ -24,8 +24,10 @@ import {
 } from './write-back.ts'
 
 // The plan of a change consists of upgrades, which are applied in turn, and each of which may change the
-// chart version, the values or both. This module writes each upgrade to a copy of the user's files. That
-// gives a patch to download, or else instructions for an edit by hand.
+// chart version, the values or both. Optional upgrades come last: the change is complete without them.
+//
+// This module writes each upgrade to a copy of the user's files. That gives a patch to download, or else
+// instructions for an edit by hand.
 
 export interface WrittenUpgrades {
   /** One patch per upgrade that could be written. */
@@ -70,6 +72,7 @@ interface WriteContext extends WriteOptions {
 interface WriteProgress {
   /** All of the user's files, with the patches so far applied. */
   patchedFiles: readonly NamedFile[]
+  /** The instructions of the latest required upgrade that must be made by hand. */
   requiredInstructions: readonly string[]
   readonly patches: DownloadablePatch[]
   readonly requiredChangeByFileName: Map<string, ChangedFile>
@@ -163,7 +166,9 @@ async function addManualInstructions(
   if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
-  progress.editByUpgradeId.set(draft.upgrade.id, createEditWithoutPatch(instructions))
+  progress.editByUpgradeId.set(draft.upgrade.id, createManualPlanEdit(instructions))
+  // No patch is applied after the first manual upgrade. Each later draft thus starts from the same files, and
+  // its instructions replace the earlier ones.
   if (!draft.upgrade.isOptional) progress.requiredInstructions = instructions
 }
 
@@ -195,19 +200,20 @@ function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
   return obstacles.some(({ reason }) => reason === 'shared')
 }
 
-function createEditWithoutPatch(instructions: readonly string[]): FilePatch {
+/** Tells the plan that the user follows instructions. There is no patch file, so it has no name. */
+function createManualPlanEdit(instructions: readonly string[]): FilePatch {
   return { name: null, files: [], instructions }
 }
 
 async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
   const { upgrade, changedFiles, otherChangedReleases } = draft
   if (changedFiles.length === 0) return
-  // If only the version in a header comment changes, that is not worth a patch, and a later patch includes
-  // it. After the last required upgrade the comment must be right, because we read the running version from
-  // it.
+  // An upgrade may change only the version in the header comment. That is not worth a patch, because the next
+  // patch updates the comment too.
   const isCommentOnly = await changesOnlyComments(draft)
-  const lastRequiredUpgrade = context.upgrades.findLast(({ isOptional }) => !isOptional)
-  if (isCommentOnly && upgrade !== lastRequiredUpgrade) return
+  // The last required upgrade is never skipped, because we later read the running version from that comment.
+  const isLastRequiredUpgrade = upgrade === context.upgrades.findLast(({ isOptional }) => !isOptional)
+  if (isCommentOnly && !isLastRequiredUpgrade) return
 
   const patchNumber = progress.patches.length + 1
   const nameSuffix = context.upgrades.length > 1 ? formatNameSuffix(patchNumber, upgrade) : ''
@@ -270,7 +276,7 @@ function createPatchDownload(
 function createReplacementDownload([pastedFile]: readonly ChangedFile[], nameSuffix: string): Download {
   const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
   const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
-  return { name, text: pastedFile?.after ?? '', planEdit: createEditWithoutPatch(instructions) }
+  return { name, text: pastedFile?.after ?? '', planEdit: createManualPlanEdit(instructions) }
 }
 
 /** Records the newest text of each changed file, and keeps the text that it had before its first change. */

@@ -80,7 +80,10 @@ function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnaps
   )
 }
 
-/** A file that cannot be opened never counts as the same, because it may differ. */
+/**
+ * An old file that could not be opened has no text to compare, so it counts as changed. If only the new file
+ * cannot be opened, the two `unreadReason`s differ anyway.
+ */
 function isSameFile(oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean {
   const cannotBeOpened = oldFile?.unreadReason === 'forbidden' || oldFile?.unreadReason === 'damaged'
   if (cannotBeOpened) return false

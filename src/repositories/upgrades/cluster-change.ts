@@ -54,7 +54,7 @@ export function computeFilesForNextUpgrade(
 
 /**
  * Returns the files that change with all steps that need no decision, and the labels of the clusters that are
- * left out. A version that several clusters share is changed only if all of them are ready for it.
+ * left out.
  */
 export async function computeFilesForReadyUpgrades(
   openedFiles: readonly NamedFile[],
@@ -64,6 +64,7 @@ export async function computeFilesForReadyUpgrades(
   const clustersToUpgrade = readyClusters.filter(
     (cluster) => !isExcludedByVersionConflict(cluster, readyClusters),
   )
+  // An edit is blocked if it would also change a cluster that is not ready, as with a shared version line.
   const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
     openedFiles,
     clustersToUpgrade.map(toDesiredState),
@@ -112,8 +113,7 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The pull request hides the lines of a file with `hasValuesFromSecret`, whose type allows only true and
-  // undefined.
+  // The pull request must not show values from a Secret, so the files of such a release are marked.
   const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
   const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
@@ -129,6 +129,8 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeHeaderVersion(versionFromComment))
+  // `formatPullRequestComment` adds the note about a Secret only if it gets a changed file. Without one, the
+  // note is added here, in place of the instructions, which could show values from the Secret.
   if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
     notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
@@ -142,7 +144,7 @@ function listMarkdownNotes(
 
 /**
  * Returns the file and line with the chart version of a cluster, such as `base/release.yaml:12`. Returns null
- * if no other cluster can share the line.
+ * if we know no such line.
  */
 function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
   const location = tracedCluster && findVersionLine(tracedCluster)
@@ -156,12 +158,12 @@ function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
  */
 function isExcludedByVersionConflict(
   cluster: UpgradableCluster,
-  otherClusters: readonly UpgradableCluster[],
+  upgradingClusters: readonly UpgradableCluster[],
 ): boolean {
   if (!hasNoInstaller(cluster)) return false
   const versionLine = findVersionLineKey(cluster)
   if (versionLine === null) return false
-  return otherClusters.some(
+  return upgradingClusters.some(
     (other) =>
       !hasNoInstaller(other) &&
       other.nextUpgrade.version !== cluster.nextUpgrade.version &&

@@ -18,9 +18,9 @@ import {
 import { toNameWithWildcards } from './labels.ts'
 import { createValuesFileGuesser } from './likely-files.ts'
 
-// Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install, each with the
-// values files that it names. An installation is one command or block, such as `helm install` or a
-// `helm_release` resource.
+// Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install. An
+// installation is one command or block, such as `helm install` or a `helm_release` resource. It gives one
+// release for each set of values files with which it runs, and each release is traced as a virtual cluster.
 
 /** The texts of the repository's files, by their path from its root. */
 type TextsByFilePath = ReadonlyMap<string, string>
@@ -47,6 +47,7 @@ export function addScriptAndModuleClusters(
   const clusters = [...repository.clusters]
   const seenReleaseKeys = new Set<string>()
   for (const release of iterateReleases(textsByFilePath)) {
+    // READMEs come last, so `evaluatedFilePaths` already has the files of all real installations by then.
     if (isReadmeExample(release, isFileFullyEvaluated)) continue
     for (const filePath of listUsedFilePaths(release)) evaluatedFilePaths.add(filePath)
 
@@ -95,13 +96,13 @@ function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): r
  * repeats the command of a script.
  */
 function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): string {
-  const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
-  const nameOrWildcards = release.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
+  const { kind, release: nameAndNamespace, chart, unmergedInputs } = installation.parsedInstallation
+  const nameOrWildcards = nameAndNamespace.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
   // Only commands can be duplicates. Each block and each call of a module is a release of its own.
   const blockLocation = kind === 'command' ? null : (installation.moduleCallSpan ?? installation.span)
   return JSON.stringify([
-    release,
+    nameAndNamespace,
     nameOrWildcards,
     chart.version,
     valuesFilePaths,
@@ -136,11 +137,13 @@ function unwrapLocalChart(
 ): readonly TracedCluster[] {
   const dependencies = repository.listWrapperClusters(chartFolder, cluster.values)
   if (dependencies.length === 0) return [cluster]
+  // `hasUnknownInputs` keeps us from offering our own Helm command in place of the user's. Our command
+  // installs the plain vCluster chart, and would lose whatever else the wrapper chart has. Terraform needs no
+  // Helm command.
+  const needsUsersHelmCommand = cluster.tool !== 'terraform'
   return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
-    // The Helm command that we generate installs the plain vCluster chart, so it cannot replace a command
-    // that installs a wrapper chart. With Terraform, no Helm command is needed.
-    hasUnknownInputs: cluster.tool !== 'terraform',
+    hasUnknownInputs: needsUsersHelmCommand,
     version,
     versionRange,
     values,

@@ -16,8 +16,9 @@ export function indexEvaluatedLines(
 ): ReadonlyMap<string, ReadonlySet<number>> {
   const linesByFilePath = new Map<string, Set<number>>()
   for (const cluster of clusters) {
-    // The map of all values is not a leaf, but has a line of its own.
-    for (const { location } of [cluster.values, ...listClusterLeaves(cluster)]) {
+    // The leaves are the single values. The line on which the map of all values starts counts too.
+    const tracedValues = [cluster.values, ...listClusterLeaves(cluster)]
+    for (const { location } of tracedValues) {
       const lines = linesByFilePath.get(location.file) ?? new Set<number>()
       lines.add(location.line)
       linesByFilePath.set(location.file, lines)
@@ -42,8 +43,10 @@ export function extractRemainingReleases(text: string, evaluatedLines: ReadonlyS
     const lines = documentText.split('\n')
     const isEvaluated = lines.some((_, index) => evaluatedLines.has(linesBefore + index + 1))
     if (isEvaluated) continue
+    // Blank lines fill the space of the skipped documents, up to the line on which this document starts.
     const blankLines = '\n'.repeat(linesBefore - writtenLineBreakCount)
-    // The text of a document starts right after its `---`, and so includes the line break of that line.
+    // A document at the start of the text needs no `---`. Any other gets its `---` back, without a line
+    // break, because the text of a document begins with the rest of that line.
     const isAtStartOfText = linesBefore === 0
     const separator = isAtStartOfText ? '' : '---'
     remainingText += blankLines + separator + documentText

@@ -20,11 +20,16 @@ export const formatSettingsRoute = (path: Path): string =>
 export type FocusTarget = 'control' | 'heading'
 
 interface FocusRequest {
+  /** Null if no request is waiting. */
   readonly target: FocusTarget | null
   /** True if the setting was open before the request, so that no navigation follows. */
   readonly isAlreadyOpen: boolean
 }
 
+/**
+ * The page of a setting may not be rendered yet when its focus is requested. So `openSettingAndFocus` leaves
+ * the request here, and the page fetches it with `takeFocusRequest`.
+ */
 const focusRequests = create<FocusRequest>()(() => ({ target: null, isAlreadyOpen: false }))
 
 /** Opens a setting and focuses its control or heading. */
@@ -82,13 +87,15 @@ export function showSearchResults(text: string): void {
 /** A new search returns to the current route. One that is under way keeps the route from which it began. */
 function chooseReturnRoute(): string {
   const previousQuery = useSearchQuery.getState()
+  // With an empty text, a search is still under way as long as it lists all settings.
   const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
   if (isSearchUnderWay) return previousQuery.returnRoute
   return readCurrentRoute() || 'start'
 }
 
 function isShowingResults({ returnRoute }: SearchQuery): boolean {
-  return returnRoute !== '' && readCurrentRoute() === 'settings'
+  const hasSearchBegun = returnRoute !== emptyQuery.returnRoute
+  return hasSearchBegun && readCurrentRoute() === 'settings'
 }
 
 /** Selects the next (1) or previous (-1) search result, and wraps around at both ends. */

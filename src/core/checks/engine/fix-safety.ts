@@ -35,8 +35,10 @@ export function requireConfirmationIfUnsafe(fix: Fix, finding: Finding, context:
 }
 
 function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): boolean {
-  const doesMoreThanEditValues = patch.chart !== undefined || patch.cluster || patch.overrides
-  if (doesMoreThanEditValues) return false
+  // The checks below examine single edits. They cannot judge a patch that selects another chart, changes the
+  // facts about the cluster, or replaces all overrides at once.
+  const hasUncheckableChange = patch.chart !== undefined || patch.cluster || patch.overrides
+  if (hasUncheckableChange) return false
   // Only the fix of an error may change the release, such as its name or namespace.
   if (patch.release && finding.severity !== 'error') return false
   const { edits = [] } = patch
@@ -72,7 +74,7 @@ function isHarmlessRemoval(
     changesOnlySpelling(removal) ||
     addsOnlyQuotes(removal, context) ||
     isMovedFromObsoleteKey(removal, diff, context) ||
-    isInvalidValue(removal, finding) ||
+    isCauseOfError(removal, finding) ||
     isObsoleteWithoutEffect(removal, diff, context)
   )
 }
@@ -83,13 +85,15 @@ function changesOnlySpelling({ value, otherValue: newValue }: UnmatchedValue): b
 }
 
 function differOnlyInSpelling(a: Json, b: Json): boolean {
-  const normalisedText = normaliseSpelling(a)
-  return normalisedText !== '' && normalisedText === normaliseSpelling(b)
+  const isMapListOrNull = typeof a === 'object' || typeof b === 'object'
+  if (isMapListOrNull) return false
+  const significantText = normaliseSpelling(a)
+  // Texts such as `-` and `*` have no significant characters, but do not mean the same.
+  const hasSignificantText = significantText !== ''
+  return hasSignificantText && significantText === normaliseSpelling(b)
 }
 
-/** Returns '' for maps, lists and null. */
-function normaliseSpelling(value: Json): string {
-  if (typeof value === 'object') return ''
+function normaliseSpelling(value: string | number | boolean): string {
   return String(value).toLowerCase().replace(insignificantCharacterPattern, '')
 }
 
@@ -119,8 +123,12 @@ function isMovedFromObsoleteKey(
   return additionCount > 0 && additionCount >= removals.filter(hasSameValue).length
 }
 
-/** Checks whether the value causes an error. Switches and other deliberate choices never count as invalid. */
-function isInvalidValue({ path, value }: UnmatchedValue, finding: Finding): boolean {
+/**
+ * Checks whether the value is what an error reports, so that nothing that works is lost with it. A switch or
+ * another deliberate choice, such as `replicas`, never counts: only the user knows whether to give up that
+ * choice or to change another setting.
+ */
+function isCauseOfError({ path, value }: UnmatchedValue, finding: Finding): boolean {
   if (finding.severity !== 'error') return false
   const isDeliberateChoice = typeof value === 'boolean' || path.some((key) => deliberateKeyPattern.test(key))
   return !isDeliberateChoice && finding.paths.some((errorPath) => isPathPrefix(errorPath, path))
@@ -134,8 +142,9 @@ function isObsoleteWithoutEffect(
 ): boolean {
   if (supportsSetting(catalog, path)) return false
   return migrateValues(oldOverrides, catalog).moves.some((move) => {
-    const hasReplacement = move.newPaths.length > 0
-    return !hasReplacement && move.edits.some((edit) => isPathPrefix(edit.path, path))
+    // The migration gives a setting no new path only if the setting was switched off or had no effect.
+    const hadNoEffect = move.newPaths.length === 0
+    return hadNoEffect && move.edits.some((edit) => isPathPrefix(edit.path, path))
   })
 }
 

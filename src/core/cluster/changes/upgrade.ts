@@ -50,23 +50,24 @@ export function analyseUpgrade(
 }
 
 /**
- * Turns the warning that etcd is older than the 3.5 patch release recommended before 3.6 into a note. An
- * upgrade plan cannot avoid the warning, because no chart has an etcd 3.5 newer than 3.5.25, and vCluster's
- * manual also upgrades from 3.5.25 to 3.6. For an unsafe version, the effect is an error, and stays one.
+ * Turns a warning about the upgrade of etcd from 3.5 to 3.6 into a note.
+ *
+ * The warning says that etcd should first get a newer 3.5 patch release. No plan can follow that advice,
+ * because the newest etcd 3.5 in any chart is 3.5.25. vCluster's manual also goes from 3.5.25 to 3.6.
+ *
+ * If the running etcd is so old that the upgrade is unsafe, the effect is an error, and stays one.
  */
 function downgradeEtcdPatchWarning(effect: ChangeEffect): ChangeEffect {
   const isEtcdPatchWarning = effect.name === 'etcd-too-old-for-36' && effect.severity !== 'error'
   return isEtcdPatchWarning ? createEffect('etcd-minor', effect.paths, { affectedComponent: 'etcd' }) : effect
 }
 
-/**
- * Combines the effects of several upgrades in a row, without duplicates. If Helm rejects the values of the
- * last upgrade, only the effects of that upgrade are returned.
- */
+/** Combines the effects of several upgrades in a row, without duplicates. */
 export function combineUpgradeEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   if (upgrades.length === 1) return lastUpgrade.effects
+  // If Helm rejects the final values, the change cannot be completed, so the rejection is all that matters.
   const isRejectedByHelm = lastUpgrade.to.helmRejections.length > 0
   if (isRejectedByHelm) return lastUpgrade.effects
 
@@ -110,7 +111,8 @@ function isIrreversible(effect: ChangeEffect): boolean {
   return irreversibleEffectIds.has(effect.name)
 }
 
-/** The group `take-back` has the changes that nothing rejects, but that cause damage. */
+/** Checks whether nothing rejects a change, although it causes damage. */
 function isAcceptedButDamaging(effect: ChangeEffect): boolean {
+  // The group is named after the remedy: the user should take such a change back.
   return getEffectGroup(effect.name) === 'take-back'
 }

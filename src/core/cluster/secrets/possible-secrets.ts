@@ -106,7 +106,8 @@ function filterConfig(config: Config, state: FilterState): Config {
       kubeVersion: filterKubeVersion(cluster.kubeVersion, state),
       previous: cluster.previous && filterRunningRelease(cluster.previous, state),
     },
-    // The remaining fields are emptied. Of an accepted finding, only the ID is kept, without the user's
+    // The remaining fields may hold any text, so they are emptied. This includes `aside`, the answers that
+    // the user has switched away from. Of an accepted finding, only the ID is kept, without the user's
     // reason.
     host: null,
     text: '',
@@ -137,11 +138,10 @@ function filterRunningRelease(runningRelease: RunningReleaseState, state: Filter
   // The user's own file is never put into a link, so `file` and `label` are dropped without being recorded.
   const { file: _file, label: _label, installer, ...otherFields } = runningRelease
   const path = ['cluster', 'previous']
-  // Only the omitted settings of the overrides are reported, so those of the running release are discarded.
-  const values = filterValues(otherFields.values, [...path, 'values'], {
-    ...state,
-    omittedSettings: new Set(),
-  })
+  // `omittedSettings` names only settings of the overrides. The running values therefore get a set of their
+  // own, which nobody reads. Their possible secrets still go into the shared list.
+  const runningValuesState: FilterState = { ...state, omittedSettings: new Set() }
+  const values = filterValues(otherFields.values, [...path, 'values'], runningValuesState)
   if (!installer) return { ...otherFields, values }
   const installerNames = [
     installer.name,
@@ -197,15 +197,16 @@ function filterJson(value: Json, context: ValueContext, state: FilterState): Jso
 
 /** A list is kept whole or not at all, because a partial item would change its meaning. */
 function filterList(list: JsonArray, context: ValueContext, state: FilterState): Json | undefined {
-  const secretCountBefore = state.possibleSecrets.length
+  const secretsInList: PossibleSecret[] = []
+  const listState: FilterState = { ...state, possibleSecrets: secretsInList }
   const place = context.place && getItemPlace(context.place)
   for (const [index, item] of list.entries()) {
     const itemContext = { ...context, path: [...context.path, String(index)], place, isInsideSetting: true }
     // The item is only filtered to record its possible secrets.
-    filterJson(item, itemContext, state)
+    filterJson(item, itemContext, listState)
   }
-  const hasPossibleSecret = state.possibleSecrets.length > secretCountBefore
-  return hasPossibleSecret ? undefined : list
+  for (const secret of secretsInList) state.possibleSecrets.push(secret)
+  return secretsInList.length > 0 ? undefined : list
 }
 
 function filterMap(map: JsonObject, context: ValueContext, state: FilterState): Json | undefined {
@@ -218,19 +219,34 @@ function filterMap(map: JsonObject, context: ValueContext, state: FilterState): 
 }
 
 function buildChildContext(parent: ValueContext, key: string): ValueContext {
-  const pathWithoutIndices = [...parent.pathWithoutIndices, key]
-  const child: ValueContext = {
+  return {
     path: [...parent.path, key],
-    pathWithoutIndices,
+    pathWithoutIndices: [...parent.pathWithoutIndices, key],
     place: parent.place && getKeyPlace(parent.place, key),
-    settingName: parent.settingName,
-    isInsideSetting: true,
+    ...findSettingOfChild(parent, key),
   }
-  if (parent.isInsideSetting || parent.place === null) return child
+}
+
+/**
+ * Works out to which setting a key of a map belongs. A key that the user chose never becomes part of the
+ * name.
+ */
+function findSettingOfChild(
+  parent: ValueContext,
+  key: string,
+): Pick<ValueContext, 'settingName' | 'isInsideSetting'> {
+  const parentSetting = { settingName: parent.settingName, isInsideSetting: true }
+  if (parent.isInsideSetting || parent.place === null) return parentSetting
+
+  // The schema names keys such as `statefulSet` in `controlPlane`.
   const isKeyInSchema = key !== wildcardKey && parent.place.schemaNode?.children.has(key) === true
-  if (isKeyInSchema) return { ...child, settingName: pathWithoutIndices.join('.'), isInsideSetting: false }
+  if (isKeyInSchema) {
+    return { settingName: [...parent.pathWithoutIndices, key].join('.'), isInsideSetting: false }
+  }
+  // Any other key is a mistake if the schema fixes the keys, as in `controlPlane`. In a map such as `labels`,
+  // it is the user's choice.
   const isUnknownSetting = areKeysFixedBySchema(parent.place)
-  return isUnknownSetting ? { ...child, settingName: unknownSettingName } : child
+  return isUnknownSetting ? { settingName: unknownSettingName, isInsideSetting: true } : parentSetting
 }
 
 function isSafeLeaf(

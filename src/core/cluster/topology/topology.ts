@@ -76,18 +76,19 @@ const k3sDatastoreVariable = 'K3S_DATASTORE_ENDPOINT'
 const k3sDatastoreFlag = '--datastore-endpoint'
 const httpUrlPattern = /^https?:/
 
-/** Derives the topology from effective values, for a minor version such as `0.36`. */
-export function deriveTopology(values: JsonObject, chartMinor: string): Topology {
-  const minorNumber = parseMinorNumber(chartMinor) ?? 0
-  const enabledStores = listEnabledStores(values, minorNumber)
+/** Derives the topology from effective values, for a chart version such as `0.36`. */
+export function deriveTopology(values: JsonObject, chartMinorText: string): Topology {
+  // A version that cannot be parsed counts as older than all charts.
+  const chartMinor = parseMinorNumber(chartMinorText) ?? 0
+  const enabledStores = listEnabledStores(values, chartMinor)
   const declaredStore = enabledStores[0] ?? 'sqlite'
   const dataVolumeKind = deriveDataVolumeKind(values, declaredStore)
   const hasClaims =
     dataVolumeKind === 'claim' || read.list(values, valuePaths.volumeClaimTemplates).length > 0
   const hasStatefulEtcd =
-    declaredStore === 'embedded-etcd' && minorNumber >= firstMinorWithStatefulEmbeddedEtcd
+    declaredStore === 'embedded-etcd' && chartMinor >= firstMinorWithStatefulEmbeddedEtcd
   return {
-    store: declaredStore === 'sqlite' ? resolveStoreBehindSqlite(values, minorNumber) : declaredStore,
+    store: declaredStore === 'sqlite' ? resolveStoreBehindSqlite(values, chartMinor) : declaredStore,
     declaredStore,
     enabledStores,
     controlPlaneKind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
@@ -98,9 +99,9 @@ export function deriveTopology(values: JsonObject, chartMinor: string): Topology
   }
 }
 
-function listEnabledStores(values: JsonObject, minorNumber: number): readonly Store[] {
+function listEnabledStores(values: JsonObject, chartMinor: number): readonly Store[] {
   const doesChartHaveSwitch = (store: Store): boolean =>
-    store !== 'external-etcd' || minorNumber >= firstMinorWithExternalEtcdSwitch
+    store !== 'external-etcd' || chartMinor >= firstMinorWithExternalEtcdSwitch
   return storeSwitches
     .filter(({ store, path }) => doesChartHaveSwitch(store) && read.isTrue(values, path))
     .map(({ store }) => store)
@@ -132,16 +133,18 @@ function rendersEtcdStatefulSet(values: JsonObject, store: Store): boolean {
  * Returns the store that really runs when the switches select SQLite. A data source or k3s endpoint can point
  * elsewhere, unknown to the chart.
  */
-function resolveStoreBehindSqlite(values: JsonObject, minorNumber: number): Store {
+function resolveStoreBehindSqlite(values: JsonObject, chartMinor: number): Store {
   const isK3s =
-    minorNumber < firstMinorWithoutK3s &&
+    chartMinor < firstMinorWithoutK3s &&
     read.isTrue(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
   const k3sDatastorePath = isK3s ? findK3sDatastorePath(values) : null
-  const k3sEndpoints = k3sDatastorePath ? readK3sEndpoints(values, k3sDatastorePath) : []
+  const k3sDatastoreTexts = k3sDatastorePath ? readK3sDatastoreTexts(values, k3sDatastorePath) : []
   const dataSource = read.string(values, [...valuePaths.embeddedDatabase, 'dataSource'])
-  const endpoints = [dataSource, ...k3sEndpoints].map(stripDatastoreFlag)
+  const endpoints = [dataSource, ...k3sDatastoreTexts].map(stripDatastoreFlag)
 
-  const hasEndpoint = k3sDatastorePath !== null || endpoints.some((endpoint) => endpoint !== '')
+  // A variable with `valueFrom` sets an endpoint too, although we cannot read its text.
+  const hasK3sEndpoint = k3sDatastorePath !== null
+  const hasEndpoint = hasK3sEndpoint || endpoints.some((endpoint) => endpoint !== '')
   const hasSqliteEndpoint = endpoints.some((endpoint) => endpoint.startsWith('sqlite:'))
   if (!hasEndpoint || hasSqliteEndpoint) return 'sqlite'
   const hasEtcdEndpoint = endpoints.some((endpoint) => httpUrlPattern.test(endpoint))
@@ -162,8 +165,12 @@ export function findK3sDatastorePath(values: JsonObject): Path | null {
   return listPaths.find((path) => read.list(values, path).some(setsK3sDatastore)) ?? null
 }
 
-/** Returns the value of each variable that sets the endpoint, and the whole text of each such flag. */
-function readK3sEndpoints(values: JsonObject, listPath: Path): readonly string[] {
+/**
+ * Reads the entries of an `env` or `extraArgs` list that set the endpoint. A variable gives its value, such
+ * as `https://etcd:2379`. A flag gives its whole text, such as `--datastore-endpoint=https://etcd:2379`.
+ */
+function readK3sDatastoreTexts(values: JsonObject, listPath: Path): readonly string[] {
+  // A flag and its value may be two items of the list, which are joined first. Variables stay as they are.
   const flagsAndVariables = joinFlagsWithValues(read.list(values, listPath)).map(
     ({ joinedArgument }) => joinedArgument,
   )

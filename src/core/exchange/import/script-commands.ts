@@ -29,7 +29,10 @@ interface Script {
   readonly inlineFiles: readonly InlineFileContent[]
   /** The inline files that certainly are values for vCluster. */
   readonly inlineValuesFiles: readonly InlineFileContent[]
-  /** The code blocks that a command may mean when it names a values file. */
+  /**
+   * The code blocks that a command may mean when it names a values file: the blocks that certainly are
+   * values, or, if there are none, the blocks that may be.
+   */
   readonly valuesBlocks: readonly InlineFileContent[]
 }
 
@@ -84,25 +87,27 @@ export function formatReleaseKey({ release }: Pick<FoundCommand, 'release'>): st
 /** Collects the variables and inline files of a text, and recognises the inline files that are values. */
 function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Script {
   const getLineVariables = createVariableLookupByLine(text)
-  const allContents = findInlineFiles(text, getLineVariables)
-  const valuesContents: InlineFileContent[] = []
+  const inlineFiles = findInlineFiles(text, getLineVariables)
+  const inlineValuesFiles: InlineFileContent[] = []
   const possibleValuesBlocks: InlineFileContent[] = []
-  for (const inlineFile of allContents) {
+  for (const inlineFile of inlineFiles) {
     const format = detectFormat(inlineFile)
     // Only the current format is certain, because the values of another chart may resemble the format before
     // 0.20.
-    if (format === 'current' && !inlineFile.isQuotedString) valuesContents.push(inlineFile)
+    // A quoted string, as in `echo "sync: …"`, has lost its quotes and escapes, so its positions no longer
+    // match the script. It counts only if a command names it.
+    if (format === 'current' && !inlineFile.isQuotedString) inlineValuesFiles.push(inlineFile)
     const mayBeValues = format !== 'unrelated' && format !== 'empty'
     if (inlineFile.isCodeBlock && mayBeValues) possibleValuesBlocks.push(inlineFile)
   }
-  const certainValuesBlocks = valuesContents.filter((inlineFile) => inlineFile.isCodeBlock)
+  const certainValuesBlocks = inlineValuesFiles.filter((inlineFile) => inlineFile.isCodeBlock)
   const valuesBlocks = certainValuesBlocks.length > 0 ? certainValuesBlocks : possibleValuesBlocks
   return {
     text,
     isYaml,
     getLineVariables,
-    inlineFiles: allContents,
-    inlineValuesFiles: valuesContents,
+    inlineFiles,
+    inlineValuesFiles,
     valuesBlocks,
   }
 }
@@ -117,8 +122,10 @@ function findRunOrQuotedCommands(script: Script): {
 } {
   const { text, isYaml, inlineFiles, inlineValuesFiles } = script
   const findCommands = createCommandFinder(script)
-  const isOtherLanguage = isYaml || detectOtherLanguage(text) !== null
-  const commands = findCommands(text, { isHashAlwaysComment: isOtherLanguage })
+  // In a guide, a `#` before a command can be the prompt of the root user. In YAML or program code, it
+  // cannot.
+  const isYamlOrProgramCode = isYaml || detectOtherLanguage(text) !== null
+  const commands = findCommands(text, { isHashAlwaysComment: isYamlOrProgramCode })
   const mayBeGuide = !isYaml || inlineFiles.some((inlineFile) => inlineFile.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
 
@@ -132,10 +139,10 @@ function findRunOrQuotedCommands(script: Script): {
 
 /**
  * Creates a function that finds the install commands in the script, or in an extract with the same line
- * numbers. It skips help texts.
+ * numbers. It skips text that the script only prints, such as its help.
  */
 function createCommandFinder({ text, inlineFiles, getLineVariables }: Script) {
-  const helpTextLines = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
+  const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
   const cliVersion = findDownloadedCliVersion(text, getLineVariables)
   return (
     searchedText: string,
@@ -143,7 +150,7 @@ function createCommandFinder({ text, inlineFiles, getLineVariables }: Script) {
   ): readonly FoundCommand[] => {
     const commands: FoundCommand[] = []
     for (const shellCommand of findShellCommands(searchedText, getLineVariables, options)) {
-      if (helpTextLines.has(shellCommand.firstLineIndex)) continue
+      if (printedLineIndexes.has(shellCommand.firstLineIndex)) continue
       const installCommand = parseInstallCommand(shellCommand, cliVersion)
       if (installCommand) commands.push({ ...shellCommand, ...installCommand })
     }
@@ -207,10 +214,11 @@ function buildInstallations(
     const release = buildCommandRelease(command, context, valuesByReleaseKey.get(releaseKey))
     if (!release.ok) return release
     valuesByReleaseKey.set(releaseKey, release.values)
-    // An upgrade gets its position in the script as its revision, so that it wins over earlier commands for
-    // the same release.
+    // Of several releases with the same name, the import uses the highest Helm revision. A script has no
+    // revisions, so each upgrade is numbered by its position, and thus wins over the commands before it.
     const isUpgrade = command.operation !== 'install'
-    installations.push({ command, release: isUpgrade ? { ...release, revision: index + 1 } : release })
+    const revision = index + 1
+    installations.push({ command, release: isUpgrade ? { ...release, revision } : release })
   }
   return { ok: true, installations }
 }

@@ -33,16 +33,18 @@ export function readPastedScriptOrGuide(
   knownSettings: KnownSettingsTree,
   isYaml: boolean,
 ): ScriptResult {
-  const detectFormat = (content: InlineFileContent): ValuesFormat =>
-    detectContentFormat(content, knownSettings)
+  const detectFormat = (inlineFile: InlineFileContent): ValuesFormat =>
+    detectInlineFileFormat(inlineFile, knownSettings)
   const script = evaluateInstallCommands(text, { isYaml, detectFormat })
   if (!script.ok) return script
   const { installations, inlineValuesFiles } = script
   if (installations.length === 0)
-    return { ok: true, releases: convertContentsToReleases(inlineValuesFiles, text) }
+    return { ok: true, releases: convertInlineFilesToReleases(inlineValuesFiles, text) }
 
   const allReleases = installations.map(({ release }) => release)
   const releases = dropVariantsWithoutValues(allReleases)
+  // If every command reads its values from a file that was not pasted, there is nothing to import. The user
+  // then gets the failure of the first command.
   const areAllValuesExternal = releases.every(hasOnlyExternalValues)
   const firstFailure = releases[0]?.externalValuesFailure
   if (areAllValuesExternal && firstFailure) return firstFailure
@@ -54,32 +56,35 @@ export function readPastedScriptOrGuide(
   }
 }
 
-function detectContentFormat({ text }: InlineFileContent, knownSettings: KnownSettingsTree): ValuesFormat {
+function detectInlineFileFormat({ text }: InlineFileContent, knownSettings: KnownSettingsTree): ValuesFormat {
   const parsed = readTemplatedValues(text)
   return parsed.ok ? detectValuesFormat(parsed.values, knownSettings) : 'unrelated'
 }
 
 /** Makes a release of each values file in the script. If there are several, each gets a title of its own. */
-function convertContentsToReleases(
-  valuesContents: readonly InlineFileContent[],
+function convertInlineFilesToReleases(
+  inlineValuesFiles: readonly InlineFileContent[],
   scriptText: string,
 ): readonly FoundRelease[] {
-  return valuesContents.map((content) => {
-    const parsed = readTemplatedValues(content.text)
+  return inlineValuesFiles.map((inlineFile) => {
+    const parsed = readTemplatedValues(inlineFile.text)
     const release = wrapValuesAsRelease(
       { text: scriptText, linesBefore: 0 },
       parsed.ok ? parsed.values : {},
       {
         valuesText: parsed.text,
-        valuesOrigin: getInlineContentOrigin({ ...content, text: parsed.text }),
+        valuesOrigin: getInlineContentOrigin({ ...inlineFile, text: parsed.text }),
       },
     )
-    if (valuesContents.length === 1) return release
-    return { ...release, title: content.name ?? t`block in line ${content.firstLineIndex + 1}` }
+    if (inlineValuesFiles.length === 1) return release
+    return { ...release, title: inlineFile.name ?? t`block in line ${inlineFile.firstLineIndex + 1}` }
   })
 }
 
-/** Checks whether all values of a command are in files outside the text. */
+/**
+ * Checks whether all values of a command are in files outside the text. Only such a release carries a failure
+ * to report in that case.
+ */
 function hasOnlyExternalValues(release: CommandRelease): boolean {
   return release.externalValuesFailure !== null
 }
@@ -97,16 +102,16 @@ function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonl
 }
 
 function listUnusedValuesNotes(
-  valuesContents: readonly InlineFileContent[],
+  inlineValuesFiles: readonly InlineFileContent[],
   releases: readonly CommandRelease[],
 ): readonly ImportNote[] {
-  const usedContents = new Set(releases.flatMap((release) => release.usedFileContents))
-  const unusedContents = valuesContents.filter((content) => !usedContents.has(content))
-  return unusedContents
+  const usedInlineFiles = new Set(releases.flatMap((release) => release.usedFileContents))
+  const unusedInlineFiles = inlineValuesFiles.filter((inlineFile) => !usedInlineFiles.has(inlineFile))
+  return unusedInlineFiles
     .slice(0, maxUnusedValuesNotes)
-    .map((content) =>
+    .map((inlineFile) =>
       createNotIncludedNote(
-        t`The values in line ${content.firstLineIndex + 1} are not read, because no command in this text installs them.`,
+        t`The values in line ${inlineFile.firstLineIndex + 1} are not read, because no command in this text installs them.`,
       ),
     )
 }
@@ -116,9 +121,12 @@ function listUnusedValuesNotes(
  * earlier command replaces that command's release.
  */
 export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): readonly FoundRelease[] {
-  // A file only counts if a command names it, so no file is recognised by its content.
+  // Here, an inline file counts as values only if a command names it. So the detection by content treats
+  // every file as unrelated to vCluster.
   const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
-  if (!script.ok || script.areCommandsOnlyQuoted) return []
+  if (!script.ok) return []
+  // A command that a sentence quotes in backticks is never run.
+  if (script.areCommandsOnlyQuoted) return []
 
   const lines = text.split('\n')
   const releases = new Set<FoundRelease>()
@@ -152,6 +160,8 @@ function isReallyInstalling(command: FoundCommand, lines: readonly string[]): bo
  * spells out are already merged into the release's `values`.
  */
 function includeReusedRelease(release: FoundRelease, reusedRelease: FoundRelease): FoundRelease {
+  // `unmergedInputs` lists the values files and flags of a command. Without both lists, nothing can be
+  // joined.
   if (!reusedRelease.unmergedInputs || !release.unmergedInputs) return release
   const externalFileLayers = reusedRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
   return {

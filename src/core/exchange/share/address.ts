@@ -70,7 +70,7 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
   const earlierOmittedContent = findUnrestoredContent(config)
   if (possibleSecrets.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
 
-  const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => toPartName(path)))
+  const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => findPartName(path)))
   const parts = omittablePartNames.filter(
     (part) => newlyOmittedParts.has(part) || earlierOmittedContent?.parts.includes(part),
   )
@@ -79,16 +79,15 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
 }
 
 /**
- * Takes the path of free text within the config, and returns the name of the part that it belongs to. For
- * example, `mutes.some-rule` gives `mutes`. The caller ignores a result that is no `PartName`, such as
- * `overrides`.
+ * Returns the part to which free text belongs, from its path within the config: `mutes.some-rule` gives
+ * `mutes`. Returns undefined for a path in the overrides, which is reported as a setting instead.
  */
-function toPartName([configField, nestedField]: Path): Path[number] | undefined {
+function findPartName([configField, nestedField]: Path): PartName | undefined {
   // `cluster.previous` describes the running release.
   if (nestedField === 'previous') return 'running'
   // The part `release` also stands for the other facts about the cluster, such as its version.
   if (configField === 'cluster') return 'release'
-  return configField
+  return omittablePartNames.find((part) => part === configField)
 }
 
 /**
@@ -156,8 +155,9 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
   if (isOnlyProseOmitted) return config
 
   const { cluster, confirmedChecks } = config
-  // A comment needs the name of a setting. Without one, the running values as a whole are marked as
-  // incomplete, until the user provides them again.
+  // An omitted setting is recorded as a comment in the values file. Omitted values without a setting's name
+  // cannot be recorded in that way. So the running values as a whole are marked as incomplete, until the user
+  // provides them again.
   const shouldMarkRunningValues = cluster.previous !== null && hasUnnamedValues(parts)
   return {
     ...config,
@@ -174,6 +174,8 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
  * file.
  */
 function addOmissionComments({ text, overrides }: Config, omittedSettings: readonly string[]): string {
+  // The comments go between the settings, so the overrides, if there are any, are written into the text
+  // first.
   const hasOverrides = Object.keys(overrides).length > 0
   let valuesText = hasOverrides ? writeOverridesIntoText(text, overrides) : text
 

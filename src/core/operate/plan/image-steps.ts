@@ -39,11 +39,12 @@ export function buildDigestReplacementSteps(
 ): readonly PlanStep[] {
   const editLines: string[] = []
   for (const path of tagPaths) {
-    const releasesWithoutDigest = releases.filter((release) => needsNewDigest(input, release, path))
-    const tags = new Set(releasesWithoutDigest.map(({ overrides }) => readTagSetting(overrides, path).tag))
+    const releasesNeedingDigest = releases.filter((release) => needsNewDigest(input, release, path))
+    const tags = new Set(releasesNeedingDigest.map(({ overrides }) => readTagSetting(overrides, path).tag))
     if (tags.size === 0) continue
-    const value = [...tags].map((tag) => `${tag}@sha256:DIGEST`).join(', ')
-    editLines.push(formatPlanEdit(input, { op: 'set', path, value }))
+    // The line is only shown to the user. If the plan passes through several tags, it lists them all.
+    const tagListText = [...tags].map((tag) => `${tag}@sha256:DIGEST`).join(', ')
+    editLines.push(formatPlanEdit(input, { op: 'set', path, value: tagListText }))
   }
   if (editLines.length === 0) return []
   const blocks = [
@@ -94,21 +95,23 @@ export function buildMirrorSteps(input: PlanInput, upgrades: readonly PlannedUpg
 }
 
 /**
- * Returns the instructions to copy the images that an upgrade adds. If the wizard has no data on one of the
- * two chart versions, it cannot tell which images are new, so all of them are copied.
+ * Returns the instructions to copy the images that an upgrade adds. An unseen chart is a patch release whose
+ * templates we lack, and can only approximate. If one of the two charts is unseen, we cannot tell which
+ * images are new, so all of them are copied.
  */
 function buildMirrorBlocks(
   input: PlanInput,
   { from: releaseBefore, to: releaseAfter, targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const changesVersion = targetVersionLabel !== ''
+  // An upgrade that changes only values has no target version.
+  const changesOnlyValues = targetVersionLabel === ''
   const hasHostCluster = !releaseAfter.deploymentMode
-  if (!changesVersion || !hasHostCluster || !usesOwnRegistry(releaseAfter)) return []
+  if (changesOnlyValues || !hasHostCluster || !usesOwnRegistry(releaseAfter)) return []
 
   const blocks: RunbookBlock[] = []
   let imagesToCopy = listImages(input, releaseAfter)
-  const hasUnknownChart = listApproximatedChartVersions(releaseBefore, releaseAfter).length > 0
-  if (hasUnknownChart) {
+  const hasUnseenChart = listApproximatedChartVersions(releaseBefore, releaseAfter).length > 0
+  if (hasUnseenChart) {
     blocks.push(buildCopyAllImagesAdvice(releaseBefore, releaseAfter))
   } else {
     const existingCopies = new Set(listImages(input, releaseBefore).map(({ to: copyName }) => copyName))
@@ -135,7 +138,7 @@ function listImages({ config: { cluster } }: PlanInput, release: RenderedRelease
 }
 
 /**
- * Tells the user to copy all images, because one of the two charts is unknown. Each release on GitHub has a
+ * Tells the user to copy all images, because one of the two charts is unseen. Each release on GitHub has a
  * file that lists its images. Source: Justfile of loft-sh/vcluster.
  */
 function buildCopyAllImagesAdvice(
@@ -144,8 +147,8 @@ function buildCopyAllImagesAdvice(
 ): RunbookBlock {
   const oldVersion = releaseBefore.catalog.chartVersion
   const newVersion = releaseAfter.catalog.chartVersion
-  const isNewChartKnown = canRenderChartExactly(releaseAfter.catalog)
-  if (isNewChartKnown) {
+  const isNewChartSeen = canRenderChartExactly(releaseAfter.catalog)
+  if (isNewChartSeen) {
     return runbookBlock.text(
       t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,
     )

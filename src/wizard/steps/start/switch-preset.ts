@@ -51,18 +51,22 @@ const storeKeyCount = 2
 /** No access method has this ID, so switching to it turns all of them off. */
 const noExternalAccessId = ''
 
+/** Regenerates a preset without changing the name, chart or platform. */
+const emptyPatch = {}
+
 /**
  * Switches to a preset that the user has chosen, which wins over the user's settings. The options, features
  * such as a proxy, and the size and class of the volume stay.
  */
 export function withPreset(config: Config, presetId: string): Config {
-  // `isGiven` marks the default preset of a first visit. The mark is dropped, because the user has now
-  // chosen.
+  // The default preset of a first visit has the mark `isGiven`. The user has now chosen, so the mark is
+  // dropped.
   const { isGiven: _wasDefaultPreset, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
-  const newConfig = patchAndRegeneratePreset(preparedConfig, {}, { ...start, presetId })
-  // Add what is still missing from the preset. In lists that also hold the user's items, the preset's items
+  const newConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
+  // Regenerating keeps the user's remaining edits, even where they displace a value of the preset. This merge
+  // adds the preset's values that are missing. In lists that also hold the user's items, the preset's items
   // win.
   const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
@@ -85,7 +89,7 @@ export function replaceUntouchedDefaultPreset(config: Config, presetId: string):
   if (hasEditedDefiningSettings(config)) return config
   const newSelection = { presetId, presetOptions: start.presetOptions }
   const preparedConfig = adoptStoreAndAccess(config, generateStartingPointValues(newSelection, config))
-  return patchAndRegeneratePreset(preparedConfig, {}, newSelection)
+  return patchAndRegeneratePreset(preparedConfig, emptyPatch, newSelection)
 }
 
 /** Starts from the values of a team. They then belong to the user, and are never generated again. */
@@ -96,6 +100,7 @@ export function withTeamValues(
   const teamFileText = `# ${title.replaceAll(/\s+/g, ' ')}\n${dumpYamlFragment(teamValues)}\n`
   const text = updateGeneratedComments(config, teamFileText)
   const preparedConfig = revertConflictingEdits(config, teamValues)
+  // Compared with empty values, each of the user's settings is one change, which can be kept or dropped.
   const userSettings = diffValues({}, extractUserValues(preparedConfig))
   const keptSettings = userSettings.filter(
     ({ path }) => isListSharedWithSetUps(path) || !isDecidedByPreset(teamValues, path),
@@ -115,9 +120,9 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
   const newOptionIds = availablePresetOptions
     .map(({ id }) => id)
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
-  const newConfig = patchAndRegeneratePreset(config, {}, { presetId, presetOptions: newOptionIds })
-  // Regenerating has kept the user's values in every conflict. This second merge lets the option overwrite
-  // them.
+  const newConfig = patchAndRegeneratePreset(config, emptyPatch, { presetId, presetOptions: newOptionIds })
+  // If the user and the option set the same setting, regenerating keeps the user's value. This merge then
+  // writes the value of a selected option over it.
   const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
     base: getPresetBaseline(config),
@@ -132,6 +137,7 @@ function hasEditedDefiningSettings(config: Config): boolean {
   const presetStore = readStoreId(generateStartingPointValues(config.start, config))
   if (presetStore !== readStoreId(config.overrides)) return true
   const userChanges = diffValues(getPresetBaseline(config), config.overrides)
+  // The size and class of the volume claim move with the data to any store, so they tell no presets apart.
   return userChanges.some(({ path }) => findDefiningSection(path) !== undefined && !isDataClaimSetting(path))
 }
 
@@ -163,9 +169,9 @@ function adoptStoreAndAccess(config: Config, presetValues: JsonObject): Config {
   )
   const presetMethod = findAccessMethod(presetValues)
   const hasOtherMethod = presetMethod && presetMethod !== findAccessMethod(overrides)
-  const edits = hasOtherMethod
-    ? buildAccessMethodEdits({ effectiveValues: overrides }, noExternalAccessId)
-    : []
+  // The effective values are not computed here, so the overrides stand in for them.
+  const view = { effectiveValues: overrides }
+  const edits = hasOtherMethod ? buildAccessMethodEdits(view, noExternalAccessId) : []
   return applyPatch(config, { overrides, edits })
 }
 

@@ -146,9 +146,12 @@ function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: nu
 /** Checks whether the key or the value of the rejected field is a placeholder that another tool fills in. */
 function isFieldFilledLater(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
   const fieldValue = getAtPath(object, fieldPath) ?? null
-  // The parser of the manifests has marked the usual forms, such as `${NAME}`.
-  const hasMarkedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
-  return hasMarkedPlaceholder || findPlaceholderPaths(fieldValue, fieldPath).length > 0
+  // The parser of the manifests replaces placeholders such as `${NAME}` with a mask, so that the YAML is
+  // valid. Placeholders that it leaves in the text are recognised in the same way as in the values.
+  const hasMaskedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
+  if (hasMaskedPlaceholder) return true
+  const unmaskedPlaceholderPaths = findPlaceholderPaths(fieldValue, fieldPath)
+  return unmaskedPlaceholderPaths.length > 0
 }
 
 /**
@@ -160,11 +163,17 @@ function blocksApply(
   { apiVersion, kind, hasPlaceholders }: InitObject,
 ): boolean {
   if (stage === 'decode') return true
-  // Validation includes the name of the object. A kind that we do not know may have other rules for names.
-  return stage === 'invalid' && !hasPlaceholders && isKnownKind(apiVersion, kind)
+  if (stage !== 'invalid') return false
+  // A placeholder anywhere in the manifest, as in `name: ${NAME}`, may make it valid once it is filled in.
+  if (hasPlaceholders) return false
+  // Our validation also checks the object's name, but a custom kind may allow names that we would reject.
+  return isKnownKind(apiVersion, kind)
 }
 
-/** Even a new virtual cluster has objects in `kube-system`, and the Service `kubernetes`. */
+/**
+ * A running virtual cluster may have any object. A new one has only those in `kube-system`, and the Service
+ * `kubernetes`.
+ */
 function mayAlreadyExist({ runningCluster }: RuleContext, { name, namespace }: InitObject): boolean {
   return runningCluster !== null || namespace === 'kube-system' || name === 'kubernetes'
 }
