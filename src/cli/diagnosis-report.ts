@@ -36,8 +36,9 @@ export interface DiagnosisReport {
 }
 
 /**
- * Converts a report to the public form. Its field `answer` is the verdict: `healthy`, `cause` or `unknown`.
- * The older field `kind` is kept for existing scripts, and is finer:
+ * Converts a report to the public form, whose field names are fixed. Its field `answer` is the verdict:
+ * `healthy`, `cause` or `unknown`. The older field `kind` is kept for existing scripts, and is finer than the
+ * verdict:
  * - `harmless`: healthy, and the text has lines that only look like errors.
  * - `nothing`: healthy, without such lines.
  * - `cause`: the cause is known.
@@ -66,22 +67,23 @@ function convertHealthy(
   }
 }
 
-/**
- * The fields of the recognised message move to the top level. The remaining fields of the diagnosis, such as
- * further symptoms, are copied as they are.
- */
+/** The fields of the recognised message move to the top level. All other details are copied as they are. */
 function convertKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): Api.Diagnosis {
-  const { kind: verdict, recognizedMessage, ...copiedFields } = diagnosis
-  return { kind: 'cause', answer: verdict, ...convertMessage(recognizedMessage, report), ...copiedFields }
+  const { kind: _, recognizedMessage, ...otherDetails } = diagnosis
+  const messageFields = convertMessage(recognizedMessage, report)
+  return { kind: 'cause', answer: 'cause', ...messageFields, ...otherDetails }
 }
 
-/** The copied fields include the command to run next. */
+/**
+ * Converts a diagnosis without a known cause. Its details, such as the next command, are copied as they are.
+ */
 function convertInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): Api.Diagnosis {
-  const { kind: verdict, recognizedMessage, ...copiedFields } = diagnosis
-  if (recognizedMessage) {
-    return { kind: 'unclear', answer: verdict, ...convertMessage(recognizedMessage, report), ...copiedFields }
+  const { kind: _, recognizedMessage, ...otherDetails } = diagnosis
+  if (!recognizedMessage) {
+    return { kind: 'unknown', answer: 'unknown', ...otherDetails, ...buildSymptomsField(report) }
   }
-  return { kind: 'unknown', answer: verdict, ...copiedFields, ...buildSymptomsField(report) }
+  const messageFields = convertMessage(recognizedMessage, report)
+  return { kind: 'unclear', answer: 'unknown', ...messageFields, ...otherDetails }
 }
 
 /** Where nothing was recognised, the output lists the symptoms from which the user can choose. */
@@ -89,7 +91,9 @@ function buildSymptomsField({ input }: DiagnosisReport) {
   return { symptoms: listSymptomChoices(input.release, detectDeploymentModeFromValues(input.values ?? {})) }
 }
 
-/** Completes the possible causes of a message, which the public form calls `answers`. */
+/**
+ * Adds a place and a fix to each possible cause of a message. The public field for the causes is `answers`.
+ */
 function convertMessage(message: DiagnosedMessage, report: DiagnosisReport) {
   // The first cause is handled separately, so that the type stays a non-empty list.
   const [firstCause, ...otherCauses] = message.answers

@@ -42,9 +42,9 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   // The analysis compares the running values with the new ones.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
-  // The planned edit of the user's own files is undefined while it is computed, and null if no files are
-  // open.
+  // This is the planned edit of the user's own files, if any are open.
   const fileChange = useUserFileChangePlan()
+  const isFileChangePending = fileChange === undefined
   const installerReport = useInstallerReport()
   const areUserFilesOpen = Boolean(fileChange)
   useYourFilesTab(areUserFilesOpen)
@@ -54,7 +54,7 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   )
 
   const runningRelease = config.cluster.previous
-  if (!analysis || !runningRelease || fileChange === undefined) {
+  if (!analysis || !runningRelease || isFileChangePending) {
     return <p aria-busy="true">{messages.calculatingChanges()}</p>
   }
   if (analysis.hasMissingValues) return <MissingValuesPanel />
@@ -104,9 +104,13 @@ function planUpgradeIfPossible(
   config: Config,
   fileChange: FileChangePlan | null | undefined,
 ): Plan | null {
-  if (!analysis || analysis.hasMissingValues || fileChange === undefined) return null
-  // Only a release from a folder has a label. It gets no plan until that folder is open again.
-  const isWaitingForFolder = fileChange === null && config.cluster.previous?.label !== undefined
+  const isFileChangePending = fileChange === undefined
+  if (!analysis || analysis.hasMissingValues || isFileChangePending) return null
+  // A release from a folder has a label, by which the page finds it there. After a reload, the folder is
+  // closed, and the release gets no plan until the user opens it again.
+  const isReleaseFromFolder = config.cluster.previous?.label !== undefined
+  const areUserFilesOpen = fileChange !== null
+  const isWaitingForFolder = isReleaseFromFolder && !areUserFilesOpen
   if (isWaitingForFolder) return null
   const selectedClusterPlan = fileChange?.clusterPlans[0]
   if (fileChange && selectedClusterPlan) {
@@ -119,13 +123,13 @@ function planUpgradeIfPossible(
 
 /**
  * Checks whether the change needs a new virtual cluster, so that no command can make it. The plan then either
- * has no upgrade, or gets to one only by reverting settings.
+ * has no upgrade, or gets to one only with a step that edits the new values again.
  */
 function isUpgradeImpossible({ effects }: ChangeAnalysis, plan: Plan): boolean {
   const needsNewCluster = effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster')
   if (!needsNewCluster) return false
-  const revertsSettings = plan.steps.some(({ edits }) => edits !== undefined)
-  return plan.upgrades.length === 0 || revertsSettings
+  const hasStepThatEditsValues = plan.steps.some(({ edits }) => edits !== undefined)
+  return plan.upgrades.length === 0 || hasStepThatEditsValues
 }
 
 interface PlanBodyProps {

@@ -9,15 +9,18 @@ import { getShownMemberState } from '../base/state/shown-cluster.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
 import { getExportOptions, useExportOptions } from './export-options.ts'
 
-// Generates the files that the page offers for download, from its current state. The result also has the
-// install steps, and lists the secrets in the files.
+// Generates the files that the page offers for download, from its current state. The generator returns them
+// as a "delivery", which also has the install steps, and lists the secrets in the files.
 
 export interface GeneratedFiles extends Delivery {
   /** The inputs from which the files were generated. */
   readonly request: DeliveryRequest
 }
 
-/** How the user agreed to handle each set of secrets during this visit. This is never saved. */
+/**
+ * How the user agreed to handle each set of secrets, by the `secretChoiceKey` of the set. This is never
+ * saved.
+ */
 export const useConfirmedSecretHandlings = create<DeliveryRequest['secretChoicesByKey']>()(() => ({}))
 
 /** The Install step, its footer and the output tab share the last result of each kind. */
@@ -65,13 +68,13 @@ export function confirmSecretHandling(generatedFiles: Delivery, handling: Secret
 
 function buildRequest(kind: DeliveryKind): DeliveryRequest {
   const { config, catalog, view } = getStateToExport(kind)
-  const { target, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
+  const { target: downloadFormatId, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
   return {
     kind,
     config,
     catalog,
     view,
-    installerId: target,
+    installerId: downloadFormatId,
     shell,
     ociChart,
     shareLink: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
@@ -82,12 +85,11 @@ function buildRequest(kind: DeliveryKind): DeliveryRequest {
 /**
  * Returns the state from which the files are generated. In a fleet (several virtual clusters that share one
  * values file), the files for an installer cover all members. The values file and the manifests are for the
- * member that the page shows. The argument of `getShownMemberState` says what to use if the user has selected
- * no member.
+ * member that the page shows.
  */
 function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
-  const isValuesFile = kind === 'text'
-  if (isValuesFile) return getShownMemberState('shared-values')
-  if (kind === 'manifests') return getShownMemberState('first-member')
+  const isTextOfValuesFile = kind === 'text'
+  if (isTextOfValuesFile) return getShownMemberState(/* if no member is selected: */ 'shared-values')
+  if (kind === 'manifests') return getShownMemberState(/* if no member is selected: */ 'first-member')
   return getWizardState()
 }

@@ -71,19 +71,20 @@ let sizeCache:
   | undefined
 
 export function StoreTable(): React.JSX.Element {
-  // This ID names the group of radio buttons, and also identifies the paragraph with the help.
-  const id = useId()
-  const appliedStoreId = useWizard(
+  const helpId = useId()
+  const radioGroupName = helpId
+  const storeIdInValues = useWizard(
     ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
   )
-  const selectedStoreId = useQueuedAnswer('store') ?? appliedStoreId
-  const appliedStore = backingStores.find((store) => store.id === appliedStoreId)
-  const enabledPath = (appliedStore?.enabledPath ?? '').split('.')
+  // A click shows at once, even while its answer still waits to be applied to the values.
+  const selectedStoreId = useQueuedAnswer('store') ?? storeIdInValues
+  const storeInValues = backingStores.find((store) => store.id === storeIdInValues)
+  const enabledPath = (storeInValues?.enabledPath ?? '').split('.')
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(enabledPath, catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
   const findings = useFieldFindings([tableAnchor])
   const offeredStores = backingStores.filter(
-    (store) => hasHost || store.id === appliedStoreId || hostlessStoreIds.includes(store.id),
+    (store) => hasHost || store.id === storeIdInValues || hostlessStoreIds.includes(store.id),
   )
   return (
     <div data-path={tableAnchor} className={styles['stores']}>
@@ -96,8 +97,8 @@ export function StoreTable(): React.JSX.Element {
           <StoreRow
             key={store.id}
             store={store}
-            radioGroupName={id}
-            helpId={id}
+            radioGroupName={radioGroupName}
+            helpId={helpId}
             isSelected={store.id === selectedStoreId}
           />
         ))}
@@ -105,8 +106,8 @@ export function StoreTable(): React.JSX.Element {
       <div className={styles['below']}>
         <FindingCards findings={findings} />
         <AlsoChangedSettingsNote controlId="store" stepId="backing-store" />
-        <p id={id}>
-          {findings.length === 0 && translate(appliedStore?.help ?? '')}{' '}
+        <p id={helpId}>
+          {findings.length === 0 && translate(storeInValues?.help ?? '')}{' '}
           {licenceTier && describeTier(licenceTier)}{' '}
           {hasHost ? messages.unchangeableExceptEtcd() : messages.unchangeable()}
         </p>
@@ -185,8 +186,9 @@ function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
   // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
   if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()
   const hasTooFewReplicas = outlook.controlPlaneReplicas < minRedundantReplicas
-  // Only the stores with a plain "yes" run etcd themselves. The others depend on an external service.
-  const lacksEtcdQuorum = survivesNodeFailure === 'yes' && outlook.etcdMembers < minRedundantEtcdMembers
+  // If survival "depends" on an external service, the members of etcd are not ours to count.
+  const isExternalStore = survivesNodeFailure === 'depends'
+  const lacksEtcdQuorum = !isExternalStore && outlook.etcdMembers < minRedundantEtcdMembers
   return hasTooFewReplicas || lacksEtcdQuorum ? messages.onlyWithThreePods() : translate(survivesNodeFailure)
 }
 
@@ -195,14 +197,16 @@ function renderRequirement(store: StoreInfo, outlook: StoreOutlook): React.React
   if (outlook.isUnsupportedByChart && store.minChartMinor)
     return messages.minChartVersion(store.minChartMinor)
   if (store.id === 'deployed-etcd') return messages.extraPods(outlook.etcdMembers)
-  const requirementText = store.needs
-  if (requirementText === undefined) return <LicenceTag isFree={store.licence === 'free'} />
-  return translate(requirementText)
+  // Each remaining store needs either something that the user provides, or a licence.
+  const userRequirement = store.needs
+  if (userRequirement !== undefined) return translate(userRequirement)
+  return <LicenceTag isFree={store.licence === 'free'} />
 }
 
-/** Returns the size that the virtual cluster would have with each store. */
+/** Returns the size that the virtual cluster would have with each store, from `sizeCache` if possible. */
 function getSizesByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ClusterSize> {
-  // Selecting a store may take values from the starting point, or restore those of an earlier answer.
+  // The cache key has all that the sizes depend on. Besides the current topology, selecting a store may take
+  // values from the starting point, or restore the values of an earlier answer.
   const { start: startingPoint, aside: valuesOfEarlierAnswers } = config
   const currentTopology = deriveTopology(view.effectiveValues, config.chart)
   const key = JSON.stringify([currentTopology, startingPoint.presetId, valuesOfEarlierAnswers])

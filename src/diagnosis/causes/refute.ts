@@ -12,7 +12,7 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
     isRefutedByValues(cause, fileFacts) ||
     isRefutedByChartVersion(cause, fileFacts.chartVersion) ||
     isRefutedByPermissions(cause, fileFacts) ||
-    isRefutedByLintRules(cause, fileFacts.violatedRuleIds)
+    isRefutedByLintRules(cause, fileFacts)
   )
 }
 
@@ -22,7 +22,10 @@ function isOnlyAboutOtherComponents(cause: Cause, fileFacts: ValuesFileFacts): b
   // component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const isOfOtherComponent = (path: string): boolean => fileFacts.adaptPathToComponent(path) === null
+  const isOfOtherComponent = (path: string): boolean => {
+    const pathInFaultyComponent = fileFacts.adaptPathToComponent(path)
+    return pathInFaultyComponent === null
+  }
   return paths.length > 0 && paths.every(isOfOtherComponent)
 }
 
@@ -71,10 +74,12 @@ function isRefutedByPermissions(
 
 /**
  * Many lint rules need more than the values to find their fault, so a missing finding alone proves nothing. A
- * cause is refuted only if its own rule has no finding, while the rule of another cause has a finding at the
- * same setting.
+ * cause is refuted only if the rule of another cause has a finding, while its own rule has none.
  */
-function isRefutedByLintRules({ lintRuleId }: Cause, violatedRuleIds: readonly string[]): boolean {
-  if (lintRuleId === undefined || violatedRuleIds.length === 0) return false
-  return !violatedRuleIds.includes(lintRuleId)
+function isRefutedByLintRules({ lintRuleId }: Cause, fileFacts: ValuesFileFacts): boolean {
+  if (lintRuleId === undefined) return false
+  // These are the rules of all possible causes that have a finding at the setting in the error message.
+  const confirmedRuleIds = fileFacts.violatedRuleIds
+  const isAnyCauseConfirmed = confirmedRuleIds.length > 0
+  return isAnyCauseConfirmed && !confirmedRuleIds.includes(lintRuleId)
 }

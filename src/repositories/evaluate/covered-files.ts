@@ -66,10 +66,7 @@ export function createCoverageCheck(repository: Repository, fileUse: FileUse): (
   return (filePath) => isFileCovered(filePath, coverageIndex)
 }
 
-/**
- * Apart from contributing files, templates and parameter files, a file with invalid YAML is not covered,
- * because the evaluation could not look into it.
- */
+/** Checks whether the evaluation has dealt with a file, so that it must not be read again on its own. */
 function isFileCovered(filePath: string, coverageIndex: CoverageIndex): boolean {
   const { repository } = coverageIndex
   if (coverageIndex.contributingFiles.has(filePath)) return true
@@ -87,12 +84,13 @@ function isFileCovered(filePath: string, coverageIndex: CoverageIndex): boolean 
     coverageIndex.unevaluatedFiles.has(filePath) || platformClusterApiOrK3sPattern.test(text)
   if (needsSeparateReading) return false
 
-  const wasEvaluated =
+  const isUsedByEvaluation =
     coverageIndex.appliedFiles.has(filePath) ||
     coverageIndex.kustomizePatchFiles.has(filePath) ||
     isKustomizationFile(filePath) ||
     isOverriddenValuesFile(filePath, coverageIndex)
-  return wasEvaluated && repository.isValidYaml(filePath)
+  // The evaluation could not look into a file with invalid YAML.
+  return isUsedByEvaluation && repository.isValidYaml(filePath)
 }
 
 /**

@@ -38,24 +38,20 @@ export function listRootKustomizationFiles({
   includesByFile,
   includedFiles,
 }: KustomizationIncludes): readonly string[] {
+  const kustomizationFiles = [...includesByFile.keys()]
+  const topLevelFiles = kustomizationFiles.filter((file) => !includedFiles.has(file))
+  // The top-level files go first. A file that none of them reaches is in a cycle, or is only included by one.
+  const candidateFiles = [...topLevelFiles, ...kustomizationFiles]
+
   const rootFiles: string[] = []
   const reachedFiles = new Set<string>()
-  const listIncludesUnlessReached = (file: string): readonly string[] =>
+  // What an earlier root has reached need not be followed again.
+  const listFilesToFollow = (file: string): readonly string[] =>
     reachedFiles.has(file) ? [] : (includesByFile.get(file) ?? [])
-  const addRootUnlessReached = (file: string): void => {
-    if (reachedFiles.has(file)) return
+  for (const file of candidateFiles) {
+    if (reachedFiles.has(file)) continue
     rootFiles.push(file)
-    for (const reachedFile of findReachablePaths([file], listIncludesUnlessReached)) {
-      reachedFiles.add(reachedFile)
-    }
-  }
-
-  for (const file of includesByFile.keys()) {
-    if (!includedFiles.has(file)) addRootUnlessReached(file)
-  }
-  // Whatever is still not reached is in a cycle, or is only included by one.
-  for (const file of includesByFile.keys()) {
-    addRootUnlessReached(file)
+    for (const reachedFile of findReachablePaths([file], listFilesToFollow)) reachedFiles.add(reachedFile)
   }
   return rootFiles
 }

@@ -28,7 +28,7 @@ export interface InstallerChange extends FieldLocation {
   readonly isUnknown: boolean
 }
 
-/** A field that does not change, and whose effect is not known. `value` is null if it might be secret. */
+/** A field that stays the same, and that we do not check. `value` is null if it might be secret. */
 export interface UncheckedField extends FieldLocation {
   readonly value: string | null
   readonly explanation: string
@@ -70,10 +70,10 @@ const maxNameLength = 160
 
 /** Returns the name of a field, its object, and the file and line in which it is written. */
 export function locateField(
-  field: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
+  installerField: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
   { getFileName }: InstallerDefinition,
 ): FieldLocation {
-  const { object, path, isOptionOrFinalizer, location } = field
+  const { object, path, isOptionOrFinalizer, location } = installerField
   // The path of an option, such as `Replace=true`, or of a finalizer ends with its key, which is shown with
   // the value instead.
   const shownPath = isOptionOrFinalizer ? path.slice(0, -1) : path
@@ -99,12 +99,14 @@ export function formatValueUnlessSecret({
   isOptionOrFinalizer,
   value,
 }: InstallerField): string | null {
-  // A Terraform provider such as `${helm.staging}` is shown as `helm.staging`.
-  const text = value.kind === 'scalar' ? String(value.value).replace(providerReferencePattern, '$1') : ''
+  // Only scalars are ever shown. A Terraform provider such as `${helm.staging}` is shown as `helm.staging`.
+  const isScalar = value.kind === 'scalar'
+  const text = isScalar ? String(value.value).replace(providerReferencePattern, '$1') : ''
   const isBoolean = /^(?:true|false)$/.test(text)
   const isShortName = /^[\w./-]{1,60}$/.test(text)
   const isShown = isBoolean || (displayableFieldPattern.test(dottedPath) && isShortName)
   if (!isOptionOrFinalizer) return isShown ? text : null
+
   // An option is shown as `Replace=true`. A finalizer has the same text as key and value, and is shown once.
   const key = path.at(-1) ?? ''
   return key === text ? key : `${key}=${isShown ? text : '…'}`
@@ -149,17 +151,22 @@ const effectTitles: Partial<Record<EffectId, () => string>> = {
 }
 
 /**
- * Returns the headline for a change if a field of the installer is its most important part, or null if the
- * values are.
- * @param hasDamage whether the values themselves cause damage or are rejected; then only a harmful field
- *   matters more
+ * Returns the headline for a change if a field of the installer is its most important part. Returns null if
+ * the headline should be about the values: because they matter more, or because no field has anything to
+ * report.
  */
-export function findInstallerHeadline({ changes }: InstallerReport, hasDamage: boolean): string | null {
+export function findInstallerHeadline(
+  { changes }: InstallerReport,
+  areValuesHarmful: boolean,
+): string | null {
   const [worstChange] = changes
   if (!worstChange) return null
-  const doValuesMatterMore = hasDamage && !isHarmful(worstChange)
+  const doValuesMatterMore = areValuesHarmful && !isHarmful(worstChange)
   if (doValuesMatterMore) return null
-  if (worstChange.effect) return effectTitles[worstChange.effect.name]?.() ?? null
+  if (worstChange.effect) {
+    const getTitle = effectTitles[worstChange.effect.name]
+    return getTitle ? getTitle() : null
+  }
   const unknownCount = changes.filter(({ isUnknown }) => isUnknown).length
   if (unknownCount === 0) return null
   return unknownCount === 1
@@ -171,17 +178,17 @@ export const formatLocation = ({ object, file, line }: FieldLocation): string =>
   t`${object} in ${file}, line ${line}`
 
 /** Returns a text such as `spec.upgrade.force: not set -> true`. */
-export const formatFieldChange = ({ field, before, after }: InstallerChange): string =>
-  before === after ? `${field}: ${after}` : `${field}: ${before} -> ${after}`
+export const formatFieldChange = ({ field: fieldPath, before, after }: InstallerChange): string =>
+  before === after ? `${fieldPath}: ${after}` : `${fieldPath}: ${before} -> ${after}`
 
 /** Returns a text such as `spec.syncPolicy.syncOptions: Replace=true`. */
-export const formatUncheckedField = ({ field, value }: UncheckedField): string =>
-  value === null ? field : `${field}: ${value}`
+export const formatUncheckedField = ({ field: fieldPath, value }: UncheckedField): string =>
+  value === null ? fieldPath : `${fieldPath}: ${value}`
 
 export const describeInstallerChange = (change: InstallerChange): string =>
   `${formatFieldChange(change)} (${formatLocation(change)}). ${change.explanation}`
 
-export const describeUncheckedField = (field: UncheckedField): string =>
-  `${formatUncheckedField(field)} (${formatLocation(field)})`
+export const describeUncheckedField = (uncheckedField: UncheckedField): string =>
+  `${formatUncheckedField(uncheckedField)} (${formatLocation(uncheckedField)})`
 
 export const getUncheckedFieldsTitle = (): string => t`Not checked`

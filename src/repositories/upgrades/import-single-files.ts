@@ -74,14 +74,14 @@ export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolea
 /** Returns what is still to be imported of a file: all of it, some releases, or nothing (null). */
 function findRemainingPart(
   file: NamedFile,
-  { isFileFullyEvaluated, getPath }: RepositoryWithFiles,
+  { isFileFullyEvaluated: isCoveredByEvaluation, getPath }: RepositoryWithFiles,
   evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): RemainingFile | null {
   const filePath = getPath(file)
-  if (!isFileFullyEvaluated(filePath)) {
+  if (!isCoveredByEvaluation(filePath)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   }
-  // The evaluation may have reached only some of the releases in this file.
+  // A file counts as covered as soon as one virtual cluster comes from it, but it may have further releases.
   const evaluatedLines = evaluatedLinesByPath.get(filePath)
   if (!evaluatedLines) return null
   const remainingText = extractRemainingReleases(file.text, evaluatedLines)
@@ -121,11 +121,13 @@ async function findTemplateGap(
   repository: RepositoryWithFiles,
 ): Promise<ImportProblem | null> {
   const filePath = repository.getPath(file)
+  // The evaluation counts a template as covered, so it is not imported, and would be skipped silently.
   const isTemplate = filePath.includes('{{') && repository.isFileFullyEvaluated(filePath)
   if (!isTemplate) return null
   const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null
   if (!isAboutVcluster) return null
   const message = t`The path has a placeholder, so this template is not checked.`
+  // A template is not installed itself, so no virtual cluster is missed because of this gap.
   return createGapProblem(file, message, { hidesNoCluster: true })
 }
 
@@ -133,7 +135,9 @@ async function findTemplateGap(
 function findChartCopyGap(file: NamedFile, repository: RepositoryWithFiles): ImportProblem | null {
   if (!repository.isChartYamlOfVcluster(repository.getPath(file))) return null
   const message = t`This is a copy of the vCluster chart. Changes to its defaults are not checked.`
-  // Without any other virtual cluster, the copy is probably installed as it is.
-  if (repository.clusters.length === 0) return createGapProblem(file, message)
-  return createGapProblem(file, message, { hidesNoCluster: true })
+  // Without any other virtual cluster, the copy is probably installed as it is, and we miss that cluster.
+  const mayHideCluster = repository.clusters.length === 0
+  return mayHideCluster
+    ? createGapProblem(file, message)
+    : createGapProblem(file, message, { hidesNoCluster: true })
 }

@@ -32,15 +32,17 @@ export function buildFieldEdits(
   const { lens, listMirroredPaths } = field
   const paths = [setting.path, ...resolveMirrorPaths(field, state)]
   if (!lens) return paths.map((path) => buildEdit(path, value))
-  // The mirrors may differ in their other parts, so the lens is applied to each of them separately.
-  if (listMirroredPaths) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
-  const newSetting = lens.write(readWholeSetting(setting, state), value)
-  return [buildEdit(setting.path, newSetting)]
+  // The mirrors may differ in their other parts, so the lens is applied to the override of each separately.
+  const hasMirrors = listMirroredPaths !== undefined
+  if (hasMirrors) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
+  const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
+  return [buildEdit(setting.path, newWholeSetting)]
 }
 
 /**
- * Returns the edits that write a value through the lens of a field into its setting and its mirrors. Without
- * a lens, the edits reset them.
+ * Returns the edits that write a value through the lens of a field into its setting and its mirrors. Unlike
+ * `buildFieldEdits`, this always starts from the user's overrides, so it never copies the items of a default
+ * list. It is meant for fields with a lens: any other field is just reset.
  */
 export function buildLensEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,

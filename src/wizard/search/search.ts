@@ -24,16 +24,13 @@ const flagPattern = /^--?[a-z]/
 /** Matches a version of the chart, such as `0.36` or `vcluster v0.36.1`. */
 const chartVersionPattern = /^(?:vcluster |chart )?v?0\.\d\d(?:\.\d*)?$/
 
-/**
- * The question about the chart version is no setting, so the index has its entry under this ID instead of a
- * path.
- */
-const chartVersionGuideId = 'set-up/chart'
+/** The chart version is not a setting, so the index has its entry under this ID instead of a path. */
+const chartVersionEntryId = 'set-up/chart'
 
 /**
  * A word such as `name` is the key of dozens of settings, which would push all other results off the screen.
  */
-const maxExactKeyResults = 3
+const maxOrdinaryWordMatches = 3
 
 /** Finds settings by path, title, help, synonym or goal, best first. */
 export function searchSettings(
@@ -45,16 +42,17 @@ export function searchSettings(
   const lowerCaseQuery = query.toLowerCase()
   if (flagPattern.test(lowerCaseQuery)) return findFlagSettings(indexes, lowerCaseQuery).filter(isIncluded)
   if (chartVersionPattern.test(lowerCaseQuery)) {
-    const guideEntry = findBestEntry(indexes, [chartVersionGuideId])
-    return guideEntry && isIncluded(guideEntry) ? [guideEntry] : []
+    const versionEntry = findBestEntry(indexes, [chartVersionEntryId])
+    return versionEntry && isIncluded(versionEntry) ? [versionEntry] : []
   }
 
   const hits = findFullTextHits(indexes, removeFillerWords(query))
   const hitEntries = hits.map(({ entry }) => entry)
   const exactPathEntries = hitEntries.filter(({ pathText }) => pathText.toLowerCase() === lowerCaseQuery)
-  const exactKeyEntries = findEntriesByPathEnd(hitEntries.filter(isIncluded), query)
+  // Only a few of these entries may be picked, so excluded entries must not take their places.
+  const pathEndEntries = pickBestPathEndMatches(hitEntries.filter(isIncluded), query)
   const { wholeQueryEntries, partialQueryEntries } = findEntriesOfGoals(indexes, query)
-  const directMatches = [...exactPathEntries, ...exactKeyEntries, ...wholeQueryEntries].map(markAsDirectMatch)
+  const directMatches = [...exactPathEntries, ...pathEndEntries, ...wholeQueryEntries].map(markAsDirectMatch)
   const rankedResults = [...directMatches, ...rankPartialGoals(partialQueryEntries, hits), ...hitEntries]
   return removeRepeats(rankedResults.filter(isIncluded), hits)
 }
@@ -92,18 +90,22 @@ function findBestEntry(indexes: readonly SearchIndex[], paths: readonly string[]
   return currentEntry ?? candidates[0]
 }
 
-/** Returns the entries whose path ends with the query, such as `dnsConfig` or `limits.memory`. */
-function findEntriesByPathEnd(entries: readonly SearchEntry[], query: string): readonly SearchEntry[] {
+/**
+ * Picks entries whose path ends with the query, such as `dnsConfig` or `limits.memory`. Settings of this
+ * chart version are preferred, and an ordinary word gets only the first few.
+ */
+function pickBestPathEndMatches(entries: readonly SearchEntry[], query: string): readonly SearchEntry[] {
   const lowerCaseQuery = query.toLowerCase()
   // The leading dots make only whole keys match.
   const matches = entries.filter(({ path }) =>
     `.${path.join('.')}`.toLowerCase().endsWith(`.${lowerCaseQuery}`),
   )
   const matchesInThisVersion = matches.filter(({ onlyInOtherVersions }) => !onlyInOtherVersions)
-  // A key in camel case, such as `dnsConfig`, is specific. One in lowercase, such as `name`, may be meant as
-  // an ordinary word.
-  const isOrdinaryWord = matches.every(({ path }) => path.at(-1) === lowerCaseQuery) && !isPathQuery(query)
-  if (isOrdinaryWord) return matchesInThisVersion.slice(0, maxExactKeyResults)
+  // A key in camel case, such as `dnsConfig`, is specific. A key in lowercase, such as `name`, may be meant
+  // as an ordinary word.
+  const areAllKeysLowerCase = matches.every(({ path }) => path.at(-1) === lowerCaseQuery)
+  const isOrdinaryWord = areAllKeysLowerCase && !isPathQuery(query)
+  if (isOrdinaryWord) return matchesInThisVersion.slice(0, maxOrdinaryWordMatches)
   return matchesInThisVersion.length > 0 ? matchesInThisVersion : matches
 }
 

@@ -7,8 +7,9 @@ import { createWorkerConnector } from './worker-client.ts'
 // oxlint-disable-next-line import/default
 import packageWorkerUrl from './package.worker.ts?worker&url'
 
-// Finds and opens charts that are not built in: packages that the user supplies, and packages that are
-// deployed with the site, which are vCluster releases newer than this build.
+// Finds and opens charts that are not built in. Each comes from a package, which is the archive of a chart.
+// The user can supply a package, and the site has packages for vCluster releases that are newer than this
+// build.
 
 /** An entry of `charts/index.json`, the list of the packages that are deployed with the site. */
 export interface SiteChart {
@@ -37,7 +38,9 @@ let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
 export async function loadPackagedChart(packageId: string): Promise<LoadedChart | null> {
   const openedChart = openedChartsById.get(packageId)
   if (openedChart) return openedChart
-  if (!isUploadedChartId(packageId)) return null
+  // The packages of the site have the same form of ID as those that the user uploads.
+  const isPackageId = isUploadedChartId(packageId)
+  if (!isPackageId) return null
   const storedSource = await readStoredPackageSource(packageId)
   if (storedSource) return openPackageSource(storedSource)
   return loadSiteChart(packageId)
@@ -59,7 +62,9 @@ export async function openPackageSource(source: PackageSource): Promise<LoadedCh
   return loadedChart
 }
 
-/** The catalog of a package has the package's ID in the place of a minor version. */
+/**
+ * A built-in chart is identified by its minor version, so the field `minor` also holds the ID of a package.
+ */
 export function getPackageId(catalog: Catalog): string {
   return catalog.minor
 }
@@ -87,6 +92,7 @@ async function loadSiteChart(packageId: string): Promise<LoadedChart | null> {
   const openedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
   // The worker marks every package as supplied by the user, with `userChart`. A package of the site is not.
   const { userChart: _, ...catalog } = openedChart.catalog
+  // The ID has a hash of the content, so it differs if the file is not the one that the index lists.
   if (getPackageId(catalog) !== packageId) return null
   openedChartsById.set(packageId, { ...openedChart, catalog })
   return { ...openedChart, catalog }

@@ -13,7 +13,7 @@ const undoPauseMs = 1000
 const minLongTextLength = 20_000
 
 /** The undo step that is being typed. Changes with the same `number` are undone together. */
-const undoStep = { number: 0, lastKeystrokeMs: 0 }
+const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false }
 
 /** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
@@ -44,7 +44,7 @@ export function applyEditorTextToConfig(): void {
   pendingText = null
   const undoStepNumber = assignKeystrokeToUndoStep()
   dispatch(
-    { type: 'edit-without-follow-ups', patch: () => parseIntoPatch(text) },
+    { type: 'edit-without-follow-ups', patch: () => parseAndCachePatch(text) },
     { undoGroup: `text ${undoStepNumber}` },
   )
   cachedPatch = null
@@ -57,30 +57,33 @@ export function getEditorText(): string {
 
 /** Makes the next change of the text a separate undo step. */
 export function startUndoStep(): void {
-  undoStep.lastKeystrokeMs = Number.NEGATIVE_INFINITY
+  undoStep.isClosed = true
 }
 
 /** Returns the number of the undo step for a keystroke that happens now. Continuous typing is one step. */
 function assignKeystrokeToUndoStep(): number {
   const nowMs = performance.now()
-  if (nowMs - undoStep.lastKeystrokeMs > undoPauseMs) undoStep.number++
+  const hasTypingPaused = nowMs - undoStep.lastKeystrokeMs > undoPauseMs
+  if (undoStep.isClosed || hasTypingPaused) undoStep.number++
+  undoStep.isClosed = false
   undoStep.lastKeystrokeMs = nowMs
   return undoStep.number
 }
 
 /** Parses a long text and applies it in separate tasks, so that neither delays a frame. */
 async function applyLongText(): Promise<void> {
-  // This call only fills the cache. The second task then finds the patch there.
-  if (pendingText !== null) parseIntoPatch(pendingText)
+  // The first task parses the text. The second task finds the patch in the cache, and only has to apply it.
+  if (pendingText !== null) parseAndCachePatch(pendingText)
   await yieldToEventLoop()
   applyEditorTextToConfig()
 }
 
 /** Returns the patch that gives the config the values in `text`, and caches it. */
-function parseIntoPatch(text: string): ConfigPatch {
+function parseAndCachePatch(text: string): ConfigPatch {
   const { config, view } = getWizardState()
   if (cachedPatch?.text === text && cachedPatch.config === config) return cachedPatch.patch
-  // The parser is loaded lazily. `dispatch` waits for it, but `applyLongText` can get here earlier.
+  // The parser is loaded lazily, and `dispatch` waits for it. Only `applyLongText` can get here earlier, and
+  // it ignores the result, so an empty patch is harmless.
   if (!loadedActionsModule) return {}
   const textBeforeTyping = view.valuesYaml
   const patch = loadedActionsModule.buildEditorChangePatch(config, text, textBeforeTyping)

@@ -59,8 +59,8 @@ export function useExplanation(objects: readonly DisplayedManifest[]): Explanati
 }
 
 /**
- * Calls `onResult` after the user's values are traced, and again after the chart defaults are. If the values
- * exceed the limits for tracing, the result is `too-large`.
+ * Tracing has two phases: first the user's values, then the chart defaults. This calls `onResult` at the end
+ * of each phase, or with `too-large` if the values exceed the limits for tracing.
  */
 async function traceObjects(
   objects: readonly DisplayedManifest[],
@@ -76,21 +76,24 @@ async function traceObjects(
 
   const traces: SettingTrace[] = []
   let lastPauseTime = performance.now()
-  for await (const progress of startTracing(state)) {
+  for await (const tracesOrMarker of streamTracesAndMarkers(state)) {
     if (performance.now() - lastPauseTime > maxBlockingMs) {
       await yieldToEventLoop()
       lastPauseTime = performance.now()
     }
     if (signal.aborted) return
-    if (isTraceBatch(progress)) {
-      traces.push(...progress)
-    } else if (progress === 'too-large') {
-      onResult(progress)
-    } else {
-      // A phase has ended: `yours` for the user's values, or `all` for the chart defaults too.
-      const lines = explainLines(objects, linePathsByObject, traces, state.view)
-      onResult({ objects, traces: [...traces], lines, areDefaultsTraced: progress === 'all' })
+    if (isTraceBatch(tracesOrMarker)) {
+      traces.push(...tracesOrMarker)
+      continue
     }
+    const marker = tracesOrMarker
+    if (marker === 'too-large') {
+      onResult('too-large')
+      continue
+    }
+    // Any other marker ends a phase. The last phase ends with `all`.
+    const lines = explainLines(objects, linePathsByObject, traces, state.view)
+    onResult({ objects, traces: [...traces], lines, areDefaultsTraced: marker === 'all' })
   }
 }
 
@@ -112,7 +115,8 @@ async function listLinePathsByObject(
   return linePathsByObject
 }
 
-function startTracing({
+/** Yields batches of traces, and between them markers that say how far the tracing has got. */
+function streamTracesAndMarkers({
   config,
   catalog,
   view,
@@ -121,13 +125,13 @@ function startTracing({
   if (!loadedChart) return []
   const isRejectedByHelm = loadedChart.chart.validate(view.effectiveValues, catalog.chartVersion).length > 0
   const input = {
-    // A placeholder in the place of a number is invalid. As in `renderConfig`, rejected values are therefore
-    // used without their placeholders.
+    // Helm rejects a placeholder in the place of a number. The manifests are then rendered without
+    // placeholders, and tracing must use the same values.
     overrides: isRejectedByHelm ? removePlaceholders(view.minimalOverrides) : view.minimalOverrides,
     release: config.release,
     kubeVersion: config.cluster.kubeVersion ?? defaultKubeVersion,
   }
-  // Only a chart from a package that the user has opened has a worker.
+  // A chart package is traced in a worker of its own, and a built-in chart here in the page.
   const traceInWorker = remoteTracers.get(loadedChart.chart)
   if (traceInWorker) return traceInWorker(input)
   return streamTraceProgress({ ...loadedChart, catalog: getCatalogToInstall(config, catalog) }, input)

@@ -81,12 +81,8 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
   const { notice: omissionNotice, userDraftOfSameRelease: userDraft, isIncomplete } = link
   const draftSecretsText = userDraft ? describeDraftSecrets(config, userDraft) : null
   const hasDraftSecrets = draftSecretsText !== null
-  // A notice with the tone `info` is not about a missing chart, which would be an error.
-  const isInfoNotice = omissionNotice?.tone === 'info'
-  const hasSameChartAsDraft = userDraft?.chart === config.chart
-  // For a complete link with the chart of the draft, such a notice can only ask for secrets.
-  const isNoticeAboutSecrets = isInfoNotice && !isIncomplete && hasSameChartAsDraft
-  const isNoticeRedundant = isNoticeAboutSecrets && hasDraftSecrets
+  // The text about the draft's secrets replaces a notice that would only ask for secrets.
+  const isNoticeRedundant = hasDraftSecrets && isNoticeOnlyAboutSecrets(link, config)
   return (
     <>
       {hasDraftSecrets && <p className={styles['aside']}>{draftSecretsText}</p>}
@@ -98,6 +94,17 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
       )}
     </>
   )
+}
+
+/**
+ * A notice does not record its topic, so this rules out the other topics: values that an incomplete link
+ * leaves out, and the chart.
+ */
+function isNoticeOnlyAboutSecrets(link: ReceivedLink, linkConfig: Config): boolean {
+  // A notice about a missing chart has the tone of an error.
+  const isInfoNotice = link.notice?.tone === 'info'
+  const hasSameChartAsDraft = link.userDraftOfSameRelease?.chart === linkConfig.chart
+  return isInfoNotice && hasSameChartAsDraft && !link.isIncomplete
 }
 
 /**
@@ -125,6 +132,7 @@ function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView 
   const mustBeReverted = worstChange.group === 'take-back'
   const isRejectedByHelmOrKubernetes = worstChange.group === 'refused'
   const isHarmful = mustBeReverted || isRejectedByHelmOrKubernetes
+  // If the link leaves values out, a mild effect may not be the worst one, and naming it would mislead.
   if (hasMissingValues && !isHarmful) return null
   return (
     <p>

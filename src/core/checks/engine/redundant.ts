@@ -6,8 +6,8 @@ import { rejectedObjectRules } from '../rules/manifests/rejected-objects.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { Finding, Rule } from './rule.ts'
 
-// Several rules often report the same mistake. The steps in this file keep the finding that explains it best
-// and drop the others.
+// Several rules often report the same mistake. The finding that explains it best "hides" the others, and the
+// steps in this file drop the hidden findings.
 
 type Findings = readonly Finding[]
 
@@ -63,9 +63,9 @@ function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boole
 }
 
 /**
- * Drops two kinds of findings: an error of the chart's schema if another error is about the same value, and
- * any finding about the value of an unknown key. Both are in one step, so that a finding of one kind can
- * still hide a finding of the other kind.
+ * Drops an error of the chart's schema if another error is about the same value. Also drops any finding about
+ * the value of an unknown key. Both checks look at the same list: in separate steps, a finding that the first
+ * check drops could no longer hide another in the second.
  */
 function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
@@ -94,9 +94,11 @@ function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
   return findings.filter((finding) => {
     const hiddenLocations = hiddenLocationsByRuleId.get(finding.rule)
     if (!hiddenLocations) return true
-    // If the section `a` is unknown, a better finding about `a.b` does not hide that: `a.c` is unknown too.
+    // An unknown section `a` is hidden only by a finding about all of it. A finding about `a.b` would leave
+    // the unknown `a.c` unreported.
     if (finding.rule === unknownKeyRuleId) return !isWithinLocations(finding, hiddenLocations)
-    // The chart does not always say which setting it rejects, so a finding without a path is dropped too.
+    // An error of the chart does not always name its setting. Without a path, any hiding finding counts as a
+    // match.
     if (finding.paths.length === 0) return false
     return !overlapsLocations(finding, hiddenLocations)
   })
@@ -104,17 +106,17 @@ function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
 
 /** Indexes, for each rule, the locations at which the findings of other rules hide it. */
 function indexHiddenLocations(findings: Findings): ReadonlyMap<string, LocationIndex> {
-  const betterFindingsByRuleId = new Map<string, Finding[]>()
+  const hidingFindingsByRuleId = new Map<string, Finding[]>()
   for (const finding of findings) {
     for (const hiddenRuleId of listRuleIdsHiddenAtSameSetting(finding)) {
-      const betterFindings = betterFindingsByRuleId.get(hiddenRuleId) ?? []
-      betterFindings.push(finding)
-      betterFindingsByRuleId.set(hiddenRuleId, betterFindings)
+      const hidingFindings = hidingFindingsByRuleId.get(hiddenRuleId) ?? []
+      hidingFindings.push(finding)
+      hidingFindingsByRuleId.set(hiddenRuleId, hidingFindings)
     }
   }
   const locationsByRuleId = new Map<string, LocationIndex>()
-  for (const [hiddenRuleId, betterFindings] of betterFindingsByRuleId) {
-    locationsByRuleId.set(hiddenRuleId, indexLocations(betterFindings))
+  for (const [hiddenRuleId, hidingFindings] of hidingFindingsByRuleId) {
+    locationsByRuleId.set(hiddenRuleId, indexLocations(hidingFindings))
   }
   return locationsByRuleId
 }
@@ -123,18 +125,19 @@ function listRuleIdsHiddenAtSameSetting(finding: Finding): readonly RuleId[] {
   return builtInRulesById.get(finding.rule)?.hidesSameSettingFindingsOf ?? []
 }
 
+/** Errors of the Kubernetes schema hide nothing here: a later step drops them if another error remains. */
 function dropExplainedStartupErrors(findings: Findings): Findings {
-  return preferBetterFindings(findings, {
-    isBetter: (finding) =>
+  return dropHiddenFindings(findings, {
+    hidesOthers: (finding) =>
       isError(finding) && finding.rule !== startupErrorRuleId && finding.rule !== kubernetesSchemaRuleId,
-    isWorse: (finding) => finding.rule === startupErrorRuleId,
+    canBeHidden: (finding) => finding.rule === startupErrorRuleId,
   })
 }
 
 function dropExplainedApiServerErrors(findings: Findings): Findings {
-  return preferBetterFindings(findings, {
-    isBetter: (finding) => isError(finding) && !apiServerRuleIds.has(finding.rule),
-    isWorse: (finding) => apiServerRuleIds.has(finding.rule),
+  return dropHiddenFindings(findings, {
+    hidesOthers: (finding) => isError(finding) && !apiServerRuleIds.has(finding.rule),
+    canBeHidden: (finding) => apiServerRuleIds.has(finding.rule),
   })
 }
 
@@ -178,17 +181,17 @@ function dropKubernetesSchemaDuplicates(findings: Findings): Findings {
  * forbids a change on a running virtual cluster.
  */
 function dropWarningsBesideErrors(findings: Findings): Findings {
-  return preferBetterFindings(findings, { isBetter: isError, isWorse: (finding) => !isError(finding) })
+  return dropHiddenFindings(findings, { hidesOthers: isError, canBeHidden: (finding) => !isError(finding) })
 }
 
-/** Drops each worse finding that is about the same setting as a better one. */
-function preferBetterFindings(
+/** Drops each finding that can be hidden, if a finding that hides others is about the same setting. */
+function dropHiddenFindings(
   findings: Findings,
-  { isBetter, isWorse }: Record<'isBetter' | 'isWorse', (finding: Finding) => boolean>,
+  { hidesOthers, canBeHidden }: Record<'hidesOthers' | 'canBeHidden', (finding: Finding) => boolean>,
 ): Findings {
-  const betterLocations = indexLocations(findings.filter(isBetter))
+  const hidingLocations = indexLocations(findings.filter(hidesOthers))
   const isRedundant = (finding: Finding): boolean =>
-    isWorse(finding) && overlapsLocations(finding, betterLocations)
+    canBeHidden(finding) && overlapsLocations(finding, hidingLocations)
   return findings.filter((finding) => !isRedundant(finding))
 }
 

@@ -46,7 +46,7 @@ export type Failure =
   | { readonly store: true } // The backing store is unavailable.
   | { readonly host: true } // The API server of the host cluster is unavailable.
 
-/** What ends an outage, the easiest first. */
+/** What ends an outage, the easiest first. These IDs are the values of `Recovery.until`. */
 const recoveryOrder = [
   'itself', // It ends without anyone acting.
   'hand', // Someone acts, for example by taking the node out of service.
@@ -153,6 +153,8 @@ export function buildFailureContext(
     unusableNodeNames: noNodeNames,
   }
   const reschedulingChecks: ReschedulingChecks = {
+    // The simulation of a drain has already moved the pods. On a failed node, the old pods stay Terminating
+    // until someone acts, and their anti-affinity can block their own replacements.
     byItself: drainResult
       ? (name) => drainResult.pods.some((pod) => pod.name === name && pod.node)
       : createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes, { areOldPodsTerminating: true }),
@@ -193,9 +195,12 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
   const { failure } = context
   const { startSeconds, persistentVolumeScope, storesClusterData } = pod.workload
   const hasPersistentVolume = persistentVolumeScope !== 'none'
-  const isDataLost = storesClusterData && ('disks' in failure || !hasPersistentVolume)
+  const isDiskFailure = 'disks' in failure
+  // Without a persistent volume, the data is gone whenever the pod is replaced.
+  const isDataLost = storesClusterData && (isDiskFailure || !hasPersistentVolume)
   if (isDataLost) return { until: 'restore' }
-  const onlyRestarts = 'restart' in failure || ('disks' in failure && !hasPersistentVolume)
+  const losesOnlyTemporaryFiles = isDiskFailure && !hasPersistentVolume
+  const onlyRestarts = 'restart' in failure || losesOnlyTemporaryFiles
   if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)

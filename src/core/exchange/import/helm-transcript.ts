@@ -141,6 +141,7 @@ function addLineToSections(sections: TranscriptSection[], lines: readonly string
   else if (currentSection) currentSection.endIndex = endIndex
 }
 
+/** Decides whether a line starts a section. The checks go from the most certain signs to mere guesses. */
 function classifyLine(context: LineInContext): LineRole {
   const { line, lineAbove, currentKind } = context
   if (currentKind === 'command' && lineContinuationPattern.test(lineAbove)) return 'continuation'
@@ -180,12 +181,14 @@ function classifyLabelOrTableLine({ line, currentKind }: LineInContext): LineRol
   const kindBelowHeading = sectionKindsByHeading.get(line.trimEnd())
   if (kindBelowHeading) return kindBelowHeading
   if (metadataLinePattern.test(line)) {
+    // The lines about each release begin with `NAME:`, so that line starts a new section.
     const isAboutSameRelease = currentKind === 'metadataLines' && !line.startsWith('NAME:')
     return isAboutSameRelease ? 'continuation' : 'metadataLines'
   }
   if (listHeaderPattern.test(line) || listRowPattern.test(line)) {
     return currentKind === 'releaseTable' ? 'continuation' : 'releaseTable'
   }
+  // The table of `helm history` ends the section above it, but has nothing that we read.
   return historyHeaderPattern.test(line) ? 'otherText' : null
 }
 
@@ -193,10 +196,12 @@ function classifyLabelOrTableLine({ line, currentKind }: LineInContext): LineRol
 function classifyStructuredStart(context: LineInContext): LineRole | null {
   const { line, currentKind, firstLineOfSection, isSecondLineOfSection } = context
   if (jsonStartPattern.test(line)) {
+    // For a release without values, Helm prints `null` right below `USER-SUPPLIED VALUES:`.
     const isRightBelowValuesHeading = hasValuesHeading(currentKind) && isSecondLineOfSection
     return isRightBelowValuesHeading ? 'continuation' : 'structuredOutput'
   }
   if (line.startsWith(yamlListItemStart)) {
+    // All releases of one list form one section. A section of JSON does not start with a dash.
     const isInYamlList = currentKind === 'structuredOutput' && firstLineOfSection.startsWith('-')
     return isInYamlList ? 'continuation' : 'structuredOutput'
   }

@@ -119,18 +119,23 @@ function describeMissingValues(): string {
  */
 export function explainUnreadableGuide(text: string, yamlFailure: ImportFailure): ImportFailure | null {
   const firstBlockIndex = text.split(/\r?\n/).findIndex((line) => blockStartPattern.test(line))
-  if (firstBlockIndex < 0) return null
+  const hasBlock = firstBlockIndex >= 0
+  if (!hasBlock) return null
+
+  // If the YAML parser got past the start of the block, the block is probably just a part of a string.
   const firstBlockLineNumber = firstBlockIndex + 1
-  const isValidYamlUpToBlock = yamlFailure.line > firstBlockLineNumber
-  if (isValidYamlUpToBlock) return null
+  const isErrorBelowBlockStart = yamlFailure.line > firstBlockLineNumber
+  if (isErrorBelowBlockStart) return null
 
   const blockFailure = findErrorInValuesBlocks(text)
   if (blockFailure) return blockFailure
 
-  // A values file can contain a script with a here-document in one of its strings. Then a key comes first.
-  const textBeforeBlock = text.split('\n').slice(0, firstBlockIndex).join('\n')
-  const isValuesFile = sectionKeyPattern.test(textBeforeBlock)
-  return isValuesFile ? null : createImportFailure('unrecognised', describeMissingValues())
+  // A broken values file can have a script with a here-document in one of its strings. Unlike a guide, it has
+  // a top-level key above the block, and its YAML error does help.
+  const textAboveBlock = text.split('\n').slice(0, firstBlockIndex).join('\n')
+  const isValuesFile = sectionKeyPattern.test(textAboveBlock)
+  if (isValuesFile) return null
+  return createImportFailure('unrecognised', describeMissingValues())
 }
 
 /** Returns the first YAML error in a code block or here-document that looks like vCluster values. */

@@ -44,6 +44,13 @@ interface NewValues {
   readonly valuesText: string | null
 }
 
+interface ValuesUpdate {
+  /** The file with the new values, or the unchanged file if nothing was written. */
+  readonly fileText: string
+  readonly valuesInFile: JsonObject
+  readonly hasNewValues: boolean
+}
+
 /**
  * Matches a field that may contain a chart version: `version: 0.36.1`, `tag = "0.36.1"` or
  * `"targetRevision": "0.36.1"`.
@@ -52,6 +59,7 @@ const versionFieldPattern =
   /\b(?<keyAndSeparator>(?:version|tag|targetRevision)["']?[ \t]*[:=][ \t]*)(?<oldValue>"[^"\n]*"|'[^'\n]*'|[^\s,{}#\]]+)/g
 const openingQuotePattern = /^["']/
 const digitPattern = /\d/
+/** Each field that is tried takes another import of the whole file, so their number is limited. */
 const maxVersionFields = 30
 
 /**
@@ -70,15 +78,13 @@ export async function updateInstallerFile(
   if (hasLegacyValuesFormat) return null
   const unwrittenParts: UpdatablePart[] = []
 
-  const textWithNewValues = isUpToDate(importedRelease, newValues) ? null : await writeValues(file, newValues)
-  const writtenValues = textWithNewValues === null ? importedRelease.values : newValues.values
-  const hasUnwrittenValues = textWithNewValues === null && !isSameJson(writtenValues, newValues.values)
-  if (hasUnwrittenValues) unwrittenParts.push('values')
-  let updatedText = textWithNewValues ?? fileText
+  const valuesUpdate = await updateValues(file, newValues)
+  if (!valuesUpdate.hasNewValues) unwrittenParts.push('values')
+  let updatedText = valuesUpdate.fileText
 
   const { version } = request
   if (version !== null && !hasChartVersion(importedRelease, version)) {
-    const textWithNewVersion = await writeVersion(updatedText, version, writtenValues, file)
+    const textWithNewVersion = await writeVersion(updatedText, version, valuesUpdate.valuesInFile, file)
     if (textWithNewVersion === null) unwrittenParts.push('version')
     else updatedText = textWithNewVersion
   }
@@ -105,6 +111,19 @@ function parseNewValues(valuesOrText: string | JsonObject): NewValues | null {
   return parsed.ok ? { values: parsed.values, valuesText: valuesOrText } : null
 }
 
+async function updateValues(file: InstallerFile, newValues: NewValues): Promise<ValuesUpdate> {
+  if (!isUpToDate(file.importedRelease, newValues)) {
+    const fileText = await writeValues(file, newValues)
+    if (fileText !== null) return { fileText, valuesInFile: newValues.values, hasNewValues: true }
+  }
+  const oldValues = file.importedRelease.values
+  return {
+    fileText: file.text,
+    valuesInFile: oldValues,
+    hasNewValues: isSameJson(oldValues, newValues.values),
+  }
+}
+
 /** Checks whether a release already has the new values and, if both sides have a YAML text, the same text. */
 function isUpToDate({ values, valuesFileText }: ImportedRelease, newValues: NewValues): boolean {
   if (!isSameJson(values, newValues.values)) return false
@@ -125,7 +144,9 @@ async function writeValues(file: InstallerFile, { values, valuesText }: NewValue
     writeValueDifferences(file.text, file.importedRelease, values),
   ]
   for (const editedText of editedTexts) {
-    if (editedText === null || addsExpandableSyntax(file.text, editedText)) continue
+    if (editedText === null) continue
+    // In an unquoted here-document, a shell or Terraform would replace a new text such as `${name}`.
+    if (addsExpandableSyntax(file.text, editedText)) continue
     const editedRelease = await file.importEditedText(editedText)
     if (isSameJson(editedRelease?.values, values)) return editedText
   }

@@ -5,16 +5,17 @@ import type { PasteRepair, PasteRepairResult } from './paste-repair.ts'
 import { removeColourCodes } from './terminal.ts'
 
 // Cleans the pasted output of a program, such as Helm or kubectl, of what was added on its way through
-// terminals, mails and web pages.
+// terminals, mails and web pages. `cleanPastedOutput` does this in two stages, which are also exported: the
+// first looks at the whole text, and the second at single lines.
 
-const repairSteps: readonly PasteRepair[] = [
+const pasteMarkRemovers: readonly PasteRepair[] = [
   removeColourCodes,
   removeInvisibleCharacters,
   removeCodeFence,
   removeOutputLineNumbers,
 ]
 
-/** A time at the start of a line looks like a line number, so shorter texts keep their numbers. */
+/** In only one or two lines, a number at the start may well be content, such as a time, and is kept. */
 const minLinesWithNumbers = 3
 
 /** Matches the marks with which mails and chats quote a line, such as `> > `. */
@@ -38,8 +39,8 @@ const charactersByHtmlEntity: Readonly<Record<string, string>> = {
 }
 
 /**
- * Removes the quote marks of a mail from a line, and restores the plain spaces, quotes and characters that
- * the program printed.
+ * The second stage: removes the quote marks of a mail from a line, and restores the plain spaces, quotes and
+ * characters that the program printed.
  */
 export const normalizeOutputLine = (line: string): string =>
   line
@@ -51,13 +52,13 @@ export const normalizeOutputLine = (line: string): string =>
     .replaceAll(quoteEscapePattern, '')
 
 /**
- * Returns the lines of a text without colours, invisible characters, line numbers and code fences. A removed
- * line stays as an empty one, so each line keeps its index.
+ * The first stage: returns the lines of a text without colours, invisible characters, line numbers and code
+ * fences. A removed line stays as an empty one, so each line keeps its index.
  */
 export function splitLinesWithoutPasteMarks(text: string): readonly string[] {
   let lines: readonly string[] = text.replace(byteOrderMarkPattern, '').split(lineBreakPattern)
-  for (const step of repairSteps) {
-    const result = step(lines)
+  for (const removeMarks of pasteMarkRemovers) {
+    const result = removeMarks(lines)
     // A step that finds nothing, or a problem that it cannot repair, leaves the lines as they are.
     if (result && 'lines' in result) lines = result.lines
   }
@@ -69,6 +70,7 @@ export function splitLinesWithoutPasteMarks(text: string): readonly string[] {
  * YAML, so commands and indentation are kept.
  */
 export const cleanPastedOutput = (text: string): readonly string[] =>
+  // Empty lines are skipped only to save time.
   splitLinesWithoutPasteMarks(text).map((line) => (line === '' ? line : normalizeOutputLine(line)))
 
 function removeOutputLineNumbers(lines: readonly string[]): PasteRepairResult | null {

@@ -20,6 +20,10 @@ interface OpenLevel {
   isList: boolean
 }
 
+interface LevelWithDepth extends OpenLevel {
+  readonly depth: number
+}
+
 const indentStep = '  '
 /** Stands for a value whose structure is defined by Kubernetes, and not by the chart. */
 const schemalessSetting: KnownSettingsTree = { data: null, children: new Map() }
@@ -54,7 +58,7 @@ export function indentFlatLines(lines: readonly string[], tree: KnownSettingsTre
   const indentedLines: string[] = []
   for (const line of lines) {
     const staysAtMargin = isBlankLine(line) || commentOrDocumentMarkerPattern.test(line)
-    const depth = staysAtMargin ? 0 : addLine(line, openLevels)
+    const depth = staysAtMargin ? 0 : placeLineInOpenLevels(line, openLevels)
     if (depth === null) return null
     indentedLines.push(indentStep.repeat(depth) + line)
   }
@@ -62,10 +66,11 @@ export function indentFlatLines(lines: readonly string[], tree: KnownSettingsTre
 }
 
 /**
- * Adds a line to the open level that it belongs to, and returns the depth of that level. Returns null if the
- * level is not certain.
+ * Adds a line to the open level that it belongs to, and returns the depth of that level. This changes
+ * `openLevels`: deeper levels are closed, and the line may open a new one. Returns null if the level is not
+ * certain.
  */
-function addLine(line: string, openLevels: OpenLevel[]): number | null {
+function placeLineInOpenLevels(line: string, openLevels: OpenLevel[]): number | null {
   const { dash, content = '' } = dashAndContentPattern.exec(line)?.groups ?? {}
   const entry = parseEntry(content)
   if (dash) return addListItem(entry, openLevels)
@@ -120,35 +125,43 @@ function findChildSetting(parent: KnownSettingsTree, key: string): KnownSettings
 }
 
 /**
- * Returns the depth of the open map to which a key belongs, or null if that is not certain. Only maps that
- * lack the key so far count. The deepest map that has a setting of this name wins. If there is none, the
- * deepest map that takes any key wins: a schemaless map, or one with the child `*`.
+ * Returns the depth of the open map to which a key belongs, or null if that is not certain. The deepest map
+ * that has a setting of this name wins, and otherwise a map that takes any key.
  */
 function findKeyDepth(key: string, openLevels: readonly OpenLevel[]): number | null {
-  const levelsWithoutKey = openLevels
+  // A map cannot have the same key twice.
+  const candidates = openLevels
     .map((level, depth) => ({ ...level, depth }))
     .filter(({ usedKeys }) => !usedKeys.has(key))
-  const schemalessMaps = levelsWithoutKey.filter(({ setting, isList }) => !isList && isSchemaless(setting))
+  const mapWithSetting = candidates.findLast(({ setting }) => setting.children.has(key))
+  if (!mapWithSetting) return findDepthOfUnknownKey(candidates)
+  const isTopLevelSetting = mapWithSetting.depth === 0
+  if (isTopLevelSetting) return mapWithSetting.depth
+
+  // A key such as `name` may be a setting of an outer map, but also a Kubernetes field of an open list item.
+  const schemalessMap = candidates.findLast(isSchemalessMap)
+  const mayBelongToListItem =
+    schemalessMap && schemalessMap.depth > mapWithSetting.depth && isListItem(schemalessMap.depth, openLevels)
+  return mayBelongToListItem ? null : mapWithSetting.depth
+}
+
+/**
+ * Returns the depth of the deepest map that takes any key: a schemaless map, or one with the child `*`.
+ * Returns null if there is no such map, or if the choice is not certain.
+ */
+function findDepthOfUnknownKey(candidates: readonly LevelWithDepth[]): number | null {
+  const wildcardMap = candidates.findLast(({ setting }) => setting.children.has('*'))
+  const schemalessMaps = candidates.filter(isSchemalessMap)
   const schemalessMap = schemalessMaps.at(-1)
-
-  const mapWithSetting = levelsWithoutKey.findLast(({ setting }) => setting.children.has(key))
-  if (mapWithSetting) {
-    // A Kubernetes field in a list item, such as `name`, can have the same name as a setting of an outer map.
-    const hasDeeperSchemalessItem =
-      schemalessMap &&
-      schemalessMap.depth > mapWithSetting.depth &&
-      isListItem(schemalessMap.depth, openLevels)
-    const isNestedSetting = mapWithSetting.depth > 0
-    const isAmbiguous = isNestedSetting && hasDeeperSchemalessItem
-    return isAmbiguous ? null : mapWithSetting.depth
-  }
-
-  const wildcardMap = levelsWithoutKey.findLast(({ setting }) => setting.children.has('*'))
   if (!schemalessMap) return wildcardMap?.depth ?? null
   if (wildcardMap && wildcardMap.depth > schemalessMap.depth) return wildcardMap.depth
-  // With several schemaless maps open, only the first key of the deepest one is certain.
-  const isAmbiguous = schemalessMaps.length > 1 && schemalessMap.usedKeys.size > 0
-  return isAmbiguous ? null : schemalessMap.depth
+  // A map that was just opened needs a first key. Any later key could also belong to an outer schemaless map.
+  const mayBelongToOuterMap = schemalessMaps.length > 1 && schemalessMap.usedKeys.size > 0
+  return mayBelongToOuterMap ? null : schemalessMap.depth
+}
+
+function isSchemalessMap({ setting, isList }: OpenLevel): boolean {
+  return !isList && isSchemaless(setting)
 }
 
 function isListItem(depth: number, openLevels: readonly OpenLevel[]): boolean {

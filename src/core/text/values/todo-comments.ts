@@ -90,6 +90,7 @@ function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
   const { start, end, lineStart } = comment
   const { dottedKeys, description = '' } = todoPattern.exec(source.slice(start, end))?.groups ?? {}
   if (dottedKeys === undefined) return null
+  // A wrapped description starts on the next line, so the first line ends with the marker and a comma.
   const isWrapped = source.endsWith(`${todoMarker},`, end)
   const continuationMatch = isWrapped ? continuationLinesPattern.exec(source.slice(end)) : null
   const continuationText = continuationMatch?.[0] ?? ''
@@ -109,18 +110,10 @@ function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
 function createParentPathFinder({ source, root }: ValuesDocument): (todo: ParsedTodo) => Path {
   const keys = walkYamlKeys(root)
   let nextKey = keys.next().value
-  // This stack has the last key that was passed, and the keys around it, the outermost first.
-  const enclosingKeys: EnclosingKey[] = []
-  const passKey = (key: YamlKeyLocation): void => {
-    const lineStart = source.lastIndexOf('\n', key.offset - 1) + 1
-    const column = key.offset - lineStart
-    const parentIndex = enclosingKeys.findLastIndex((enclosing) => enclosing.column < column)
-    enclosingKeys.splice(parentIndex + 1)
-    enclosingKeys.push({ key, column })
-  }
+  let enclosingKeys: readonly EnclosingKey[] = []
   return (todo) => {
     while (nextKey && nextKey.offset < todo.start) {
-      passKey(nextKey)
+      enclosingKeys = enterKey(enclosingKeys, nextKey, source)
       nextKey = keys.next().value
     }
     const parent = enclosingKeys.findLast(
@@ -128,6 +121,21 @@ function createParentPathFinder({ source, root }: ValuesDocument): (todo: Parsed
     )
     return parent?.key.path ?? []
   }
+}
+
+/**
+ * Returns the keys that enclose the text after `key`, the outermost first: those that are indented less than
+ * `key`, and `key` itself.
+ */
+function enterKey(
+  enclosingKeys: readonly EnclosingKey[],
+  key: YamlKeyLocation,
+  source: string,
+): readonly EnclosingKey[] {
+  const lineStart = source.lastIndexOf('\n', key.offset - 1) + 1
+  const column = key.offset - lineStart
+  const parentIndex = enclosingKeys.findLastIndex((enclosing) => enclosing.column < column)
+  return [...enclosingKeys.slice(0, parentIndex + 1), { key, column }]
 }
 
 function canHaveIndentedChildren({ kind, isFlow }: YamlNode): boolean {
@@ -216,7 +224,10 @@ function findOffsetAbove(source: string, child: YamlChild, column: number): numb
  * does not separate them from the key.
  */
 function skipCommentsAbove(source: string, lineStart: number, column: number): number {
-  if (column === 0 || lineStart === 0) return lineStart
+  // The comments above a top-level key may be the header of the file, which must stay at the top.
+  const isTopLevelKey = column === 0
+  const isFirstLine = lineStart === 0
+  if (isTopLevelKey || isFirstLine) return lineStart
   const lineBreakLength = source.endsWith('\r\n', lineStart) ? 2 : 1
   const lineAbove = findSourceLine(source, lineStart - lineBreakLength)
   const lineText = source.slice(lineAbove.start, lineAbove.end)

@@ -47,7 +47,9 @@ const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
 
 /** What setting up the new store needs to know about the state before the change. */
 interface StoreChange {
-  readonly oldValues: JsonObject
+  /** The values before the settings of the old store were removed. */
+  readonly originalValues: JsonObject
+  /** Undefined if the old store was external. */
   readonly oldClaimPath: string | undefined
   /** The volume claim of the old store, or that of a preset if the old store was external. */
   readonly dataClaim: Json | undefined
@@ -59,15 +61,19 @@ interface StoreChange {
  * its new volume. If the control plane has several replicas, a deployed etcd gets three members, and SQLite
  * reduces the replicas to one.
  */
-export function withBackingStore(oldValues: JsonObject, store: Store, presetInput: PresetInput): JsonObject {
-  const oldStore = readStoreId(oldValues)
-  if (oldStore === store) return oldValues
+export function withBackingStore(
+  originalValues: JsonObject,
+  store: Store,
+  presetInput: PresetInput,
+): JsonObject {
+  const oldStore = readStoreId(originalValues)
+  if (oldStore === store) return originalValues
   const oldClaimPath = dataClaimPaths[oldStore]
   const dataClaim = oldClaimPath
-    ? getDottedValue(oldValues, oldClaimPath)
-    : buildPresetClaim(oldValues, presetInput)
-  const change = { oldValues, oldClaimPath, dataClaim, presetInput }
-  const values = withoutOtherStores(oldValues, oldStore, store)
+    ? getDottedValue(originalValues, oldClaimPath)
+    : buildPresetClaim(originalValues, presetInput)
+  const change = { originalValues, oldClaimPath, dataClaim, presetInput }
+  const values = withoutOtherStores(originalValues, oldStore, store)
   // SQLite is the default, so it need not be turned on.
   if (store === 'sqlite') return setUpSqlite(values, change)
 
@@ -94,6 +100,10 @@ function hasSeveralReplicas(values: JsonObject): boolean {
   return Number(getDottedValue(values, replicasPath) ?? 1) > 1
 }
 
+/**
+ * Builds the volume claim that a preset would have: SSDs for several replicas, and otherwise a storage class
+ * only if the default class is not usable.
+ */
 function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | undefined {
   if (hasSeveralReplicas(values)) return buildSsdPersistence('10Gi', presetInput)['volumeClaim']
   const { storageClass, hasUsableDefaultStorageClass } = presetInput
@@ -101,8 +111,8 @@ function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | 
 }
 
 /** Removes the settings of every store but the new one, and what was added elsewhere for the old store. */
-function withoutOtherStores(oldValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
-  let values = withoutOldClaim(oldValues, oldStore, newStore)
+function withoutOtherStores(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+  let values = withoutOldClaim(originalValues, oldStore, newStore)
   // If the migration stayed on, embedded etcd would get an empty etcd to copy from.
   values = withDottedValue(values, migrationPath, undefined)
   for (const store of backingStores) {
@@ -116,22 +126,22 @@ function withoutOtherStores(oldValues: JsonObject, oldStore: Store, newStore: St
  * Removes the settings of the old store's claim. If the new store does not use the same claim, the claim's
  * `enabled: true` is removed too.
  */
-function withoutOldClaim(oldValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+function withoutOldClaim(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
   const claimPath = dataClaimPaths[oldStore]
-  if (claimPath === undefined) return oldValues
+  if (claimPath === undefined) return originalValues
   const isDataLeaving = claimPath !== dataClaimPaths[newStore]
-  const isClaimEnabled = getDottedValue(oldValues, `${claimPath}.enabled`) === true
-  let values = oldValues
+  const isClaimEnabled = getDottedValue(originalValues, `${claimPath}.enabled`) === true
+  let values = originalValues
   if (isDataLeaving && isClaimEnabled) values = withDottedValue(values, `${claimPath}.enabled`, undefined)
   for (const key of movedClaimKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
   return values
 }
 
 /** Removes the volume and the mount for the certificates of an external store. */
-function withoutCertificates(oldValues: JsonObject, store: Store): JsonObject {
+function withoutCertificates(inputValues: JsonObject, store: Store): JsonObject {
   const volumeName = certificateVolumeNames[store]
-  if (!volumeName) return oldValues
-  let values = oldValues
+  if (!volumeName) return inputValues
+  let values = inputValues
   for (const key of ['addVolumes', 'addVolumeMounts']) {
     const path = `${statefulSetPath}.persistence.${key}`
     const items = getDottedValue(values, path)
@@ -148,29 +158,31 @@ function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
 }
 
 /** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
-function setUpSqlite(values: JsonObject, { oldValues, dataClaim }: StoreChange): JsonObject {
-  if (!hasSeveralReplicas(oldValues)) return withControlPlaneClaim(values, dataClaim)
+function setUpSqlite(values: JsonObject, { originalValues, dataClaim }: StoreChange): JsonObject {
+  if (!hasSeveralReplicas(originalValues)) return withControlPlaneClaim(values, dataClaim)
   const valuesWithOneReplica = withDottedValue(withoutDisruptionBudgets(values), replicasPath, undefined)
   return withControlPlaneClaim(valuesWithOneReplica, dataClaim)
 }
 
 function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject {
-  const { oldValues, oldClaimPath, dataClaim, presetInput } = change
-  // During a migration to embedded etcd, the deployed etcd still has its settings. They must not be
-  // overwritten, so the claim settings are put back where they were.
-  const isEtcdAlreadyConfigured = isObject(getDottedValue(oldValues, etcdStatefulSetPath))
+  const { originalValues, oldClaimPath, dataClaim, presetInput } = change
+  // If the user goes back during a migration to embedded etcd, the deployed etcd still has settings of its
+  // own, which must not be overwritten. The claim settings, which `withoutOldClaim` has removed, therefore
+  // return to the old store's claim instead of moving to that of etcd.
+  const isEtcdAlreadyConfigured = isObject(getDottedValue(originalValues, etcdStatefulSetPath))
   if (isEtcdAlreadyConfigured)
     return oldClaimPath ? withClaimSettings(values, oldClaimPath, dataClaim) : values
 
-  const valuesWithMembers = hasSeveralReplicas(oldValues) ? withEtcdMembers(values, presetInput) : values
+  const valuesWithMembers = hasSeveralReplicas(originalValues) ? withEtcdMembers(values, presetInput) : values
   const valuesWithClaim = withClaimSettings(valuesWithMembers, etcdClaimPath, dataClaim)
   return copySchedulingToEtcd(valuesWithClaim)
 }
 
 /** Adds the preset's settings for an external etcd, and mounts the client certificate that it requires. */
-function setUpExternalEtcd(oldValues: JsonObject, presetInput: PresetInput): JsonObject {
+function setUpExternalEtcd(inputValues: JsonObject, presetInput: PresetInput): JsonObject {
   const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
-  let values = withoutCertificates(oldValues, 'external-etcd')
+  // A certificate volume that is left from an earlier use of an external etcd must not appear twice.
+  let values = withoutCertificates(inputValues, 'external-etcd')
   values = mergeValuesInOrder([values, { controlPlane: { backingStore } }])
   for (const [key, certificateItems] of Object.entries(persistence)) {
     const path = `${statefulSetPath}.persistence.${key}`
@@ -188,11 +200,11 @@ function withControlPlaneClaim(values: JsonObject, sourceClaim: Json | undefined
 
 /** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
 function withClaimSettings(
-  oldValues: JsonObject,
+  inputValues: JsonObject,
   claimPath: string,
   sourceClaim: Json | undefined,
 ): JsonObject {
-  let values = oldValues
+  let values = inputValues
   for (const key of movedClaimKeys) {
     values = withDottedValue(values, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
   }
@@ -209,8 +221,8 @@ function withEtcdMembers(values: JsonObject, presetInput: PresetInput): JsonObje
 }
 
 /** Lets the etcd members run on the nodes that were chosen for the control plane. */
-function copySchedulingToEtcd(oldValues: JsonObject): JsonObject {
-  let values = oldValues
+function copySchedulingToEtcd(inputValues: JsonObject): JsonObject {
+  let values = inputValues
   for (const key of ['nodeSelector', 'tolerations', 'priorityClassName']) {
     const controlPlaneValue = getDottedValue(values, `${statefulSetPath}.scheduling.${key}`)
     values = withDottedValue(values, `${etcdStatefulSetPath}.scheduling.${key}`, controlPlaneValue)

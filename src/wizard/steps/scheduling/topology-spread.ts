@@ -77,7 +77,8 @@ function updateConstraints(
 
   const oldConstraint = constraints.find(isManaged)
   const newConstraint = buildConstraint(oldConstraint, answer, options, config)
-  // An existing constraint keeps its position. A new one goes first for nodes, and last for zones.
+  // An existing constraint keeps its position. A new one goes first for nodes and last for zones, so that the
+  // order does not depend on which question the user answers first.
   if (oldConstraint) return otherConstraints.toSpliced(constraints.indexOf(oldConstraint), 0, newConstraint)
   return options.spreadAcross === 'nodes'
     ? [newConstraint, ...otherConstraints]
@@ -92,12 +93,11 @@ function buildConstraint(
   config: Config,
 ): JsonObject {
   const isRequired = answer === spreadRequired
-  const baseFields =
+  const inheritedFields =
     isRequired && options.fieldsWhenRequired ? options.fieldsWhenRequired : asMap(oldConstraint)
-  const { minDomains: baseMinDomains, ...otherFields } = baseFields
-  const minDomains = baseMinDomains === undefined ? getDefaultMinDomains(options, config) : baseMinDomains
+  const { minDomains = getDefaultMinDomains(options, config), ...otherFields } = inheritedFields
   const fields: Record<string, Json> = { maxSkew: 1, ...otherFields }
-  // Kubernetes accepts `minDomains` only with DoNotSchedule.
+  // Kubernetes accepts `minDomains` only with DoNotSchedule, so any other answer drops it.
   if (isRequired && minDomains !== undefined) fields['minDomains'] = minDomains
   return {
     ...fields,
@@ -120,12 +120,15 @@ function getDefaultMinDomains(options: SpreadOptions, config: Config): number | 
 function isManagedConstraint(constraint: Json, options: SpreadOptions, config: Config): boolean {
   if (!isObject(constraint) || constraint['topologyKey'] !== topologyKeys[options.spreadAcross]) return false
   const selectedLabels = asMap(asMap(constraint['labelSelector'])['matchLabels'])
-  if (options.appLabel !== null) return doLabelsSelectApp(selectedLabels, options.appLabel)
-  return hasExactlyKeys(selectedLabels, Object.keys(getDnsPodLabels(config)))
+  const { appLabel } = options
+  const isForCoredns = appLabel === null
+  if (isForCoredns) return hasExactlyKeys(selectedLabels, Object.keys(getDnsPodLabels(config)))
+  return doLabelsSelectApp(selectedLabels, appLabel)
 }
 
 function getPodLabels(appLabel: string | null, config: Config): JsonObject {
-  return appLabel === null ? getDnsPodLabels(config) : { app: appLabel, release: config.release.name }
+  const isForCoredns = appLabel === null
+  return isForCoredns ? getDnsPodLabels(config) : { app: appLabel, release: config.release.name }
 }
 
 /**

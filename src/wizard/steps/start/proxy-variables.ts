@@ -41,6 +41,9 @@ interface ProxySettings {
 
 type Exemptions = readonly string[]
 
+/** Writing this value removes a variable. It is also what a missing variable reads as. */
+const noValue = ''
+
 const proxyUrlVariablePattern = /^(?:HTTPS?_PROXY|https?_proxy)$/
 
 export const isProxyUrlVariableName = (name: string): boolean => proxyUrlVariablePattern.test(name)
@@ -51,17 +54,18 @@ export function readProxySettings(config: Config): ProxySettings {
   const urlVariable =
     findProxyVariable(variables, 'HTTPS_PROXY') ?? findProxyVariable(variables, 'HTTP_PROXY')
   const noProxyVariable = findProxyVariable(variables, 'NO_PROXY')
-  const url = urlVariable ? urlVariable.value : ''
-  const noProxyText = noProxyVariable ? noProxyVariable.value : ''
-  if (noProxyText === null) return { url, userExemptions: null }
+  const url = urlVariable ? urlVariable.value : noValue
+  const noProxyText = noProxyVariable ? noProxyVariable.value : noValue
+  const isNoProxyFromReference = noProxyText === null
+  if (isNoProxyFromReference) return { url, userExemptions: null }
   const userExemptions = subtract(splitCommaSeparatedList(noProxyText), listRequiredExemptions(config))
   return { url, userExemptions: userExemptions.join(',') }
 }
 
-/** A proxy whose URL comes from a Secret or ConfigMap counts too. */
 export function hasHttpProxy(config: Config): boolean {
   const { url } = readProxySettings(config)
-  return url === null || url !== ''
+  const isUrlFromReference = url === null
+  return isUrlFromReference || url !== noValue
 }
 
 /** Returns the name of the Secret with the proxy's login, or an empty string if there is none. */
@@ -71,18 +75,18 @@ export function readProxySecretName(config: Config): string {
 
 /** Adds or changes the proxy. An empty `url` removes it. */
 export function withProxyUrl(config: Config, url: string): Config {
-  if (url === '') return removeProxy(config)
+  if (url === noValue) return removeProxy(config)
   if (!hasHttpProxy(config)) return addProxy(config, url)
   // Only the variables with the old URL change, so that a different proxy for plain HTTP stays.
   const oldUrl = readProxySettings(config).url
   const variablesWithOldUrl = listUrlVariables(config).filter(({ value }) => value === oldUrl)
-  return rewriteVariables(config, variablesWithOldUrl, () => url)
+  return rewriteOrRemoveVariables(config, variablesWithOldUrl, () => url)
 }
 
 /** Makes every proxy URL take its login from a Secret. An empty `secretName` undoes that. */
 export function withLoginSecret(config: Config, secretName: string): Config {
-  const variablesWithUrl = listUrlVariables(config).filter(({ value }) => value)
-  const configWithUrls = rewriteVariables(
+  const variablesWithUrl = listUrlVariables(config).filter(({ value }) => value !== null && value !== noValue)
+  const configWithUrls = rewriteOrRemoveVariables(
     config,
     variablesWithUrl,
     secretName === '' ? withoutLoginReferences : withLoginReferences,
@@ -121,7 +125,7 @@ function addProxy(config: Config, url: string): Config {
     name,
     value: url,
   }))
-  const rewrittenConfig = rewriteVariables(config, urlVariables, () => url)
+  const rewrittenConfig = rewriteOrRemoveVariables(config, urlVariables, () => url)
   const configWithUrl = appendVariables(rewrittenConfig, missingVariables)
   const requiredExemptions = listRequiredExemptions(config)
   return changeExemptions(configWithUrl, (exemptions) => [...requiredExemptions, ...exemptions])
@@ -130,8 +134,7 @@ function addProxy(config: Config, url: string): Config {
 /** Removes the URL variables and the required exemptions. The user's exemptions stay. */
 function removeProxy(config: Config): Config {
   const requiredExemptions = listRequiredExemptions(config)
-  // An empty value removes a variable.
-  const configWithoutUrl = rewriteVariables(config, listUrlVariables(config), () => '')
+  const configWithoutUrl = rewriteOrRemoveVariables(config, listUrlVariables(config), () => noValue)
   return changeExemptions(configWithoutUrl, (exemptions) => subtract(exemptions, requiredExemptions))
 }
 
@@ -150,16 +153,14 @@ function changeExemptions(config: Config, change: (exemptions: Exemptions) => Ex
   )
   if (variables.length > 0) {
     const literalVariables = variables.filter(({ value }) => value !== null)
-    return rewriteVariables(config, literalVariables, computeValue)
+    return rewriteOrRemoveVariables(config, literalVariables, computeValue)
   }
-  const value = computeValue('')
-  return value === '' ? config : appendVariables(config, [{ name: 'NO_PROXY', value }])
+  const value = computeValue(noValue)
+  return value === noValue ? config : appendVariables(config, [{ name: 'NO_PROXY', value }])
 }
 
-/**
- * Replaces the value of each variable with `computeValue(oldValue)`. An empty result removes the variable.
- */
-function rewriteVariables(
+/** Replaces the value of each variable with `computeValue(oldValue)`, or removes it if that is `noValue`. */
+function rewriteOrRemoveVariables(
   config: Config,
   variables: readonly EnvVariable[],
   computeValue: (oldValue: string) => string,
@@ -167,7 +168,7 @@ function rewriteVariables(
   let newConfig = config
   // The last variable comes first, so that a removal does not shift the indexes that are still needed.
   for (const variable of variables.toReversed()) {
-    const newValue = computeValue(variable.value ?? '')
+    const newValue = computeValue(variable.value ?? noValue)
     if (newValue !== variable.value) newConfig = setOrRemoveVariable(newConfig, variable, newValue)
   }
   return newConfig
@@ -178,7 +179,8 @@ function setOrRemoveVariable(config: Config, { path, name }: EnvVariable, value:
   const listPath = path.slice(0, -1)
   const index = Number(path.at(-1))
   const oldItems = readList(config, listPath)
-  const newItems = value === '' ? oldItems.toSpliced(index, 1) : oldItems.toSpliced(index, 1, { name, value })
+  const newItems =
+    value === noValue ? oldItems.toSpliced(index, 1) : oldItems.toSpliced(index, 1, { name, value })
   return writeList(config, listPath, newItems)
 }
 

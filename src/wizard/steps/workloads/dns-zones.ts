@@ -45,6 +45,7 @@ interface FileStorage {
 
 /** The rules that one setting of the network policy must contain. */
 interface PolicyRuleList {
+  /** The dotted path of the setting; null if the chart does not have it. */
   readonly path: string | null
   readonly items: readonly Json[]
 }
@@ -115,7 +116,9 @@ export const dnsZonesSetUp: SetUp = {
 
 /**
  * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule goes into the
- * list for the control plane if CoreDNS is embedded, and otherwise into the list for workloads.
+ * list for the control plane if CoreDNS is embedded, and otherwise into the list for workloads. `rulePaths`
+ * has the paths of these two lists. All other lists, and any further fields of a list, are returned
+ * unchanged.
  */
 export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
   rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
@@ -220,6 +223,7 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
   }
   const volume = { name: volumeName, downwardAPI: { items: [downwardApiItem] } }
   const mount = { name: volumeName, mountPath: importedFolder, readOnly: true }
+  // A fixed order gives the same values whether the user sets up the zones or the API server's files first.
   const sortOrder = [volumeName, ...apiServerVolumeOrder]
   const valuesWithVolume = withKeyedItem(
     values,
@@ -248,6 +252,7 @@ function withFileInConfigMap(manifests: Json | undefined, fileText: string | und
   const configMap = readConfigMap(manifests)
   const data = setOrRemoveKey(configMap['data'], fileName, fileText)
   const configMapTexts = data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : []
+  // A fixed order gives the same manifests whether the user adds the zones or the administrators first.
   const sortOrder = [configMapKey, administratorBindingKey]
   // `withKeyedItem` edits whole values, so the manifests are put into otherwise empty values.
   const oldValues = withDottedValue({}, virtualClusterManifestsPath, manifests)

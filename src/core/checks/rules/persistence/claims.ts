@@ -56,10 +56,7 @@ export const claimSizeRules: readonly Rule[] = [
     title: 'Invalid volume size',
     why: 'A size is a number with a unit and no space, such as 10Gi.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],
-    check: (context) =>
-      listClaimSizes(context)
-        .filter(({ bytes }) => bytes <= 0)
-        .map(reportInvalidSize),
+    check: (context) => listClaimSizes(context).filter(isInvalidSize).map(reportInvalidSize),
     examples: {
       bad: [sizeExample('10 GB'), sizeExample('10gb'), etcdSizeExample('ten'), sizeExample('0')],
       good: [sizeExample('10Gi'), sizeExample('10G'), sizeExample('1')],
@@ -175,11 +172,15 @@ function buildSizeFix(path: Path, size: string): Fix {
   return fix.safe(t`Use ${size}`, editValue.set(path, size))
 }
 
+/** A size must be a quantity above 0. */
+function isInvalidSize({ bytes }: ClaimSize): boolean {
+  return bytes <= 0
+}
+
 /** Finds the valid sizes that are smaller than a limit. */
 function findSizesBelow(context: RuleContext, limit: { gibibytes: number }): readonly ClaimSize[] {
-  return listClaimSizes(context).filter(
-    ({ bytes }) => bytes > 0 && bytes < limit.gibibytes * bytesPerGibibyte,
-  )
+  const limitBytes = limit.gibibytes * bytesPerGibibyte
+  return listClaimSizes(context).filter((size) => !isInvalidSize(size) && size.bytes < limitBytes)
 }
 
 /** Lists the sizes of the claims that the chart renders from `volumeClaim`. */

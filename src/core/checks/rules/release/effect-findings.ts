@@ -38,42 +38,48 @@ export function rateChangeEffects({ changes }: RuleContext, effectIds: readonly 
 }
 
 function selectEffects({ effects }: ChangeAnalysis, effectIds: readonly EffectId[]): readonly ChangeEffect[] {
-  return effects.filter(({ name }) => effectIds.includes(name))
+  return effects.filter(({ name: effectId }) => effectIds.includes(effectId))
 }
 
+/**
+ * Builds the finding for one effect. Its fix migrates the data if that is possible, or else undoes the
+ * effect.
+ */
 function reportEffect(context: RuleContext, changes: ChangeAnalysis, effect: ChangeEffect): RawFinding {
   const { runningRelease, newRelease } = changes
-  const correction = findValueCorrection(runningRelease, newRelease, effect)
-  const correctedPaths = correction?.edits.map(({ path }) => path) ?? []
+  const undoChange = findValueCorrection(runningRelease, newRelease, effect)
+  const undoPaths = undoChange?.edits.map(({ path }) => path) ?? []
   let finding: RawFinding = {
-    paths: chooseFindingPaths(context, effect, correctedPaths),
+    paths: chooseFindingPaths(context, effect, undoPaths),
     message: describeEffect(runningRelease, newRelease, effect),
   }
-  const isCausedByChartVersion = effect.paths.length === 0 && runningRelease.catalog !== newRelease.catalog
-  if (isCausedByChartVersion) finding = { ...finding, configField: 'chart' }
+  const doesChartChange = runningRelease.catalog !== newRelease.catalog
+  const isCausedBySetting = effect.paths.length > 0
+  if (doesChartChange && !isCausedBySetting) finding = { ...finding, configField: 'chart' }
 
   const migrationFix = buildMigrationFix(changes, effect)
   // An effect that is only a note need not be undone.
   const undoFix =
-    correction && effect.severity !== 'info' ? fix.toConfirm(correction.title, ...correction.edits) : null
+    undoChange && effect.severity !== 'info' ? fix.toConfirm(undoChange.title, ...undoChange.edits) : null
   if (migrationFix && undoFix) return { ...finding, fix: migrationFix, alternatives: [undoFix] }
   const onlyFix = migrationFix ?? undoFix
   return onlyFix ? { ...finding, fix: onlyFix } : finding
 }
 
 /**
- * Returns the paths that a finding points to: the corrected paths that lie within the effect's settings. If
- * there are none, returns all of the effect's settings that the chart supports.
+ * Returns the paths that a finding points to: those of `undoPaths`, which undoing the effect would edit, that
+ * lie within the effect's settings. If there are none, returns all of the effect's settings that the chart
+ * supports.
  */
 function chooseFindingPaths(
   { catalog }: RuleContext,
   effect: ChangeEffect,
-  correctedPaths: readonly Path[],
+  undoPaths: readonly Path[],
 ): readonly Path[] {
   const effectPaths = effect.paths.filter((path) => supportsSetting(catalog, path))
   const isWithinEffect = (path: Path): boolean =>
     effectPaths.some((effectPath) => isPathPrefix(effectPath, path))
-  const precisePaths = correctedPaths.filter(isWithinEffect)
+  const precisePaths = undoPaths.filter(isWithinEffect)
   return precisePaths.length > 0 ? precisePaths : effectPaths
 }
 
@@ -89,9 +95,9 @@ function buildMigrationFix({ runningRelease, newRelease }: ChangeAnalysis, effec
 }
 
 /**
- * Adds the workaround for a change that a plain upgrade cannot make. If Kubernetes or vCluster merely refuses
- * the change, and manual steps make it possible, the finding also becomes a warning. It stays an error if
- * skipping the steps causes damage.
+ * If a plain upgrade cannot make the change, records what the user can do instead, such as taking manual
+ * steps. If Kubernetes or vCluster merely refuses the change, and manual steps make it possible, the finding
+ * also becomes a warning. It stays an error if skipping the steps causes damage.
  *
  * Only the web page uses this, because a pipeline would skip the manual steps.
  */

@@ -38,7 +38,8 @@ const installCommands: InstallCommands = {
     ),
   ],
   describeExpectedResult: () => t`Helm prints “STATUS: deployed” and does not wait for the pods.`,
-  // A new release uses `helm install`, which rejects a name that is in use.
+  // Only an upgrade gets `helm upgrade --install`. A new release gets `helm install`, which rejects a name
+  // that is in use.
   takesOverExistingRelease: () => false,
 }
 
@@ -75,7 +76,7 @@ export const helmTool: InstallerSupport = {
   valuesSource: 'input', // Helm can read the values from standard input.
   runsHelm: true,
   fleetSupport: {
-    writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, []),
+    writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, /* installerNotes */ []),
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
     getClusterInstallerFields: getFleetValuesFilesField,
   },
