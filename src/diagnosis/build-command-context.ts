@@ -75,28 +75,34 @@ function findDockerCluster({ parsedOutput }: ProblemInvestigation): VirtualClust
 }
 
 /**
- * Returns the namespace for the commands, which is usually that on the host cluster. If the pasted text comes
- * from inside the virtual cluster and its symptom cannot show the root cause, the namespace in there is
- * preferred.
+ * Returns the namespace for the commands: the one inside the virtual cluster if they run there, and otherwise
+ * the one on the host cluster.
  */
-function chooseNamespace({ problemDetails, diagnosedCluster }: ProblemInvestigation): string | undefined {
-  const { subject, symptom } = problemDetails.problem
+function chooseNamespace(investigation: ProblemInvestigation): string | undefined {
+  const { problemDetails, diagnosedCluster } = investigation
   const shouldLookInsideVirtualCluster =
-    isOutputOfVirtualCluster(diagnosedCluster) && !canShowRootCause(symptom)
-  if (shouldLookInsideVirtualCluster) return subject.virtualNamespace ?? diagnosedCluster.namespace
-  return diagnosedCluster.namespace
+    isOutputOfVirtualCluster(diagnosedCluster) && !needsCommandsOnHostCluster(investigation)
+  if (!shouldLookInsideVirtualCluster) return diagnosedCluster.namespace
+  return problemDetails.problem.subject.virtualNamespace ?? diagnosedCluster.namespace
 }
 
 /**
- * Returns the kubectl context that the user's pasted command used, unless our commands must run on a
- * different cluster.
+ * Returns the kubectl context of the user's pasted command, unless that is a virtual cluster and our commands
+ * must run on the host cluster.
  */
-function chooseKubeContext({ problemDetails, diagnosedCluster }: ProblemInvestigation): string | undefined {
-  // The commands for a root cause run on the host cluster, so the context of a virtual cluster would be
-  // wrong.
-  const areCommandsForHostCluster = canShowRootCause(problemDetails.problem.symptom)
-  if (areCommandsForHostCluster && isOutputOfVirtualCluster(diagnosedCluster)) return undefined
-  return diagnosedCluster.kubeContext
+function chooseKubeContext(investigation: ProblemInvestigation): string | undefined {
+  const { diagnosedCluster } = investigation
+  const isWrongCluster =
+    needsCommandsOnHostCluster(investigation) && isOutputOfVirtualCluster(diagnosedCluster)
+  return isWrongCluster ? undefined : diagnosedCluster.kubeContext
+}
+
+/**
+ * The commands for a symptom that names a fault run on the host cluster. A mere consequence, such as a crash
+ * loop, is examined in the cluster from which the text was pasted.
+ */
+function needsCommandsOnHostCluster({ problemDetails }: ProblemInvestigation): boolean {
+  return canShowRootCause(problemDetails.problem.symptom)
 }
 
 /**

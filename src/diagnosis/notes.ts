@@ -47,13 +47,16 @@ export function listRemarksOnCause(
 ): readonly string[] {
   const report: CauseReport = { ...investigation, cause, proofGaps, names }
   const respondingClusterRemark = describeRespondingCluster(investigation)
+  // Both remarks are about which cluster the message is from, so only one of them is shown.
+  const allPodsRemark = respondingClusterRemark === null ? askForLabelsOfAllPods(report) : null
+  const proofRemark = investigation.problemDetails.problem.proofNote ?? null
   const remarks = [
-    investigation.problemDetails.problem.proofNote ?? null,
+    proofRemark,
     describeObjectOutsideVcluster(investigation),
     warnIfAboutOtherCluster(investigation),
     respondingClusterRemark,
     askForLabelsOfSubject(report),
-    respondingClusterRemark === null ? askForLabelsOfAllPods(report) : null,
+    allPodsRemark,
     askForOutputOfCheck(report),
     describeSettingVersions(investigation),
     suggestPathForUnknownKey(report),
@@ -148,8 +151,8 @@ function isMembershipUnclear({
   diagnosedCluster,
 }: ProblemInvestigation): boolean {
   const { name, kind } = problemDetails.problem.subject
-  if (parsedOutput.deploymentMode) return false
-  if (name === undefined || kind === 'node') return false
+  const hasHostCluster = !parsedOutput.deploymentMode
+  if (!hasHostCluster || name === undefined || kind === 'node') return false
   return diagnosedCluster.cluster === null && !diagnosedCluster.isObjectOutsideVcluster
 }
 
@@ -157,9 +160,11 @@ function isMembershipUnclear({
 function askForLabelsOfSubject(report: CauseReport): string | null {
   const { cause, proofGaps, problemDetails, parsedOutput } = report
   const { subject } = problemDetails.problem
+  // A Helm release is not an object whose labels kubectl could show.
   if (!isMembershipUnclear(report) || subject.kind === 'release') return null
   const hasProofGap = proofGaps.hasWithheldRepairSteps || proofGaps.isVirtualClusterAssumed
-  const doesMembershipMatter = hasProofGap || cause.appliesToComponents !== undefined
+  const isCauseLimitedToComponents = cause.appliesToComponents !== undefined
+  const doesMembershipMatter = hasProofGap || isCauseLimitedToComponents
   if (!doesMembershipMatter) return null
   const command = formatShowLabelsCommand(report)
   if (containsCommandOutput(command, parsedOutput.evidence)) return null
@@ -206,9 +211,9 @@ function askForOutputOfCheck(report: CauseReport): string | null {
  * error.
  */
 function describeSettingVersions({ problemDetails }: ProblemInvestigation): string | null {
-  const { settingPath, settingVersionRemark } = problemDetails
-  if (!settingPath || settingVersionRemark === null) return null
-  return t`${settingPath.join('.')} exists ${settingVersionRemark}.`
+  const { settingPath, settingVersionRemark: versionRangeText } = problemDetails
+  if (!settingPath || versionRangeText === null) return null
+  return t`${settingPath.join('.')} exists ${versionRangeText}.`
 }
 
 /**

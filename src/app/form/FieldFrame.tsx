@@ -120,6 +120,8 @@ function RowLayout({
   const ids = buildFieldIds(field.id)
   const { note: answerNote } = use(FieldLayoutContext)
   const isAllSettingsView = useIsAllSettingsView()
+  // In the view of all settings, the buttons are always shown, beside the setting's path. In the form, they
+  // are shown only while the field has the focus.
   const actionButtons = <ActionButtons>{field.actionButtons}</ActionButtons>
   return (
     <LabelledRow
@@ -201,6 +203,8 @@ function CellContent(props: CellLayoutProps & { readonly isBelowRow: boolean }):
       <ActionButtons>{field.actionButtons}</ActionButtons>
     </>
   )
+  // The help of the focused cell goes below the table. The feedback goes below the row, where a text area
+  // already is.
   return (
     <div {...containerProps} className={styles['cell']}>
       <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isInline || isBelowRow} />

@@ -29,13 +29,19 @@ interface HostRequirementsNoteProps {
   readonly requirements: HostRequirements
 }
 
-/** Keeps the computed sentences about permissions, even while the user visits another step. */
+/**
+ * Keeps the computed sentences about permissions, even while the user visits another step. All notes share
+ * one cache, and the first that computes a sentence for another key replaces it by an empty one.
+ */
 interface SentenceCache {
   /** The result of `buildCacheKey` for which the sentences hold. */
   readonly key: string
   /** A setting is identified by the JSON text of the edits that turn it off. */
   readonly sentencesByEditsJson: Map<string, string>
 }
+
+/** A setting has no sentence if it adds no permissions, or until they are computed. */
+const noSentence = ''
 
 let sentenceCache: SentenceCache = { key: '', sentencesByEditsJson: new Map() }
 
@@ -78,7 +84,8 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
       isCancelled = true
     }
   }, [cacheKey, editsJson, hasEdits])
-  return cacheKey === null || !hasEdits ? '' : sentence
+  const canHaveSentence = cacheKey !== null && hasEdits
+  return canHaveSentence ? sentence : noSentence
 }
 
 /**
@@ -102,8 +109,8 @@ function buildCacheKey({ config, view, areRulesLoaded }: WizardState): string | 
 }
 
 function readCachedSentence(cacheKey: string | null, editsJson: string): string {
-  if (sentenceCache.key !== cacheKey) return ''
-  return sentenceCache.sentencesByEditsJson.get(editsJson) ?? ''
+  if (sentenceCache.key !== cacheKey) return noSentence
+  return sentenceCache.sentencesByEditsJson.get(editsJson) ?? noSentence
 }
 
 async function computePermissionSentence(cacheKey: string, editsJson: string): Promise<string> {
@@ -123,5 +130,5 @@ async function computePermissionSentence(cacheKey: string, editsJson: string): P
     const turnOffEdits = JSON.parse(editsJson) as readonly Edit[]
     sentencesByEditsJson.set(editsJson, describeAddedPermissions(config, chart, turnOffEdits))
   }
-  return sentencesByEditsJson.get(editsJson) ?? ''
+  return sentencesByEditsJson.get(editsJson) ?? noSentence
 }

@@ -28,8 +28,9 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
   const hasValuesFile = hasOpenValuesFile()
   // During an upgrade, the findings and manifests of the page are those of another chart than the running
   // one.
-  const runningMinor = runningRelease?.chart ?? config.chart
-  const canUseView = hasValuesFile && areRulesLoaded && runningMinor === config.chart
+  const formMinor = config.chart
+  const runningMinor = runningRelease?.chart ?? formMinor
+  const canUseView = hasValuesFile && areRulesLoaded && runningMinor === formMinor
   const nonEmptyNames = Object.fromEntries(Object.entries(enteredNames).filter(([, name]) => name !== ''))
   return {
     text,
@@ -49,6 +50,7 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
  */
 export function hasOpenValuesFile(): boolean {
   const { overrides, cluster, start } = getWizardState().config
+  // The stored field `isGiven` means that the page chose the starting point, and not the user.
   const isDefaultStartingPoint = start.isGiven === true
   const isUntouched = isDefaultStartingPoint && isSameJson(overrides, initialConfig.overrides)
   const hasOwnValues = Object.keys(overrides).length > 0 && !isUntouched

@@ -22,7 +22,8 @@ import { printRemarks } from '../print-remarks.ts'
 import type { FixInputs } from './compute-safe-fixes.ts'
 import type { CheckedConfiguration } from './report-findings.ts'
 
-// Loads and checks one configuration for `lint`, whether the user named its file or we found it in a folder.
+// Loads and checks one configuration (the values of one release) for `lint`. The user either named its file,
+// or we found it in a folder as a `LintTarget`.
 
 /** The options of `lint` for one configuration, with what its folder tells about it. */
 export interface LintRequest
@@ -67,7 +68,8 @@ export async function checkTarget(
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
   const result = await checkConfiguration(targetRequest, io)
-  return { ...result, cluster: target.cluster }
+  const virtualCluster = target.cluster
+  return { ...result, cluster: virtualCluster }
 }
 
 /** A part of the repository that was not evaluated may install a plain values file together with others. */
@@ -181,8 +183,8 @@ function confirmNameIfGiven(
   const isNameGiven = !defaultedFields.includes('name')
   const isSameAsDefault = config.release.name === defaultConfig.release.name
   if (!isNameGiven || !isSameAsDefault) return config
-  const { cluster } = config
-  return { ...config, cluster: { ...cluster, confirmed: [...(cluster.confirmed ?? []), 'name'] } }
+  const statedFacts = config.cluster
+  return { ...config, cluster: { ...statedFacts, confirmed: [...(statedFacts.confirmed ?? []), 'name'] } }
 }
 
 /**

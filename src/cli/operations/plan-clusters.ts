@@ -43,8 +43,11 @@ export async function planClusters(input: ClustersInput, io: ReadingIo): Promise
   for (const { importedRelease } of clusters) io.secrets?.addInput(importedRelease.values)
 
   // Any unreadable file may install a virtual cluster, unless it is a template or a copy of the chart.
-  const isListComplete = importProblems.every(({ hidesNoCluster }) => hidesNoCluster)
-  return { assessment, hasBlockersOrGaps: !isListComplete || clusters.some(isBlockedAndMaybeInstalled) }
+  const mayHaveUnlistedClusters = importProblems.some((problem) => !problem.hidesNoCluster)
+  return {
+    assessment,
+    hasBlockersOrGaps: mayHaveUnlistedClusters || clusters.some(isBlockedAndMaybeInstalled),
+  }
 }
 
 async function assessInputs(
@@ -67,7 +70,10 @@ async function assessInputs(
   })
   io.progress?.('') // Clears the progress line.
 
-  const clustersInFiles = inputs.length > 0 ? filesAssessment.clusters : null
+  // Null tells the comparison that no files were read, whereas an empty list means that the files have no
+  // virtual cluster.
+  const wereFilesRead = inputs.length > 0
+  const clustersInFiles = wereFilesRead ? filesAssessment.clusters : null
   const clusters = await compareWithRunningClusters(clustersInFiles, hostFacts, options)
   return { ...filesAssessment, clusters: clusters.toSorted(compareBlockedFirst) }
 }

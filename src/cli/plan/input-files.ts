@@ -7,8 +7,8 @@ import type { PlanSide } from './sides.ts'
 import type { PathOrText } from '../command.ts'
 
 // The steps of `plan --from FILE --to FILE` are commands that the user runs. This file decides which of the
-// user's own files and folders those commands can name. The "running side" is the release as `--from`
-// describes it, and the "new side" as `--to` does.
+// user's own files and folders those commands can name. A "side" is what `--from` or `--to` was read into.
+// The plan calls the release of `--from` the running state, and that of `--to` the new state.
 
 export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
   const { options, runningSide, installer } = change
@@ -18,7 +18,7 @@ export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
     secretValuesFile,
     allFileNames: allInputs.filter((input) => typeof input === 'string'),
     runningStateFile: findUsableFile(options.from, runningSide, installer),
-    newStateFile: findNewSideFile(change, secretValuesFile),
+    newStateFile: findNewStateFile(change, secretValuesFile),
   }
 }
 
@@ -51,9 +51,10 @@ function findSecretValuesFile({ options, installer }: LoadedChange): string | un
  * Returns the `--to` file that the commands can name. If a second file has the secrets, this is the first
  * file.
  */
-function findNewSideFile(change: LoadedChange, secretValuesFile: string | undefined): string | undefined {
+function findNewStateFile(change: LoadedChange, secretValuesFile: string | undefined): string | undefined {
   const { options, newSideAsWritten, newSideWithSetFlags, installer } = change
-  // If `--set` changes the values, the `--to` file is incomplete, and the commands cannot use it.
+  // A command such as `helm upgrade` passes the `--to` file as it is. If `--set` changes the values, that
+  // file lacks the changes.
   const isIncomplete =
     getInstallerOperations(installer).takesValuesFile &&
     !isSameJson(newSideAsWritten.values, newSideWithSetFlags.values)
@@ -76,7 +77,7 @@ function findUsableFile(
   const [input] = inputs
   if (!isFileOnDisk(input)) return undefined
   const { takesValuesFile } = getInstallerOperations({ tool, isRendered })
-  const isInstallerFile = side.installer !== null
+  const isInstallerFile = side.installer !== null // The file itself defines an installer, as a HelmRelease does.
   const suitsInstaller = takesValuesFile ? isValuesFileForHelm(side) : isInstallerFile
   return suitsInstaller ? input : undefined
 }

@@ -62,7 +62,10 @@ class SectionReader {
   #helmRelease: PastedObject | null = null
   /** The kind in the title of the current table of `helm status`; empty outside of that output. */
   #helmTableKind = ''
-  /** The line of the latest row of `helm history`. */
+  /**
+   * The line of the latest row of `helm history`. It belongs to the current table only if it is below the
+   * start of the current section.
+   */
   #revisionLineIndex = 0
 
   constructor(lines: readonly string[]) {
@@ -160,7 +163,8 @@ class SectionReader {
     const tableLine = { line, lineIndex, heading, expectedKind }
     const object = isHelmHistoryRow(tableLine) ? this.#readHelmRevision(tableLine) : parseTableRow(tableLine)
     if (!object) return
-    if (this.#helmTableKind !== '') object.namespace ??= this.#helmRelease?.namespace
+    const isInHelmStatus = this.#helmTableKind !== ''
+    if (isInHelmStatus) object.namespace ??= this.#helmRelease?.namespace
     this.#addRow(object)
   }
 
@@ -251,8 +255,8 @@ function isHelmHistoryRow({ line, heading }: TableLine): boolean {
 }
 
 /**
- * Creates a stand-in for an object that was not pasted. Its made-up kind differs from that of every other
- * object.
+ * Creates a stand-in for an object that was not pasted. It gets a unique made-up kind, so that two such
+ * objects, which both lack a name, are not taken for the same one.
  */
 function createUnknownObject(lineIndex: number): PastedObject {
   const uniqueKind = `fragment ${lineIndex}`

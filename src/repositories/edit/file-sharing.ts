@@ -32,12 +32,15 @@ export interface SharedEditEffect {
 }
 
 /**
- * The lookup tables behind `FileSharing`. They are only asked about clusters whose values we can trace to
- * files; any other cluster is stored as null.
+ * The lookup tables behind `FileSharing`. A cluster whose values we cannot trace to files is stored as null,
+ * which is never looked up.
  */
 interface SharingIndex {
   readonly taskByCluster: ReadonlyMap<TracedClusterWithFiles | null, ClusterEditTask>
-  readonly clustersWithoutInstaller: ReadonlySet<TracedClusterWithFiles | null>
+  /**
+   * The clusters that have no task and probably do not run, so that an edit may change them as a side effect.
+   */
+  readonly clustersToleratingEdits: ReadonlySet<TracedClusterWithFiles | null>
   readonly usesByPlaceKey: ReadonlyMap<string, readonly { readonly cluster: TracedClusterWithFiles }[]>
   readonly clustersByVersionLine: ReadonlyMap<string, readonly TracedClusterWithFiles[]>
 }
@@ -61,7 +64,7 @@ export function analyseFileSharing(
       const clustersOnSameLine = index.clustersByVersionLine.get(formatVersionLineKey(cluster)) ?? []
       return clustersOnSameLine.every(
         (other) =>
-          index.clustersWithoutInstaller.has(other) ||
+          index.clustersToleratingEdits.has(other) ||
           index.taskByCluster.get(other)?.newChartVersion === version,
       )
     },
@@ -97,10 +100,10 @@ function buildSharingIndex(
   const placeUses = tracedClusters.flatMap((cluster) =>
     listWritablePlaces(cluster).map((place) => ({ cluster, place })),
   )
-  const clustersWithoutInstaller = listUneditedClustersWithoutInstaller(importedClusters, tasks)
+  const clustersToleratingEdits = listUneditedClustersWithoutInstaller(importedClusters, tasks)
   return {
     taskByCluster: new Map(tasks.map((task) => [task.cluster.tracedCluster, task])),
-    clustersWithoutInstaller: new Set(clustersWithoutInstaller.map(({ tracedCluster }) => tracedCluster)),
+    clustersToleratingEdits: new Set(clustersToleratingEdits.map(({ tracedCluster }) => tracedCluster)),
     usesByPlaceKey: groupItems(placeUses, ({ place }) => formatPlaceKey(place)),
     clustersByVersionLine: groupItems(tracedClusters, formatVersionLineKey),
   }
@@ -132,7 +135,7 @@ function computeEditEffect(index: SharingIndex, place: ValuesPlace, change: Path
     (cluster) => !shouldGetChange(cluster) && !isSetInOtherPlace(cluster, change.path, place),
   )
   if (unintendedClusters.length === 0) return { intendedClusterCount, sideEffect: 'none' }
-  const isTolerable = unintendedClusters.every((cluster) => index.clustersWithoutInstaller.has(cluster))
+  const isTolerable = unintendedClusters.every((cluster) => index.clustersToleratingEdits.has(cluster))
   return { intendedClusterCount, sideEffect: isTolerable ? 'tolerable' : 'forbidden' }
 }
 

@@ -53,6 +53,8 @@ export function collectHelmfileSections(
 
   const release = inheritTemplates(writtenRelease, helmfile)
   const repository = findRepository(release, documents)
+  // "State values" are what the templates of a Helmfile read, as in `{{ .Values.shop.enabled }}`. They are
+  // appended to each field that uses them, so that changing one shows as a change of that field.
   const appendStateValues = createStateValueAppender(helmfile, readRelativeFile)
   const withStateValues = (section: InstallerObject): InstallerObject => ({
     ...section,
@@ -75,8 +77,8 @@ export function collectHelmfileSections(
 function inheritTemplates(release: TracedMap, helmfile: TracedMap): TracedMap {
   if (!helmfile.entries.has('templates')) return release
   const inheritedRelease = applyHelmfileInheritance(toPlainJson(release), {
-    templates: readPlainSection(helmfile, 'templates'),
-    defaultInherit: readPlainSection(helmfile, 'defaultInherit'),
+    templates: readTopLevelFieldAsJson(helmfile, 'templates'),
+    defaultInherit: readTopLevelFieldAsJson(helmfile, 'defaultInherit'),
     // `defaultInherit` only counts in a file that has a list of releases.
     releases: [],
   })
@@ -90,9 +92,9 @@ function inheritTemplates(release: TracedMap, helmfile: TracedMap): TracedMap {
 }
 
 /** Returns a top-level field as JSON, or an empty list if it is missing. */
-function readPlainSection(helmfile: TracedMap, key: string): Json {
-  const section = helmfile.entries.get(key)
-  return section ? toPlainJson(section) : []
+function readTopLevelFieldAsJson(helmfile: TracedMap, key: string): Json {
+  const field = helmfile.entries.get(key)
+  return field ? toPlainJson(field) : []
 }
 
 /** Finds the repository `loft` for the chart `loft/vcluster`. The last one of that name wins. */

@@ -98,7 +98,7 @@ function readModuleVariables(fileName: string, moduleFiles: readonly NamedFile[]
 
 /**
  * Lists the files with variables that need `-var-file`: those in the module, and those in folders without
- * Terraform code.
+ * Terraform code, such as `envs/prod.tfvars`, which could belong to any module.
  */
 function listExplicitVarFiles(moduleFolder: string, files: readonly NamedFile[]): readonly NamedFile[] {
   const foldersWithCode = new Set(
@@ -122,6 +122,8 @@ function isVarFileCertain(
 ): boolean {
   if (explicitVarFiles.length === 0) return true
   if (explicitVarFiles.length > 1 || valuesFromFile.size === 0) return false
+  // If the file overrides a default, the module has different results with and without it, and we cannot tell
+  // which the user applies.
   const overridesDefault = [...valuesFromFile.keys()].some((name) => hasContent(defaults.get(name)))
   return !overridesDefault
 }
@@ -131,6 +133,8 @@ function hasAllUsedVariables(
   { defaults, valuesFromFile }: ModuleVariables,
 ): boolean {
   const usedNames = codeTexts.flatMap((text) => text.match(variableReferencePattern) ?? [])
+  // An empty default, such as `{}` for a map of tenants, may only stand in for an input that we have not
+  // seen.
   return usedNames.every((name) => hasContent(defaults.get(name)) || valuesFromFile.has(name))
 }
 

@@ -29,6 +29,9 @@ export interface UnevaluatedInputs {
 
 type TextsByFilePath = ReadonlyMap<string, string>
 
+/** The fingerprint of an installation in which everything was evaluated. */
+const emptyFingerprint = ''
+
 /**
  * Matches the Terraform resources that can create a virtual cluster without Helm. We never expand their
  * loops.
@@ -134,7 +137,7 @@ function fingerprintScript(
   const scriptLines = (textsByFilePath.get(span.filePath) ?? '').split('\n')
   const commandLines = scriptLines.slice(span.firstLine, span.lastLine + 1)
   const command = commandLines.join('\n')
-  if (!hasUnknownParts(parsedInstallation, command)) return ''
+  if (!hasUnknownParts(parsedInstallation, command)) return emptyFingerprint
 
   const otherLines = scriptLines.toSpliced(span.firstLine, commandLines.length)
   // A loop that begins on a line of the command is an input too.

@@ -13,10 +13,16 @@ import { getWizardState, useWizard, deriveConfigView, type WizardState } from '.
  */
 export type DefaultFleetView = 'shared-values' | 'first-member'
 
-/** The name of the member that the user selected; empty for none. It is not part of the config. */
-const useSelectedName = create<string>()(() => '')
+/** Stands in for the name of a member when none is selected or shown. */
+const noMember = ''
 
-/** The member state that was built last, and the config that it was built from. */
+/** The name of the member that the user selected. It is not part of the config. */
+const useSelectedName = create<string>()(() => noMember)
+
+/**
+ * The member state that was built last, and the config that it was built from. It is reused while the config
+ * stays the same. After an edit, it supplies the view before that edit.
+ */
 let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
 
 export const showFleetMember = (memberName: string): void => useSelectedName.setState(memberName, true)
@@ -57,17 +63,17 @@ export function listFleetNames(config: Config): readonly string[] {
  * member, and returns `state` itself.
  */
 export function buildMemberState(state: WizardState, memberName: string): WizardState {
-  if (memberName === '') return state
-  const cachedState = cache?.memberState.config.release.name === memberName ? cache.memberState : null
+  if (memberName === noMember) return state
+  const lastStateOfMember = cache?.memberState.config.release.name === memberName ? cache.memberState : null
   const isFleetConfigUnchanged = cache?.fleetConfig === state.config
-  if (cachedState && isFleetConfigUnchanged) return cachedState
+  if (lastStateOfMember && isFleetConfigUnchanged) return lastStateOfMember
 
   // The config keeps its `fleet`, because commands need the object names that the fleet's files use. The view
   // is derived without it, because rules check a single virtual cluster.
   const config = buildMemberConfig(state.config, memberName)
   const view = deriveConfigView(removeFleet(config))
   // Changed lines are marked against the previous view of the same member.
-  const viewBeforeEdit = cachedState?.view ?? null
+  const viewBeforeEdit = lastStateOfMember?.view ?? null
   const memberState: WizardState = { ...state, config, view, viewBeforeEdit }
   cache = { fleetConfig: state.config, memberState }
   return memberState
@@ -100,6 +106,6 @@ function resolveShownName(
 ): string {
   const memberNames = areRulesLoaded ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName
-  if (defaultView === 'first-member') return memberNames[0] ?? ''
-  return ''
+  if (defaultView === 'first-member') return memberNames[0] ?? noMember
+  return noMember
 }

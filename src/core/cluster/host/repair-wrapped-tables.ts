@@ -27,7 +27,8 @@ const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES)\s*$/
 
 /**
  * Joins the lines that a terminal or tmux has wrapped at its width, where it may have dropped spaces. A table
- * that is too large to repair is returned unchanged.
+ * that is too large to repair is returned unchanged. The result has no lines if it is not clear which lines
+ * belong together.
  */
 export function joinWrappedLines(lines: readonly string[]): readonly string[] {
   const width = getMaxLineLength(lines)
@@ -38,6 +39,7 @@ export function joinWrappedLines(lines: readonly string[]): readonly string[] {
 
 function joinWizardTable(lines: readonly string[], width: number): readonly string[] {
   const secondLine = lines[1]
+  // Each row begins with its kind, and only titles are written entirely in capitals.
   const isHeaderWrapped = secondLine !== undefined && !startsWithKind(secondLine) && !hasLowerCase(secondLine)
   if (!isHeaderWrapped) return lines
   const groups = groupLines(lines, (line) => !startsWithKind(line))
@@ -56,7 +58,10 @@ function joinDefaultTable(lines: readonly string[], width: number): readonly str
   const isHeaderWrapped = /[A-Z]/.test(secondLine) && !hasLowerCase(secondLine)
   const groups = groupLines(lines, (line, previousLine) => {
     const isPreviousLineFull = previousLine.length === width
-    return isPreviousLineFull && (isHeaderWrapped || lastCellRestPattern.test(line))
+    // The longest row is always full, even if nothing was wrapped. So a second sign is needed: a wrapped
+    // header, or a line such as `st-1a`, which can only be the rest of a cell.
+    const hasSignOfWrapping = isHeaderWrapped || lastCellRestPattern.test(line)
+    return isPreviousLineFull && hasSignOfWrapping
   })
   // A row is about as long as the header. If it has fewer lines, one of its line breaks was probably not
   // recognised.

@@ -4,8 +4,9 @@ import { findTodoComments } from '../../text/values/todo-comments.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 
 // The URL of the page contains the configuration, but leaves out values that could be secrets. When somebody
-// opens such a URL, the values file gets a comment for each missing setting. This file defines these
-// comments, and finds them again.
+// opens such a URL, the values file gets a to-do comment for each setting that was left out entirely, and an
+// "Incomplete" comment for each that was left out in part. This file defines these comments, and finds them
+// again.
 
 /**
  * The text of the to-do comment for a setting that the URL left out. It must never change, because saved and
@@ -49,8 +50,8 @@ export function listSettingsMissingFromUrl(
 ): readonly LeftOutSetting[] {
   const settings: LeftOutSetting[] = []
   for (const { path, description } of findTodoComments(valuesText)) {
-    const isStillMissing = description === leftOutTodoText && getAtPath(overrides, path) === undefined
-    if (isStillMissing) settings.push({ path, isPartial: false })
+    const isStillLeftOut = description === leftOutTodoText && getAtPath(overrides, path) === undefined
+    if (isStillLeftOut) settings.push({ path, isPartial: false })
   }
   for (const match of valuesText.matchAll(incompleteCommentPattern)) {
     const dottedPath = match.groups?.['dottedPath'] ?? ''

@@ -40,10 +40,13 @@ export interface ClassifiedScalar<Node> {
 interface NodeContext {
   /** The nearest key, flag or variable that names it. */
   readonly name: string
-  /** The name of the map that contains it. */
+  /**
+   * The name of the map that contains it. It is empty at the root, and if a flag or variable names the node.
+   */
   readonly parentName: string
   /**
-   * The reason to report if the node turns out to be a secret. If it is null, the reason is the node's name.
+   * `data of a Secret` makes the node a secret in any case. Any other reason is only reported if the node
+   * turns out to be a secret. Null means that the node's name would be the reason.
    */
   readonly reason: SecretReason | null
 }
@@ -197,6 +200,8 @@ function deriveValueFieldContext(
   parentContext: NodeContext,
   { variableName, isToleration }: SiblingFacts,
 ): NodeContext {
+  // In a toleration such as `{ key: token, value: abc, effect: NoSchedule }`, `key` names a taint and not a
+  // variable.
   if (variableName === null || isToleration) return parentContext
   const isOnlyParentSecretLike =
     doesNameSuggestSecret(parentContext.name) && !doesNameSuggestSecret(variableName)

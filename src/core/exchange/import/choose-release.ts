@@ -69,8 +69,8 @@ function isLikelyVcluster({ chart, values }: FoundRelease, knownSettings: KnownS
 }
 
 /**
- * Keeps only the newest revision of each release. Different releases with the same label are numbered: `dev`,
- * `dev (2)`.
+ * Keeps only the newest revision of each release. If a different release already has the label, the position
+ * in the result is appended: `dev`, `prod`, `dev (3)`.
  */
 function labelDistinctReleases(releases: readonly FoundRelease[]): ReleasesByLabel {
   const releasesByLabel = new Map<string, FoundRelease>()
@@ -100,12 +100,11 @@ function hasNewerRevision(release: FoundRelease, earlierRelease: FoundRelease): 
  * one.
  */
 function isDistinctRelease(release: FoundRelease, earlierRelease: FoundRelease): boolean {
+  // Releases of different kinds, such as an install command and a config Secret, count as descriptions of one
+  // release, even if their values differ.
+  if (release.kind !== earlierRelease.kind) return false
   const hasRevisions = release.revision !== undefined || earlierRelease.revision !== undefined
-  return (
-    release.kind === earlierRelease.kind &&
-    !hasRevisions &&
-    !isSameJson(release.values, earlierRelease.values)
-  )
+  return !hasRevisions && !isSameJson(release.values, earlierRelease.values)
 }
 
 function findSoleRelease(releases: readonly FoundRelease[]): FoundRelease | undefined {

@@ -2,8 +2,9 @@ import type { HelmFacts } from './helm-facts.ts'
 import type { HelmOutputs, PrintedValues } from './helm-printed.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 
-// `helm get values` prints neither the name nor the chart version of a release. This file finds these facts
-// for each set of values in the output of other commands in the same pasted session, such as `helm list`.
+// `helm get values` prints neither the name nor the chart version of a release. This file finds the release
+// of each set of values in the output of other commands in the same pasted session, such as `helm list`. Each
+// release is represented by its `HelmFacts`.
 
 export interface MatchedValues {
   readonly printedValues: PrintedValues
@@ -19,30 +20,31 @@ const identifyingFactNames = ['name', 'namespace', 'revision'] as const
 
 /**
  * Finds the candidates for each set of values in a session.
- * @param releaseFacts one entry for each release that the session mentions
+ * @param mentionedReleases one entry for each release that the session mentions
  */
 export function matchValuesWithFacts(
   outputs: HelmOutputs,
-  releaseFacts: readonly HelmFacts[],
+  mentionedReleases: readonly HelmFacts[],
 ): readonly MatchedValues[] {
   const valueSets = dropRedundantComputedValues(outputs.printedValues.slice(0, maxOutputs))
   const inspectedReleases = mergeFactsByRelease(outputs.singleReleaseFacts.slice(0, maxOutputs))
   return valueSets.map((printedValues, index) => {
-    const possibleFacts = releaseFacts
+    const possibleReleases = mentionedReleases
       .filter((facts) => canBeSameRelease(facts, printedValues.facts))
       .slice(0, maxCandidates)
     const hasReleaseName = printedValues.facts.name !== undefined
-    if (hasReleaseName) return { printedValues, candidateFacts: possibleFacts }
+    if (hasReleaseName) return { printedValues, candidateFacts: possibleReleases }
 
     // Somebody who inspected one release, as with `helm status`, probably asked for its values, too.
-    const likelyFacts = selectInspectedReleases(possibleFacts, inspectedReleases)
+    const likelyReleases = selectInspectedReleases(possibleReleases, inspectedReleases)
     if (valueSets.length === 1) {
-      const bestFacts = likelyFacts.length > 0 ? likelyFacts : possibleFacts
-      return { printedValues, candidateFacts: bestFacts.filter(canBeVclusterRelease) }
+      const candidates = likelyReleases.length > 0 ? likelyReleases : possibleReleases
+      return { printedValues, candidateFacts: candidates.filter(canBeVclusterRelease) }
     }
     // With as many releases as sets of values, the first set belongs to the first release, and so on.
-    const factsAtSameIndex = likelyFacts.length === valueSets.length ? likelyFacts[index] : undefined
-    return { printedValues, candidateFacts: factsAtSameIndex ? [factsAtSameIndex] : [] }
+    // Releases of other charts stay in the list here, because they keep the two orders aligned.
+    const releaseAtSameIndex = likelyReleases.length === valueSets.length ? likelyReleases[index] : undefined
+    return { printedValues, candidateFacts: releaseAtSameIndex ? [releaseAtSameIndex] : [] }
   })
 }
 
@@ -80,11 +82,11 @@ function dropRedundantComputedValues(valueSets: readonly PrintedValues[]): reado
 
 /** Keeps the facts about the inspected releases, in the order in which those were inspected. */
 function selectInspectedReleases(
-  allFacts: readonly HelmFacts[],
+  releases: readonly HelmFacts[],
   inspectedReleases: readonly HelmFacts[],
 ): readonly HelmFacts[] {
   return inspectedReleases.flatMap(({ name, namespace }) =>
-    allFacts.filter((facts) => facts.name === name && facts.namespace === namespace),
+    releases.filter((facts) => facts.name === name && facts.namespace === namespace),
   )
 }
 

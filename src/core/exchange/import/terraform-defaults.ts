@@ -13,9 +13,9 @@ export type TerraformValuesByName = ReadonlyMap<string, Json>
 
 /** Matches `variable "name" {` or `locals {`. */
 const declarationHeaderPattern = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
-/** Matches a text that is only one reference, such as `${var.values}`. */
 /** Matches each reference such as `${var.chart}` or `${local.version}` in a text. */
 const referencePattern = /\$\{(?<name>(?:var|local)\.[\w-]+)\}/g
+/** Matches a text that is only one reference, such as `${var.values}`. */
 const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
 
 /** Reads the default values of variables, and the locals of a Terraform file. */
@@ -31,7 +31,8 @@ function readVariablesAndLocals(text: string): TerraformValuesByName {
     } else if (attributes['default'] !== undefined) {
       valuesByName.set(`var.${variableName}`, attributes['default'])
     }
-    if (attributes['type'] === '${set(string)}') valuesByName.set(`set.var.${variableName}`, true)
+    const hasSetType = attributes['type'] === '${set(string)}'
+    if (hasSetType) valuesByName.set(`set.var.${variableName}`, true)
   }
   return valuesByName
 }
@@ -56,6 +57,7 @@ const valuesByFileObject = new WeakMap<JsonObject, TerraformValuesByName>()
  * `terraform.tfvars` overrides defaults, and `*.auto.tfvars` override both in the order of their names. The
  * `inputs` of a module call override all. Source:
  * developer.hashicorp.com/terraform/language/values/variables.
+ * @param otherFiles the other imported files, each wrapped in an object with its name and text
  */
 export function collectVariablesAndLocals(
   text: string,
@@ -72,9 +74,9 @@ export function collectVariablesAndLocals(
       .filter((file) => namePattern.test(file.name))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
       .map((file) => {
-        const variables = valuesByFileObject.get(file.object) ?? readValues(file.text)
-        valuesByFileObject.set(file.object, variables)
-        return variables
+        const fileValues = valuesByFileObject.get(file.object) ?? readValues(file.text)
+        valuesByFileObject.set(file.object, fileValues)
+        return fileValues
       })
   const sourcesByRisingPriority = [
     ...readSiblings(/\.tf$/, readVariablesAndLocals),
@@ -114,8 +116,8 @@ export function resolveWholeValueReferences(
     const name = typeof value === 'string' ? soleReferencePattern.exec(value)?.groups?.['name'] : undefined
     if (name === undefined) return value
     const knownValue = getKnownValues().get(name) ?? null
-    // An empty default only makes the variable optional. Numbers and booleans have no keys, so they count as
-    // empty.
+    // An empty default, such as `""`, `[]` or `{}`, only makes the variable optional. The keys of a text are
+    // the indexes of its characters. Numbers and booleans have no keys, so they count as empty.
     const isEmpty = knownValue === null || Object.keys(knownValue).length === 0
     if (isEmpty) return value
     usedNames.add(name)

@@ -60,9 +60,9 @@ function chooseValuesFiles(
     if (matchingFile) {
       perUpgrade.push({ file: matchingFile.name })
     } else {
-      const newFile = planFileForState(input, state)
-      filesToCreate.push(newFile)
-      perUpgrade.push({ file: newFile.name, addedFileName: newFile.name })
+      const fileToCreate = planFileForState(input, state)
+      filesToCreate.push(fileToCreate)
+      perUpgrade.push({ file: fileToCreate.name, addedFileName: fileToCreate.name })
     }
   }
   return { perUpgrade, filesToCreate }
@@ -78,10 +78,11 @@ function listUsableUserFiles(
   { hasCorrections }: FileOptions,
 ): readonly FileWithState[] {
   const userFiles: FileWithState[] = []
-  const stateInNewFile = findStateInNewFile(input, states)
-  if (stateInNewFile) userFiles.push({ name: getNewStateFile(input), state: stateInNewFile })
+  const stateInUsersFile = findStateInUsersFile(input, states)
+  if (stateInUsersFile) userFiles.push({ name: getNewStateFile(input), state: stateInUsersFile })
 
   const runningFileName = input.files?.runningStateFile
+  // A file in the format before 0.20 does not contain the converted values that `runningRelease` has.
   if (runningFileName === undefined || input.hasLegacyValuesFormat) return userFiles
   // If both states have one file, the corrections overwrite the running values in it.
   const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
@@ -90,10 +91,10 @@ function listUsableUserFiles(
 }
 
 /**
- * Returns the state whose values are in the user's new file, which is the last state. Returns undefined if
+ * Returns the last state, whose values are in the user's file for the new state. Returns undefined if
  * the plan had to migrate those values for the new chart, because the file does not have the migrated values.
  */
-function findStateInNewFile(
+function findStateInUsersFile(
   { migrationMessages = [] }: PlanInput,
   states: readonly RenderedRelease[],
 ): RenderedRelease | undefined {
@@ -107,18 +108,18 @@ function findStateInNewFile(
  * changes the values, the plan also creates a file, which only shows the user the new values.
  */
 function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
-  const stateInNewFile = findStateInNewFile(input, states)
+  const stateInUsersFile = findStateInUsersFile(input, states)
   const perUpgrade: UpgradeFile[] = []
   const filesToCreate: PlanFile[] = []
   let previousState = input.runningRelease
   for (const [index, state] of states.entries()) {
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
-    if (state === stateInNewFile) {
+    if (state === stateInUsersFile) {
       perUpgrade.push({ file: getNewStateFile(input) })
     } else if (convertsLegacyFormat || haveValuesChanged(previousState, state)) {
-      const newFile = planFileForState(input, state)
-      filesToCreate.push(newFile)
-      perUpgrade.push({ file: getRunningStateFile(input), addedFileName: newFile.name })
+      const fileToCreate = planFileForState(input, state)
+      filesToCreate.push(fileToCreate)
+      perUpgrade.push({ file: getRunningStateFile(input), addedFileName: fileToCreate.name })
     } else {
       perUpgrade.push({ file: getRunningStateFile(input) })
     }
@@ -149,7 +150,7 @@ function chooseUnusedFileName({ files }: PlanInput, stem: string, extension: str
   const usedNames = new Set(files?.allFileNames.map((file) => getBaseName(file).toLowerCase()))
   let name = stem
   while (usedNames.has(`${name}.${extension}`)) name += '.new'
-  // A new file includes the secret values, so it goes into the folder of the secrets file.
+  // A file that the plan creates includes the secret values, so it goes into the folder of the secrets file.
   const folderPrefix =
     files?.secretValuesFile === undefined ? '' : `${getFolderPath(files.secretValuesFile)}/`
   return `${folderPrefix}${name}.${extension}`

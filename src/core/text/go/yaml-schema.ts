@@ -16,16 +16,20 @@ import { type ResolvedScalar, resolveScalarLikeGo } from './resolve-scalar.ts'
 // converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a
 // callback that adds a value returns an error message, or an empty string if all is well.
 
-/** A map while js-yaml adds its entries. */
+/**
+ * A map while js-yaml adds its entries. For an ordinary key, js-yaml calls only `addPair`. For a key from a
+ * merge (`<<`), it first calls `has`, where we note the key, so that `addPair` can recognise it.
+ */
 interface MapBuilder {
   readonly map: Record<string, unknown>
   /** The keys that the current `<<` has added. It is null outside of a merge. */
   mergedKeys: Set<string> | null
-  /** The key that js-yaml is about to add from a merge. */
+  /** The key of the last call of `has`, until `addPair` has added it. */
   announcedMergeKey: string | null
 }
 
 const standardTagPrefix = 'tag:yaml.org,2002:'
+const noError = ''
 
 /**
  * js-yaml calls a tag's `identify` to pick the values that it writes with the tag. This schema only reads.
@@ -57,7 +61,7 @@ export const helmYamlOptions: LoadOptions = {
 /** Returns why a value cannot be converted to JSON. The result is empty if it can. */
 export function explainNonJsonValue(value: unknown): string {
   const isInfiniteOrNan = typeof value === 'number' && !Number.isFinite(value)
-  return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : ''
+  return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : noError
 }
 
 /**

@@ -31,6 +31,8 @@ import type { TextStatement } from '../../../core/text/go/template/syntax-tree.t
 // Runs a Go template so that its output can be traced back to the user's files. Each value, and each line of
 // the template, gets a "marker": an invisible character that stands for a file and line. A scalar is wrapped
 // in a `MarkedValue` until it is printed; from then on, its marker is a character in the text.
+//
+// To "unwrap" a value removes only its `MarkedValue`. To "unmark" it also strips the markers from its text.
 
 /** Returns the marker for the line on which an offset of the template is written. */
 type TemplateMarkerLookup = (offset: number) => string
@@ -42,6 +44,8 @@ interface FunctionCall {
   /** Calls the real function with these or other arguments. */
   readonly invoke: (args: readonly unknown[]) => GoValue
 }
+
+const noMarker = ''
 
 const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
@@ -152,7 +156,7 @@ export class TracingEvaluator extends Evaluator {
 
   private getActionMarker(): string {
     const actionOffset = this.environment.statementOffset
-    return this.getMarkerAtOffset?.(actionOffset) ?? ''
+    return this.getMarkerAtOffset?.(actionOffset) ?? noMarker
   }
 }
 
@@ -208,10 +212,10 @@ function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
   const unmark = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
   const result = invoke(args.map((argument) => unmark(argument)))
-  return marker ? markAllScalars(result, marker) : result
+  return marker === noMarker ? result : markAllScalars(result, marker)
 }
 
 function findLastArgumentMarker(args: readonly unknown[]): string {
   const markers = args.map((argument) => findMarkerInValue(argument as GoValue))
-  return markers.findLast((marker) => marker !== '') ?? ''
+  return markers.findLast((marker) => marker !== noMarker) ?? noMarker
 }

@@ -140,11 +140,13 @@ export function selectsGkeComputeClass({ overrides }: Config): boolean {
  * the host facts decide.
  */
 export function usesAutoModeNodes({ overrides, host, cluster: { platform } }: Config): boolean {
-  if (platform === null || !autoModeTitleByPlatform[platform]) return false
+  const canHaveAutoMode = platform !== null && Boolean(autoModeTitleByPlatform[platform])
+  if (!canHaveAutoMode) return false
   const pool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
   if (pool) return pool.labelKey === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.affinity`)
   if (!doesAffinityAvoidSpotNodes(affinity)) return hasAutomaticNodeProvisioning(host)
+  // The affinity has the spot labels of the auto mode if writing those labels into it changes nothing.
   const autoModeAffinity = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })
   return isSameJson(affinity, autoModeAffinity)
 }
@@ -197,6 +199,7 @@ function writeToleratedTaint(
   taint: Json | undefined,
 ): JsonObject {
   return updateDottedValue(values, `${schedulingPath}.tolerations`, (tolerations) => {
+    // Writing rebuilds the toleration from the taint, so one that already fits is kept as the user wrote it.
     const isUnchanged = poolTaintLens.read(tolerations) === taint
     return isUnchanged ? tolerations : poolTaintLens.write(tolerations, taint)
   })
@@ -206,6 +209,7 @@ function buildAffinity(
   oldAffinity: Json | undefined,
   { schedulingPath, answer, sourceConfig }: ComponentAnswer,
 ): Json | undefined {
+  // The answer replaces what the affinity required of node labels, such as an earlier exclusion of spot nodes.
   let affinity = withoutNodeMatchExpressions(oldAffinity)
   if (answer === 'no-spot') affinity = excludeSpotNodes(affinity, sourceConfig)
   // Any affinity for etcd replaces the chart's default anti-affinity, which must then be spelled out.

@@ -86,6 +86,7 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
+  // A job from version 1.1.0 of this tool makes a trial restore, and calls etcdutl for that.
   const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
   return [
     ...checkBucket(values),
@@ -127,14 +128,14 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
   if (!isSubstituted && !mayBeSubstituted) return []
   if (!isInManifestsTemplate(context.values, job)) return []
 
-  const updateFix = buildUpdateScriptFix(context, job)
+  const substitutionFix = buildSubstitutionFix(context, job)
   if (isSubstituted) {
     const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
-    return [attachFix({ paths: [manifestsPath], message }, updateFix)]
+    return [attachFix({ paths: [manifestsPath], message }, substitutionFix)]
   }
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
-  return [attachFix(buildPossibleFailureFinding(severity, message), updateFix)]
+  return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
 }
 
 function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
@@ -208,7 +209,8 @@ function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): strin
   return findCustomSnapshotImage(manifest) ?? `${repository}:${tag}`
 }
 
-function buildUpdateScriptFix(context: RuleContext, job: ConfiguredJob): Fix | null {
+/** Repairs the S3 script. A job that calls etcdutl is outdated in other ways too, so it is replaced. */
+function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | null {
   const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
   if (callsEtcdutl) return buildReplaceJobFix(context, job)
   const edit = buildManifestReplacementEdit(context.values, job.manifest, repairS3Script(job.manifest))
@@ -223,7 +225,8 @@ function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob
   if (!canReadJobSettings(values) || !isInManifestsTemplate(values, job)) return null
   const newManifest = adaptBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
   const edit = buildManifestReplacementEdit(values, job.manifest, newManifest)
-  const buildFix = isUneditedManifest(`${job.manifest.trim()}\n`) ? fix.safe : fix.toConfirm
+  const manifestWithFinalLineBreak = `${job.manifest.trim()}\n`
+  const buildFix = isUneditedManifest(manifestWithFinalLineBreak) ? fix.safe : fix.toConfirm
   return buildFix(t`Replace the backup job`, edit)
 }
 

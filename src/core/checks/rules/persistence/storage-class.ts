@@ -16,7 +16,10 @@ import { formatComponentName } from '../../engine/wording.ts'
 // These rules judge whether the storage class of each volume claim suits a database. Unless the user has
 // provided the real classes of the host cluster, they go by the name of the class and the platform.
 
-/** The storage class that a claim gets, with the kind of storage behind it. */
+/**
+ * The storage class that a claim really gets: the setting for it in the values (`claimClass`), and the `kind`
+ * of storage behind it.
+ */
 type ResolvedClass = ReturnType<typeof resolveEffectiveStorageClasses>[number]
 
 const etcdDocs = [
@@ -271,6 +274,7 @@ function suggestFasterClass(context: RuleContext, claimClass: StorageClassSettin
   if (ssdClassName !== undefined) {
     return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(claimClass.path, ssdClassName)) }
   }
+  // The platform "other" says nothing about its classes, so it is only asked after the name of the class.
   if (platform === 'other') return buildReplaceClassFixField(claimClass, context)
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
 }
@@ -294,10 +298,12 @@ function reportLocalDisk({ claimClass, isSure: isKindCertain }: ResolvedClass): 
   return { paths: [claimClass.path], message }
 }
 
-/** Checks whether the platform has a default storage class, or the check of the host cluster covers it. */
+/** Checks whether the platform is known, and is not one whose new clusters lack a default storage class. */
 function canRelyOnDefaultClass({ cluster: { platform } }: RuleContext): boolean {
+  // On bare metal, there is only a default class if somebody has installed one.
   if (platform === null || platform === 'bare-metal') return false
-  return getPlatformFacts(platform).defaultStorageClass !== null
+  const isKnownToLackDefault = getPlatformFacts(platform).defaultStorageClass === null
+  return !isKnownToLackDefault
 }
 
 function reportUnsetClass(context: RuleContext, claimClass: StorageClassSetting): RawFinding {
