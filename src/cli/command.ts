@@ -20,7 +20,7 @@ import type { FileEncoding } from '../core/text/values/decode-file.ts'
 export interface NamedText {
   readonly name: string
   readonly text: string
-  /** Null if the file is binary. `text` is then empty. */
+  /** It is null for a binary file, whose `text` is empty. A text that was not decoded here may lack it. */
   readonly encoding?: FileEncoding | null
 }
 
@@ -106,8 +106,8 @@ export const nodeJsEncodings: ChartRenderEncoders = {
 }
 
 /**
- * Provides what the pure core cannot do by itself: the current date in UTC, Node's encodings, and the check
- * of Kubernetes fields, which the page runs in a worker.
+ * Creates the options with which commands check and render values. They supply what the core cannot get by
+ * itself: Node's encodings, the check of Kubernetes fields, the wizard's set-ups, and the date in UTC.
  */
 export const createCliEnvironment = (): DeriveOptions => ({
   fastEncodings: nodeJsEncodings,
@@ -118,16 +118,16 @@ export const createCliEnvironment = (): DeriveOptions => ({
   today: new Date().toISOString().slice(0, 10),
 })
 
-/** Options that only the terminal has, and `config`, which `OptionsWithInlineFiles` gives another type. */
-type TerminalOptionKey = 'config' | 'printConfig' | 'output' | 'batch'
+/** The library and the MCP server do not have these options. */
+type TerminalOptionKey = 'printConfig' | 'output' | 'batch'
 
 /**
- * The options of a command, as the library and the MCP server pass them. The options named in `FileKeys`, and
- * `config`, take texts as well as paths.
+ * The options of a command, as the library and the MCP server pass them. Where the terminal takes only paths,
+ * they also take texts: in `config`, and in the lists of files that `FileKeys` names, such as `file`.
  */
 export type OptionsWithInlineFiles<Options, FileKeys extends keyof Options> = Omit<
   Options,
-  FileKeys | TerminalOptionKey
+  FileKeys | 'config' | TerminalOptionKey
 > &
   FileListOptions<FileKeys> & { readonly config?: PathOrText | undefined }
 

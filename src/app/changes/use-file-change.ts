@@ -26,7 +26,7 @@ interface Computation {
 }
 
 /**
- * An equal request reuses this computation. Any older computation aborts when it sees that it was replaced.
+ * The computation for the newest request. An equal request reuses it, and older ones throw `OutdatedError`.
  */
 let latestComputation: Computation | null = null
 
@@ -53,7 +53,8 @@ export function useUserFileChangePlan(): FileChangePlan | null | undefined {
       isCurrent = false
     }
   }, [config, analysis, userFiles])
-  return canOfferFilePatch(config, userFiles.files) ? plan : null
+  const areUserFilesOpen = canOfferFilePatch(config, userFiles.files)
+  return areUserFilesOpen ? plan : null
 }
 
 /** Returns the plan for the current state of the page; null if the user's files are not open. */
@@ -62,6 +63,7 @@ export function getUserFileChangePlan(): Promise<FileChangePlan | null> {
   const request: FileChangeRequest = { config, analysis: view.runningChanges, ...useUserFiles.getState() }
   if (latestComputation && shallow(latestComputation.request, request)) return latestComputation.result
   const result = computeFileChangePlan(request).catch((error: unknown) => {
+    // The user has changed something meanwhile, so the caller gets the plan for the newer state.
     if (error instanceof OutdatedError) return getUserFileChangePlan()
     reportLoadFailure(error)
     return null
@@ -79,6 +81,7 @@ async function computeFileChangePlan(request: FileChangeRequest): Promise<FileCh
   if (!filesToEdit) return null
   return planFileChange({
     ...filesToEdit,
+    // Relatives are the other virtual clusters that share a file with this one.
     includesRelatives: shouldChangeWholeFleet,
     yieldToPage: () => yieldOrAbort(request),
     planInput: buildPagePlanInput(analysis, config),

@@ -41,11 +41,14 @@ export function useSimulatedFailure(installation: InstallationModel | null): Fai
       useWhatIfState.setState({ failure: newFailure })
       return
     }
-    // A failure that is clicked in the diagram is never a real one, and belongs to the current step.
+    // Beside the form, the user only tries a failure out, so the name of any node that has really failed is
+    // cleared. The current step is stored as the page to which the simulation returns when it is closed.
     useWhatIfState.setState({ failure: newFailure, realFailedNodeName: null, returnViewId: currentPageId })
   }
 
-  const belongsToThisPage = isOnWhatIfPage || currentPageId === returnViewId
+  // The page to return to is the one on which the failure was selected.
+  const wasSelectedOnThisPage = currentPageId === returnViewId
+  const belongsToThisPage = isOnWhatIfPage || wasSelectedOnThisPage
   if (!belongsToThisPage || !failure || !installation) return { failure: null, selectFailure }
   return { failure: isFailurePossible(failure, installation) ? failure : null, selectFailure }
 }

@@ -56,6 +56,8 @@ export function useSettingInput<Content>(
   const editedSetting: EditedSetting = { setting, entry }
   const { toContent } = codec
   const contentParser = useContentParser(editedSetting, codec)
+  // The value from before the user began to type is remembered on focus. It serves to keep its spelling, and
+  // to restore it if the typed text becomes invalid.
   const valueBeforeEditRef = useRef(readConfigValue(editedSetting))
   const formField = useFormField(editedSetting, { toContent, contentParser, valueBeforeEditRef })
   const control = useField(formField, toContent)
@@ -135,7 +137,8 @@ function useFormField<Content>(
   const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
   const path = buildLinkPath(editedSetting)
-  // These two functions are the same as for a field whose control is not on the page.
+  // Neither of these two functions needs the control, so they are shared with fields that are not on the
+  // page.
   const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
 
   /**
@@ -162,6 +165,7 @@ function useFormField<Content>(
     schema: contentParser,
     read: (state) => readField(entry, setting, state),
     write: (value) => buildSetActionIfChanged(editedSetting, keepOriginalSpelling(value)),
+    // Typing `50 GB` stores `50` on the way. Once the text is invalid, the earlier value comes back.
     undoPartialValue: () => buildSetActionIfChanged(editedSetting, valueBeforeEditRef.current),
   }
 }

@@ -27,11 +27,11 @@ import { TargetChoice } from './TargetChoice.tsx'
 import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The last step of the wizard. For a new virtual cluster, it is "Install" and shows the commands for the
-// selected download format (`targetId`), such as Helm, Flux or plain manifests. For a running one, it is
+// selected download format (`formatId`), such as Helm, Flux or plain manifests. For a running one, it is
 // "Apply" and shows the commands that change it.
 
 interface FormatProps {
-  readonly targetId: DownloadFormatId
+  readonly formatId: DownloadFormatId
 }
 
 const UpgradePane = createLazyComponent(() => import('../changes/UpgradePane.tsx'))
@@ -59,12 +59,12 @@ export default function Install(): React.JSX.Element {
 
 function RunningClusterContent(): React.JSX.Element {
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const targetId = useExportOptions().target
+  const formatId = useExportOptions().target
   return (
     <>
       <ValuesToFillIn />
       <ClassesToCreate />
-      <UpgradePane secretsPanel={areRulesLoaded && <SecretsToApply targetId={targetId} />} />
+      <UpgradePane secretsPanel={areRulesLoaded && <SecretsToApply formatId={formatId} />} />
       <OptionalStepsAndHelp />
     </>
   )
@@ -73,12 +73,12 @@ function RunningClusterContent(): React.JSX.Element {
 function NewClusterContent(): React.JSX.Element {
   // The chart's templates load together with the rules. Without the templates, the steps would be wrong.
   const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
-  const targetId = useExportOptions().target
+  const formatId = useExportOptions().target
   return (
     <>
       {areRulesLoaded && <RemainingFindings />}
       <ValuesToFillIn />
-      {areRulesLoaded ? <InstallInstructions targetId={targetId} /> : busyPlaceholder}
+      {areRulesLoaded ? <InstallInstructions formatId={formatId} /> : busyPlaceholder}
     </>
   )
 }
@@ -86,38 +86,38 @@ function NewClusterContent(): React.JSX.Element {
 /**
  * Shows the options and steps for secrets, which come before the upgrade plan of a running virtual cluster.
  */
-function SecretsToApply({ targetId }: FormatProps): React.JSX.Element {
-  const installGuide = useGeneratedFiles('tool')
+function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
+  const filesAndSteps = useGeneratedFiles('tool')
   return (
     <>
-      <SecretHandlingOptions generatedFiles={installGuide} isBrief />
-      {installGuide.steps.length > 0 && <InstallSteps guide={installGuide} targetId={targetId} />}
+      <SecretHandlingOptions generatedFiles={filesAndSteps} isBrief />
+      {filesAndSteps.steps.length > 0 && <InstallSteps guide={filesAndSteps} targetId={formatId} />}
     </>
   )
 }
 
 /** Shows the questions about the installation, the resulting steps, and further help. */
-function InstallInstructions({ targetId }: FormatProps): React.JSX.Element {
-  const installGuide = useGeneratedFiles('tool')
-  const installLocation = useInstallLocation(targetId)
+function InstallInstructions({ formatId }: FormatProps): React.JSX.Element {
+  const filesAndSteps = useGeneratedFiles('tool')
+  const installLocation = useInstallLocation(formatId)
   return (
     <>
-      <InstallQuestions targetId={targetId} />
-      <SecretHandlingOptions generatedFiles={installGuide} isBrief />
+      <InstallQuestions formatId={formatId} />
+      <SecretHandlingOptions generatedFiles={filesAndSteps} isBrief />
       {/* On the user's computer, the programs and the host cluster may not exist yet, so they come first. */}
       {installLocation === 'this-computer' && (
         <Panel className={styles['choices']}>
-          <RequiredPrograms targetId={targetId} isLocal />
+          <RequiredPrograms targetId={formatId} isLocal />
         </Panel>
       )}
-      {installGuide.problem === null ? (
-        <InstallSteps guide={installGuide} targetId={targetId} />
+      {filesAndSteps.problem === null ? (
+        <InstallSteps guide={filesAndSteps} targetId={formatId} />
       ) : (
-        <NoFilesExplanation reason={installGuide.problem} />
+        <NoFilesExplanation reason={filesAndSteps.problem} />
       )}
       <OptionalStepsAndHelp>
-        {installLocation === 'remote-cluster' && <RequiredPrograms targetId={targetId} isLocal={false} />}
-        <InstallOptions targetId={targetId} notes={installGuide.notes} />
+        {installLocation === 'remote-cluster' && <RequiredPrograms targetId={formatId} isLocal={false} />}
+        <InstallOptions targetId={formatId} notes={filesAndSteps.notes} />
       </OptionalStepsAndHelp>
     </>
   )
@@ -127,21 +127,23 @@ function InstallInstructions({ targetId }: FormatProps): React.JSX.Element {
  * Returns where the virtual cluster will run. The Docker driver and `kind` (Kubernetes in Docker) use the
  * user's computer, and Standalone uses servers.
  */
-function useInstallLocation(targetId: DownloadFormatId): 'this-computer' | 'remote-cluster' | 'servers' {
+function useInstallLocation(formatId: DownloadFormatId): 'this-computer' | 'remote-cluster' | 'servers' {
   const isKindPlatform = useWizard(({ config }) => config.cluster.platform === 'kind')
-  const hostlessInstaller = findHostlessInstaller(getDownloadFormat(targetId))
+  const hostlessInstaller = findHostlessInstaller(getDownloadFormat(formatId))
   if (!hostlessInstaller) return isKindPlatform ? 'this-computer' : 'remote-cluster'
-  return hostlessInstaller.saveValuesOnServerCommand ? 'servers' : 'this-computer'
+  // Only Standalone has a command that saves the values on a server.
+  const isStandalone = Boolean(hostlessInstaller.saveValuesOnServerCommand)
+  return isStandalone ? 'servers' : 'this-computer'
 }
 
-function InstallQuestions({ targetId }: FormatProps): React.JSX.Element {
+function InstallQuestions({ formatId }: FormatProps): React.JSX.Element {
   const isFleet = useIsFleet()
-  const hasHostCluster = !findHostlessInstaller(getDownloadFormat(targetId))
-  const fleetSupport = findFleetSupport(targetId)
+  const hasHostCluster = !findHostlessInstaller(getDownloadFormat(formatId))
+  const fleetSupport = findFleetSupport(formatId)
   return (
     <Panel className={styles['choices']}>
       <SummaryFold />
-      {hasHostCluster && <TargetChoice formatId={targetId} isFleet={isFleet} />}
+      {hasHostCluster && <TargetChoice formatId={formatId} isFleet={isFleet} />}
       {fleetSupport && <ClusterCountChoice />}
       {isFleet && fleetSupport?.needsRepositoryUrl && <FleetRepositoryField />}
       <BackupOffer />
@@ -149,7 +151,10 @@ function InstallQuestions({ targetId }: FormatProps): React.JSX.Element {
   )
 }
 
-/** Replaces the steps if the files cannot be generated. */
+/**
+ * Replaces the steps if the files cannot be generated. A fleet gets only the reason, and a single virtual
+ * cluster also gets a link to its findings.
+ */
 function NoFilesExplanation({ reason }: { readonly reason: string }): React.JSX.Element {
   const isFleet = useIsFleet()
   if (isFleet) return <p className={styles['lead']}>{reason}</p>

@@ -51,8 +51,9 @@ const keyTagRenderers = { key: (keyName: string) => <Kbd>{keyName}</Kbd> }
 
 export default function ValuesPane(): React.JSX.Element {
   const isFleet = useWizard(({ config }) => listFleetNames(config).length > 0)
-  // The name is empty, and the shared values are shown, until the user selects a member.
-  const isMemberSelected = useShownMemberName('shared-values') !== ''
+  // With this default view, no member is shown until the user selects one.
+  const selectedMemberName = useShownMemberName('shared-values')
+  const isMemberSelected = selectedMemberName !== ''
   return (
     <div className={styles['body']}>
       {isMemberSelected ? <FleetMemberValues /> : <EditableValues />}
@@ -78,12 +79,13 @@ function FleetMemberValues(): React.JSX.Element {
 
 function EditableValues(): React.JSX.Element {
   const text = useValuesText()
-  // For a config from a share link, the text is computed only when the rules have loaded. It cannot be copied
-  // earlier.
+  // For a config from a share link, the text is computed only when the rules have loaded.
   const isTextComputed = useWizard((state) => state.areRulesLoaded)
   const { pathLabel, removalExtent, ...highlightProps } = useEditorHighlight()
   const findingMarkers = useFindingMarkersOnPhone(text)
-  useRegisterTabText(isTextComputed ? buildCompleteFileText : null)
+  // Without a function that gets the text, the buttons Copy and Download are disabled.
+  const getTextToExport = isTextComputed ? buildCompleteFileText : null
+  useRegisterTabText(getTextToExport)
   return (
     <div className={styles['body']}>
       <div className={styles['editor']} data-values-editor>
@@ -139,8 +141,8 @@ function WrapperChartHint(): React.JSX.Element | null {
 }
 
 /**
- * Shows the path of the highlighted setting. While the editor has the focus, it shows how to leave the editor
- * instead.
+ * Renders the path of the highlighted setting, and a hint on how to leave the editor. The style sheet shows
+ * the hint while the editor has the focus, and otherwise the path.
  */
 function Footer({ pathLabel, removalExtent }: FooterProps): React.JSX.Element {
   return (

@@ -85,14 +85,16 @@ async function findFileTargets(
   const importResult = shouldSkipOtherFiles
     ? await importIfAboutVcluster(file, { chartYamlText: await readSiblingFile(io, file.name, 'Chart.yaml') })
     : await importIfAboutVcluster(file, { isNamedByUser: true })
-  if (importResult) return listInstalledReleases(file, importResult)
+  if (importResult) return listReleaseTargets(file, importResult)
 
-  const shouldCheckAnyway = !shouldSkipOtherFiles || (await isBrokenValuesFile(io, file))
-  return shouldCheckAnyway ? [{ filePath: file.name, alreadyReadFile: file }] : []
+  // A values file with a syntax error may not be recognised as being about vCluster. Skipping it would hide
+  // the error.
+  const isSkipped = shouldSkipOtherFiles && !(await isBrokenValuesFile(io, file))
+  return isSkipped ? [] : [{ filePath: file.name, alreadyReadFile: file }]
 }
 
 /** Returns one target for each virtual cluster that a file installs. */
-async function listInstalledReleases(
+async function listReleaseTargets(
   file: NamedText,
   importResult: ImportResult,
 ): Promise<readonly LintTarget[]> {
@@ -101,16 +103,17 @@ async function listInstalledReleases(
   const releaseCount = hasSeveralReleases ? importResult.options.length : 1
 
   // An Argo CD Application may install vCluster from several `sources`, of which the import reads only one.
-  // The full evaluation is used if it finds more.
+  // Evaluating the file as a folder reads all sources, so that result is used if it has more releases.
   if (hasSeveralVclusterSources(file.text)) {
-    const targets = await evaluateCompletely(file)
+    const targets = await findGaplessTargetsAsFolder(file)
     if (targets && targets.length > releaseCount) return targets
   }
   if (!hasSeveralReleases) return [{ filePath: file.name, alreadyReadFile: file }]
 
-  // Here the full evaluation only saves time, so it is used if it finds the same number of releases.
+  // For many releases, evaluating the file as a folder is faster. That result is used if it has the same
+  // number of releases.
   if (releaseCount > maxSeparateReleases) {
-    const targets = await evaluateCompletely(file)
+    const targets = await findGaplessTargetsAsFolder(file)
     if (targets?.length === releaseCount) return targets
   }
   return importResult.options.map((releaseName): LintTarget => ({
@@ -123,7 +126,7 @@ async function listInstalledReleases(
 }
 
 /** Evaluates a file as if it were a whole folder. Returns null if a part of it cannot be evaluated. */
-async function evaluateCompletely(file: NamedText): Promise<readonly LintTarget[] | null> {
+async function findGaplessTargetsAsFolder(file: NamedText): Promise<readonly LintTarget[] | null> {
   const { targets, coverage } = await evaluateAsFolder([file])
   return coverage.gaps.length === 0 ? targets : null
 }

@@ -17,9 +17,9 @@ import {
 import type { ExitCode, Io } from '../command.ts'
 import { formatChangedPaths, saveFixedFile } from './fix-values-file.ts'
 
-// `lint --fix --write` for a repository. Each fix is written to the file that sets the value. If some fixes
-// cannot be written, for example because other virtual clusters share the value, a second attempt writes the
-// rest.
+// `lint --fix --write` for a repository. Each fix is written to the file that sets the value. A fix is
+// blocked if it cannot be written, for example because other virtual clusters share the value. A second
+// attempt then writes the remaining fixes.
 
 /** The fixes that are to be written for one virtual cluster of a repository. */
 export interface ClusterFixes {
@@ -33,7 +33,7 @@ export interface ClusterFixes {
 
 /** The new texts of the files, before they are saved. */
 interface FixPlan {
-  /** The attempt with all fixes. Its obstacles explain why a fix was skipped. */
+  /** The attempt with all fixes. Its obstacles are the reasons why fixes are blocked. */
   readonly firstAttempt: EditedFilesResult
   /** The attempt without the blocked fixes, or the first one again if nothing was blocked. */
   readonly finalAttempt: EditedFilesResult
@@ -61,30 +61,33 @@ export async function repairRepository(
   }
 
   const fixedMessages = await describeWrittenFixes(files, plan)
-  const skippedMessages = describeSkippedFixes(requestedFixes, plan)
-  const uniqueMessages = new Set([...fixedMessages, ...skippedMessages, ...describeUnchangedFiles(plan)])
+  const blockedMessages = describeBlockedFixes(requestedFixes, plan)
+  const uniqueMessages = new Set([...fixedMessages, ...blockedMessages, ...describeUnchangedFiles(plan)])
   io.err([...uniqueMessages].join(''))
-  return skippedMessages.length > 0 ? cannotWriteExitCode : 0
+  return blockedMessages.length > 0 ? cannotWriteExitCode : 0
 }
 
 async function planFixes(
   files: readonly NamedFile[],
-  requestedFixes: readonly ClusterFixes[],
+  requestedFixesPerCluster: readonly ClusterFixes[],
 ): Promise<FixPlan> {
-  const firstAttempt = await attemptFixes(files, requestedFixes)
-  const unblockedFixes = requestedFixes.map((clusterFixes) => dropBlockedFixes(clusterFixes, firstAttempt))
+  const firstAttempt = await attemptFixes(files, requestedFixesPerCluster)
+  const unblockedFixesPerCluster = requestedFixesPerCluster.map((clusterFixes) =>
+    dropBlockedFixes(clusterFixes, firstAttempt),
+  )
   const needsSecondAttempt = firstAttempt.blockedClusterEdits.length > 0
-  const finalAttempt = needsSecondAttempt ? await attemptFixes(files, unblockedFixes) : firstAttempt
-  const writtenFixes = unblockedFixes.filter(({ label }) => !findBlockedEdit(finalAttempt, label))
+  const finalAttempt = needsSecondAttempt ? await attemptFixes(files, unblockedFixesPerCluster) : firstAttempt
+  // The second attempt can fail too. A virtual cluster for which it fails gets none of its fixes.
+  const writtenFixes = unblockedFixesPerCluster.filter(({ label }) => !findBlockedEdit(finalAttempt, label))
   return { firstAttempt, finalAttempt, writtenFixes }
 }
 
 /** Edits the files in memory. A virtual cluster gets either all of its fixes or none. */
 function attemptFixes(
   files: readonly NamedFile[],
-  fixes: readonly ClusterFixes[],
+  fixesPerCluster: readonly ClusterFixes[],
 ): Promise<EditedFilesResult> {
-  const desiredStates = fixes.map((clusterFixes) => ({
+  const desiredStates = fixesPerCluster.map((clusterFixes) => ({
     label: clusterFixes.label,
     values: computeFixedValues(clusterFixes.config, clusterFixes.fixableFindings),
   }))
@@ -104,8 +107,9 @@ function computeFixedValues(config: Config, findings: readonly Finding[]): JsonO
 function dropBlockedFixes(clusterFixes: ClusterFixes, attempt: EditedFilesResult): ClusterFixes {
   const blockedEdit = findBlockedEdit(attempt, clusterFixes.label)
   if (!blockedEdit) return clusterFixes
-  const blockedPaths = blockedEdit.obstacles.map(({ path }) => path ?? allSettingsPath)
-  if (blockedPaths.length === 0) blockedPaths.push(allSettingsPath)
+  const { obstacles } = blockedEdit
+  const blockedPaths =
+    obstacles.length > 0 ? obstacles.map(({ path }) => path ?? allSettingsPath) : [allSettingsPath]
   const isBlocked = (finding: Finding): boolean => blockedPaths.some((path) => isTouchedByFix(path, finding))
   return {
     ...clusterFixes,
@@ -142,20 +146,20 @@ async function describeWrittenFixes(files: readonly NamedFile[], plan: FixPlan):
   return messages
 }
 
-function describeSkippedFixes(requestedFixes: readonly ClusterFixes[], plan: FixPlan): readonly string[] {
+function describeBlockedFixes(requestedFixes: readonly ClusterFixes[], plan: FixPlan): readonly string[] {
   const fixedFindings = new Set(plan.writtenFixes.flatMap((clusterFixes) => clusterFixes.fixableFindings))
   const messages: string[] = []
   for (const clusterFixes of requestedFixes) {
     for (const finding of clusterFixes.fixableFindings) {
       if (fixedFindings.has(finding)) continue
-      const reason = explainSkippedFix(finding, clusterFixes.label, plan.firstAttempt)
+      const reason = explainBlockedFix(finding, clusterFixes.label, plan.firstAttempt)
       messages.push(`${clusterFixes.label}: not fixed, because ${reason}: ${formatFixTitle(finding)}\n`)
     }
   }
   return messages
 }
 
-function explainSkippedFix(finding: Finding, clusterLabel: string, attempt: EditedFilesResult): string {
+function explainBlockedFix(finding: Finding, clusterLabel: string, attempt: EditedFilesResult): string {
   const obstacles = findBlockedEdit(attempt, clusterLabel)?.obstacles ?? []
   const wouldCopySecret = obstacles.some(
     ({ path, reason }) => reason === 'secret' && isTouchedByFix(path ?? allSettingsPath, finding),

@@ -46,7 +46,7 @@ export function formatLintTextReport(
 ): string {
   const filterOptions = { ...options, isInFolder: coverage !== null }
   const filteredConfigurations = configurations.map((configuration) =>
-    keepPrintedFindings(configuration, filterOptions),
+    selectFindingsToPrint(configuration, filterOptions),
   )
   const allFindings = combineReportFindings(configurations, coverage)
   const printedFindings = combineReportFindings(filteredConfigurations, coverage)
@@ -55,15 +55,17 @@ export function formatLintTextReport(
   const hostChecks = configurations.flatMap(({ verdict }) => verdict.manualHostChecks)
   if (options.verbose && hostChecks.length > 0) sections.push(formatHostChecks(hostChecks))
 
-  const summaryParts = [formatFindingCounts(allFindings, printedFindings)]
+  const hiddenCount = allFindings.length - printedFindings.length
+  const summaryParts = [formatFindingCounts(allFindings, printedFindings, hiddenCount)]
   const uncheckedPartsText = formatUncheckedPartCount(allFindings)
   if (uncheckedPartsText !== null) summaryParts.push(uncheckedPartsText)
 
-  // The hint has its own line, unless findings are hidden: then it is part of the summary.
+  // The hint may be about findings that are hidden. So if any are, it joins the summary, which counts them.
   const missingFlagsHint = formatMissingFlagsHint(configurations)
-  const hiddenCount = allFindings.length - printedFindings.length
-  if (missingFlagsHint !== null && hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
-  if (missingFlagsHint !== null && hiddenCount > 0) summaryParts.push(missingFlagsHint)
+  if (missingFlagsHint !== null) {
+    if (hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
+    if (hiddenCount > 0) summaryParts.push(missingFlagsHint)
+  }
 
   if (coverage) sections.push(describeMissingInstallers(configurations) + describeCoverage(coverage))
   sections.push(`${summaryParts.join('; ')}\n`)
@@ -71,7 +73,10 @@ export function formatLintTextReport(
   return options.colours ? colourSeverities(text) : text
 }
 
-function keepPrintedFindings(
+/**
+ * Keeps the findings that pass the filter, and adds one finding that sums up the hidden ones about licences.
+ */
+function selectFindingsToPrint(
   configuration: LocatedConfiguration,
   options: FindingFilterOptions,
 ): LocatedConfiguration {
@@ -162,6 +167,7 @@ function describeMissingInstallers(configurations: readonly LocatedConfiguration
 function formatFindingCounts(
   allFindings: readonly LocatedFinding[],
   printedFindings: readonly LocatedFinding[],
+  hiddenCount: number,
 ): string {
   if (allFindings.length === 0) return 'no findings'
   const countFindings = (severity: Severity): number =>
@@ -171,7 +177,6 @@ function formatFindingCounts(
   const infoCount = countFindings('info')
   let text = `${errorsText}, ${warningsText}, ${infoCount} info`
 
-  const hiddenCount = allFindings.length - printedFindings.length
   if (hiddenCount !== 0) {
     const hiddenText = hiddenCount === infoCount ? 'them' : `${hiddenCount} more`
     text += ` (--all prints ${hiddenText})`

@@ -11,6 +11,9 @@ import { isGoodCondition, type PastedObject } from './seen-object.ts'
 // Finds the lines in the output of `kubectl describe` that cannot report a current fault, such as specs,
 // healthy conditions and old crashes. The search for known error messages ignores them.
 
+/** What the events say about restarts. It is `unknown` if the events were not pasted. */
+type RestartEvidence = 'recent-restart' | 'no-recent-restart' | 'unknown'
+
 /** After this time without a restart, a ready container's last crash no longer counts as a current fault. */
 const recoverySeconds = 600
 
@@ -24,10 +27,7 @@ const containerStateFieldNames = new Set(['State', 'Reason', 'Message', 'Exit Co
 const reportingFieldNames = new Set(['Name', 'Events', 'Taints', 'Unschedulable', 'Warning'])
 const stateWordPattern = /Status|State|Phase|Reason|Message|Error/
 
-/**
- * `kubectl describe` normally pads a field with several spaces. These fields are taken for its output even if
- * only one space follows the colon.
- */
+/** These names are typical of `kubectl describe`. A line that starts with one is no error message. */
 const wellKnownFieldNames = new Set(['Namespace', 'Kind', 'Labels', 'Image', 'Node', 'Replicas'])
 
 /** Matches a field with at least two spaces after its colon, such as `Priority:  0`. */
@@ -42,10 +42,9 @@ export function findIgnoredBlocks(
   fields: DescribedFields,
   object: PastedObject,
 ): readonly LineBlock[] {
-  // This is undefined if the events were not pasted.
-  const hasRestartEvent = fields.get('Events')?.lines.some(isRecentRestartEvent)
+  const restartEvidence = readRestartEvidence(fields.get('Events'))
   const ignoredBlocks = [...fields].flatMap(([name, field]) => {
-    if (name.endsWith('Containers')) return findIgnoredContainerBlocks(field, hasRestartEvent)
+    if (name.endsWith('Containers')) return findIgnoredContainerBlocks(field, restartEvidence)
     if (name === 'Conditions') return findHealthyConditions(field)
     return canReportFault(name, field, object) ? [] : [field]
   })
@@ -53,6 +52,11 @@ export function findIgnoredBlocks(
   const hasFreeData = object.kind === 'configmap' || object.kind === 'secret'
   const dataBlock = hasFreeData ? findDataBlock(description) : null
   return dataBlock ? [...ignoredBlocks, dataBlock] : ignoredBlocks
+}
+
+function readRestartEvidence(events: DescribedField | undefined): RestartEvidence {
+  if (!events) return 'unknown'
+  return events.lines.some(isRecentRestartEvent) ? 'recent-restart' : 'no-recent-restart'
 }
 
 function isRecentRestartEvent(line: string): boolean {
@@ -64,17 +68,16 @@ function isRecentRestartEvent(line: string): boolean {
 /**
  * Returns the title of a Containers field, and the fields of each container that do not show its state. Lines
  * that are not fields are never ignored, as they may be messages.
- * @param hasRestartEvent undefined if the events were not pasted
  */
 function findIgnoredContainerBlocks(
   containers: DescribedField,
-  hasRestartEvent: boolean | undefined,
+  restartEvidence: RestartEvidence,
 ): readonly LineBlock[] {
   const title = { start: containers.start, lines: containers.lines.slice(0, 1) }
   const ignoredBlocks: LineBlock[] = [title]
   for (const container of listNestedBlocks(containers)) {
     const fields = parseNestedFields(container)
-    const hasRecovered = hasContainerRecovered(fields, hasRestartEvent)
+    const hasRecovered = hasContainerRecovered(fields, restartEvidence)
     for (const [name, field] of fields) {
       const isCurrentCrash = name === 'Last State' && !hasRecovered
       if (!isCurrentCrash && !containerStateFieldNames.has(name)) ignoredBlocks.push(field)
@@ -83,9 +86,12 @@ function findIgnoredContainerBlocks(
   return ignoredBlocks
 }
 
-function hasContainerRecovered(fields: DescribedFields, hasRestartEvent: boolean | undefined): boolean {
+function hasContainerRecovered(fields: DescribedFields, restartEvidence: RestartEvidence): boolean {
   const restartCount = Number(fields.get('Restart Count')?.value)
-  const isRestarting = hasRestartEvent ?? restartCount >= minRestartsOfCrashLoop
+  const isRestarting =
+    restartEvidence === 'unknown'
+      ? restartCount >= minRestartsOfCrashLoop
+      : restartEvidence === 'recent-restart'
   return fields.get('Ready')?.value === 'True' && !isRestarting
 }
 
@@ -106,12 +112,16 @@ function canReportFault(name: string, field: DescribedField, object: PastedObjec
 
   // `Pods Status` only counts pods, as in "1 Running / 0 Failed".
   const isStateField = stateWordPattern.test(name) && !name.startsWith('Pods ')
-  if (isStateField || reportingFieldNames.has(name)) return true
+  return isStateField || reportingFieldNames.has(name) || isMessageOfOtherProgram(name, field)
+}
 
-  // kubectl pads its values. A line with one space, such as "Failed: …", is a message of another program.
+/**
+ * A pasted message such as `Failed: no space` looks like a field, but lacks the padding that kubectl adds.
+ */
+function isMessageOfOtherProgram(name: string, field: DescribedField): boolean {
   const isPadded = paddedFieldPattern.test(field.lines[0] ?? '')
-  const isFromKubectl = isPadded || field.value === '' || wellKnownFieldNames.has(name)
-  return !isFromKubectl
+  const isHeading = field.value === ''
+  return !isPadded && !isHeading && !wellKnownFieldNames.has(name)
 }
 
 /** Returns the lines from the heading `Data` up to the events, or null if either is missing. */

@@ -1,29 +1,35 @@
 import { isFaultyS3ScriptLine, type Json, type PathChange } from '../../core/index.ts'
 
-// Writes the repair of an old S3 backup job back to the user's file. The script of that job has a faulty line
-// with shell variables, which Flux substitutes by mistake. We compute changes on the substituted text, so the
-// variables of all other lines must be put back before the new text goes into the file.
+// Writes the repair of an old S3 backup job back to the user's file. Flux substitutes the variables in the
+// job's script, and by mistake also the shell variables of one faulty line. We repair the substituted script,
+// so the user's variables must be put back before the script is saved.
 
 /**
- * Returns the text `after` the change, in which unchanged lines have their variables again. Returns null if
- * the text is not the script of such a job, or if a line with one of the user's own variables changes.
- * @param textInFile the script as it is written. The change's `before` is the same script after Flux has
- *   substituted the variables.
+ * Returns the repaired script with the user's variables. For example, if `echo ${TEAM}` was substituted to
+ * `echo a`, and the repair leaves that line alone, it becomes `echo ${TEAM}` again.
+ *
+ * Returns null if the text is not the script of such a job, or if the repair changes a line with one of the
+ * user's variables.
  */
 export function restoreVariablesInBackupJob(
-  textInFile: Json | undefined,
-  { before, after }: PathChange,
+  writtenScript: Json | undefined,
+  { before: substitutedScript, after: repairedScript }: PathChange,
 ): string | null {
-  if (typeof textInFile !== 'string' || typeof before !== 'string' || typeof after !== 'string') return null
-  const writtenLines = textInFile.split('\n')
+  if (
+    typeof writtenScript !== 'string' ||
+    typeof substitutedScript !== 'string' ||
+    typeof repairedScript !== 'string'
+  )
+    return null
+  const writtenLines = writtenScript.split('\n')
   const hasFaultyLine = writtenLines.some(isFaultyS3ScriptLine)
   if (!hasFaultyLine) return null
-  const writtenLinesBySubstitutedLine = pairLines(before.split('\n'), writtenLines)
+  const writtenLinesBySubstitutedLine = pairLines(substitutedScript.split('\n'), writtenLines)
   if (!writtenLinesBySubstitutedLine) return null
 
-  const newLines = after.split('\n')
-  if (losesUserVariable(writtenLinesBySubstitutedLine, new Set(newLines))) return null
-  return newLines.map((line) => writtenLinesBySubstitutedLine.get(line) ?? line).join('\n')
+  const repairedLines = repairedScript.split('\n')
+  if (losesUserVariable(writtenLinesBySubstitutedLine, new Set(repairedLines))) return null
+  return repairedLines.map((line) => writtenLinesBySubstitutedLine.get(line) ?? line).join('\n')
 }
 
 /**
@@ -46,14 +52,14 @@ function pairLines(
   return writtenLinesBySubstitutedLine
 }
 
-/** Checks whether the change removes or edits a line with a variable, other than the faulty line. */
+/** Checks whether the repair removes or edits a line with a variable, other than the faulty line. */
 function losesUserVariable(
   writtenLinesBySubstitutedLine: ReadonlyMap<string, string>,
-  newLines: ReadonlySet<string>,
+  repairedLines: ReadonlySet<string>,
 ): boolean {
   for (const [substitutedLine, writtenLine] of writtenLinesBySubstitutedLine) {
     const hasVariable = substitutedLine !== writtenLine
-    const isChanged = !newLines.has(substitutedLine)
+    const isChanged = !repairedLines.has(substitutedLine)
     if (hasVariable && isChanged && !isFaultyS3ScriptLine(writtenLine)) return true
   }
   return false

@@ -24,7 +24,7 @@ export function findTasksBehindWrongResults(
   const isClusterAddedOrRemoved = clustersAfter.length !== clustersBefore.length
   if (wrongClusters.length === 0 && !isClusterAddedOrRemoved) return []
 
-  const relatedTasks = listTasksTouchingClusters(tasks, wrongClusters)
+  const relatedTasks = listSuspectedTasks(tasks, wrongClusters)
   // If no task is related to what went wrong, any of them may be the cause.
   return relatedTasks.length > 0 ? relatedTasks : tasks
 }
@@ -64,21 +64,20 @@ export function toMinorVersion(version: string): string {
 }
 
 /**
- * Lists the tasks that edit one of `wrongClusters`, or whose cluster shares a file with a cluster that
- * changed although it has no task.
+ * Lists the tasks that may be at fault. A task is suspected if its own cluster is wrong, or if that cluster
+ * shares a file with one that changed by accident, without a task.
  */
-function listTasksTouchingClusters(
+function listSuspectedTasks(
   tasks: readonly ClusterEditTask[],
   wrongClusters: readonly ImportedCluster[],
 ): readonly ClusterEditTask[] {
   const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
-  const wrongUneditedClusters = wrongClusters.filter((cluster) => !editedClusters.has(cluster))
-  const filesOfUneditedClusters = new Set(wrongUneditedClusters.flatMap(listClusterFiles))
-  return tasks.filter(
-    ({ cluster }) =>
-      wrongClusters.includes(cluster) ||
-      listClusterFiles(cluster).some((file) => filesOfUneditedClusters.has(file)),
-  )
+  const accidentallyChangedClusters = wrongClusters.filter((cluster) => !editedClusters.has(cluster))
+  const filesOfAccidentallyChangedClusters = new Set(accidentallyChangedClusters.flatMap(listClusterFiles))
+  return tasks.filter(({ cluster }) => {
+    if (wrongClusters.includes(cluster)) return true
+    return listClusterFiles(cluster).some((file) => filesOfAccidentallyChangedClusters.has(file))
+  })
 }
 
 /** Checks the result for one virtual cluster. Without a task, it must be unchanged. */
@@ -87,10 +86,16 @@ function hasDesiredState(
   after: ImportedRelease,
   task: ClusterEditTask | undefined,
 ): boolean {
-  // The copies only give the name and namespace the type of a JSON object.
-  const hasSameNames = isSameJson({ ...after.release }, { ...before.release })
-  if (!hasSameNames) return false
-  if (!task) return hasSameChartVersion(before, after) && areValuesEquivalent(after.values, before.values, {})
+  // `isSameJson` does not accept the interface of `release`, but it accepts a plain copy.
+  const hasSameNameAndNamespace = isSameJson({ ...after.release }, { ...before.release })
+  if (!hasSameNameAndNamespace) return false
+  if (!task) {
+    // Only a task brings the defaults of its chart.
+    const noChartDefaults = {}
+    return (
+      hasSameChartVersion(before, after) && areValuesEquivalent(after.values, before.values, noChartDefaults)
+    )
+  }
 
   const isVersionRight =
     task.newChartVersion === null

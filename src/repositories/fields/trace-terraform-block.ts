@@ -24,7 +24,7 @@ export type TerraformVariableMap = ReadonlyMap<string, Json>
 interface BlockContext {
   readonly fileName: string
   readonly fileText: string
-  /** The line on which the block starts, from 0. */
+  /** The line on which the outermost block starts, from 0. Nested blocks get the same context. */
   readonly lineIndex: number
   readonly variables: TerraformVariableMap
 }
@@ -52,8 +52,10 @@ export function traceTerraformBlock({ attributes, blocks }: HclBody, context: Bl
 }
 
 /**
- * Fills in the variables and locals of a text with `${…}`, and returns any other value as it is. If a
- * reference remains, the definitions that it depends on follow on further lines.
+ * Fills in the variables and locals of a text with `${…}`, and returns any other value as it is.
+ *
+ * A reference can remain, such as `local.name` inside a function call. The definitions that it depends on are
+ * then appended as further lines, so that the result changes whenever one of the definitions does.
  */
 export function resolveTerraformValue<Value extends Json>(
   value: Value,

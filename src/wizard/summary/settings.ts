@@ -61,19 +61,23 @@ export function listDifferingSettingsAndManifests(
 ): readonly SettingOrManifest[] {
   return diffValues(expected, actual).flatMap(({ path, before: expectedValue, after: actualValue }) => {
     const actualSetting = { path, value: actualValue }
-    const differences = compareManifests({ path, value: expectedValue }, actualSetting)
-    // If the same manifests are merely in another order, the whole setting is listed.
+    const differences = listDifferingEntries({ path, value: expectedValue }, actualSetting)
+    // The values differ although no entry does if the same manifests are merely in another order. The whole
+    // setting is then listed.
     return differences.length > 0 ? differences : [actualSetting]
   })
 }
 
-/** Lists the changed and removed manifests, and then the added ones. */
-function compareManifests(
+/**
+ * Lists the changed and removed entries, and then the added ones. An entry is a manifest, or the whole
+ * setting if that cannot be split into manifests.
+ */
+function listDifferingEntries(
   expectedSetting: SettingOrManifest,
   actualSetting: SettingOrManifest,
 ): readonly SettingOrManifest[] {
-  const expectedById = indexManifests(expectedSetting)
-  const actualById = indexManifests(actualSetting)
+  const expectedById = indexEntriesByRowId(expectedSetting)
+  const actualById = indexEntriesByRowId(actualSetting)
   const differences: SettingOrManifest[] = []
   for (const [id, expected] of expectedById) {
     const actualValue = actualById.get(id)?.value
@@ -87,7 +91,7 @@ function compareManifests(
 }
 
 /** Returns the manifests of a setting by row ID. A setting that cannot be split is its own only entry. */
-function indexManifests(setting: SettingOrManifest): ReadonlyMap<string, SettingOrManifest> {
+function indexEntriesByRowId(setting: SettingOrManifest): ReadonlyMap<string, SettingOrManifest> {
   const manifests = splitIntoManifests(setting)
   const entries = manifests.length > 0 ? manifests : [setting]
   return new Map(entries.map((entry) => [getSettingRowId(entry), entry]))
@@ -151,9 +155,10 @@ function formatRowTitle({ path, manifestKey }: SettingOrManifest, field: FormFie
 }
 
 function describeUnsetValue(path: Path, defaults: JsonObject): string {
-  const defaultValue = getAtPath(defaults, path) ?? ''
-  const hasScalarDefault = defaultValue !== '' && typeof defaultValue !== 'object'
-  return hasScalarDefault ? t`${formatSettingValue(defaultValue)} (chart default)` : t`Not set`
+  const defaultValue = getAtPath(defaults, path)
+  const isMissingOrEmpty = defaultValue === undefined || defaultValue === ''
+  if (isMissingOrEmpty || typeof defaultValue === 'object') return t`Not set`
+  return t`${formatSettingValue(defaultValue)} (chart default)`
 }
 
 export function formatSettingValue(value: Json): string {

@@ -175,16 +175,21 @@ async function processQueue(): Promise<void> {
       const request = queue[0]
       const pendingLoad = startMissingLoads(request)
       if (pendingLoad) {
+        // The queue can change during the wait, so the loop starts again with whatever is first by then.
         await awaitLoad(request, pendingLoad)
         continue
       }
       const outcome = computeOutcome(request)
       const chartLoad = outcome.nextConfig && loadConfigCharts(outcome.nextConfig)
-      const switchToLoadedChart = chartLoad ? await awaitLoad(request, chartLoad) : null
-      // While the request waited, a later one may have replaced it, or its load may have failed.
-      if (queue[0] !== request) continue
-      const catalog = switchToLoadedChart?.() ?? getWizardState().catalog
-      finishRequest(request, outcome, catalog)
+      if (!chartLoad) {
+        finishRequest(request, outcome, getWizardState().catalog)
+        continue
+      }
+      // Loading does not yet change the current chart. The resulting function does, and returns its catalog.
+      const switchToLoadedChart = await awaitLoad(request, chartLoad)
+      // During the wait, a later request for the same control may have replaced this one.
+      const isStillFirst = queue[0] === request
+      if (isStillFirst) finishRequest(request, outcome, switchToLoadedChart?.() ?? getWizardState().catalog)
     }
   } finally {
     queue = []
@@ -249,8 +254,9 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
     lastUndoGroup = request.undoGroup
     // Changed lines are marked only after an edit. After an undo, or after the whole values text was
     // replaced, the user has already seen them.
-    const isEdit = history.redoStack.length === 0 && nextConfig.text === stateBefore.config.text
-    const viewBeforeEdit = isEdit ? stateBefore.view : null
+    const isInsideUndoHistory = history.redoStack.length > 0
+    const isTextReplaced = nextConfig.text !== stateBefore.config.text
+    const viewBeforeEdit = isInsideUndoHistory || isTextReplaced ? null : stateBefore.view
     // After a keystroke, the field and the values file are painted first. Rules and templates run after that
     // frame.
     const isFieldInput = listActions(request)[0]?.type === 'field'
@@ -270,7 +276,9 @@ function listActions({ actions }: ChangeRequest): readonly Action[] {
 /** Falls back to the catalog of the current chart if the requested one is not loaded. */
 function getChartCatalog(chartId: string): Catalog {
   const { catalog: currentCatalog } = getWizardState()
-  if (chartId === currentCatalog.minor) return currentCatalog
+  // The field `minor` of a catalog holds the ID of its chart, even for a chart package of the user.
+  const currentChartId = currentCatalog.minor
+  if (chartId === currentChartId) return currentCatalog
   return otherChartsById.get(chartId)?.catalog ?? currentCatalog
 }
 

@@ -68,13 +68,15 @@ export async function openChartPackage(
   const files = source instanceof Uint8Array ? readTgz(source) : applyHelmIgnore(source)
   const rootChart = readChart(files)
   const { chart: resolvedChart, values: defaultValues } = resolveChartValues(rootChart, {})
-  // The resolved chart names its subcharts as the values do, but lacks those that are disabled by default.
+  // The resolved chart is searched first, because it names its subcharts as the values do. It lacks subcharts
+  // that are disabled by default, so the chart as written is searched next.
   const location = findVcluster(resolvedChart) ?? findVcluster(rootChart)
   if (!location && !acceptsAnyChart)
     throw new ChartRejection(t`${rootChart.name} is a Helm chart, but it does not contain vCluster.`)
   const { vclusterChart, sectionPath } = location ?? { vclusterChart: rootChart, sectionPath: [] }
 
-  const { versionLabel, kubernetesVersionSupport } = await guessVersionFacts(vclusterChart.version)
+  const { versionLabel, nearestMinor } = interpretPackageVersion(vclusterChart.version)
+  const kubernetesVersionSupport = await loadKubernetesVersionSupport(nearestMinor)
   const packageId = `${versionLabel}@${hashFiles(files)}`
   const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
   const catalog: Catalog = {
@@ -103,21 +105,28 @@ function findVcluster(chart: ParsedChart): VclusterLocation | null {
 }
 
 /**
- * Returns a label for the package's version, and the Kubernetes images of the nearest built-in version, which
- * a package does not list. The label is the version itself, such as `0.36.1`. A version that does not look
- * like one of vCluster is appended to the newest built-in minor instead: `0.38+1.2.3`.
+ * Returns a label for the package's version, and the nearest minor of vCluster. The label is the version
+ * itself, such as `0.36.1`. A version that does not look like one of vCluster is appended to the newest
+ * built-in minor instead: `0.38+1.2.3`.
  */
-async function guessVersionFacts(packageVersion: string) {
+function interpretPackageVersion(packageVersion: string): { versionLabel: string; nearestMinor: string } {
   const [newestMinor = ''] = chartMinorsNewestStableFirst
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const bareVersion = vclusterVersionPattern.exec(packageVersion)?.groups?.['bareVersion']
   const isVclusterVersion = bareVersion !== undefined && isMinorAtLeast(bareVersion, oldestMinor)
-  const nearestMinor = isVclusterVersion ? `0.${parseMinorNumber(bareVersion)}` : newestMinor
-  const nearestCatalog = (await loadCatalog(nearestMinor)) ?? (await loadCatalog(newestMinor))
-  return {
-    versionLabel: isVclusterVersion ? bareVersion : `${newestMinor}+${packageVersion}`,
-    kubernetesVersionSupport: nearestCatalog?.kubernetesVersionSupport ?? {},
-  }
+  if (!isVclusterVersion)
+    return { versionLabel: `${newestMinor}+${packageVersion}`, nearestMinor: newestMinor }
+  return { versionLabel: bareVersion, nearestMinor: `0.${parseMinorNumber(bareVersion)}` }
+}
+
+/**
+ * A package does not list its Kubernetes images, so they are taken from this built-in minor, or else the
+ * newest.
+ */
+async function loadKubernetesVersionSupport(chartMinor: string) {
+  const [newestMinor = ''] = chartMinorsNewestStableFirst
+  const catalog = (await loadCatalog(chartMinor)) ?? (await loadCatalog(newestMinor))
+  return catalog?.kubernetesVersionSupport ?? {}
 }
 
 /** Identifies the contents, packed or not, by the start of a SHA-256 over names and files. */
@@ -154,7 +163,8 @@ function createPackageChart(
   wrapperValues: JsonObject,
   nowMs: number,
 ): Chart {
-  /** Maps the effective values of the section to the resolved values of the whole chart. */
+  // `validate` and `render` get only the section that `mergeWithDefaults` has returned, but need the whole
+  // chart with all its values. So `mergeWithDefaults` stores the whole chart here, under that section.
   const resolvedChartsByValues = new WeakMap<JsonObject, ResolvedChart>()
   const resolveOverrides = (overrides: JsonObject): ResolvedChart =>
     resolveChartValues(rootChart, mergeValues(wrapperValues, nestValuesAtPath(sectionPath, overrides)))

@@ -22,7 +22,10 @@ interface SharedCause {
   readonly usesHiddenMessageAndFix?: true
 }
 
-/** Pairs of rules whose warnings have one cause and one remedy. */
+/**
+ * Pairs of rules whose warnings have one cause and one remedy. If a rule is in two pairs, and all their rules
+ * warn, the later pair decides whether it is shown.
+ */
 const sharedCauses: readonly SharedCause[] = [
   { shown: 'store-sqlite-production', hidden: 'ha-single-production' },
   { shown: 'ha-single-production', hidden: 'etcd-replicas-one' },
@@ -40,24 +43,31 @@ const sharedCauses: readonly SharedCause[] = [
 export function mergeWarningsByCause(findings: readonly Finding[]): readonly Finding[] {
   const warnings = findings.filter(isMergeable)
   if (warnings.length < 2) return findings
+  const { hiddenWarnings, replacementsByWarning } = planMerge(warnings)
+  return findings
+    .filter((finding) => !hiddenWarnings.has(finding))
+    .map((finding) => replacementsByWarning.get(finding) ?? finding)
+}
+
+/** Decides which warnings are hidden, and which are replaced by a copy with another message and fix. */
+function planMerge(warnings: readonly Finding[]) {
   const hiddenWarnings = new Set(findWarningsWithRepeatedFix(warnings))
-  const mergedWarnings = new Map<Finding, Finding>()
+  const replacementsByWarning = new Map<Finding, Finding>()
   for (const cause of sharedCauses) {
     for (const shownWarning of warnings.filter(({ rule }) => rule === cause.shown)) {
       const hiddenWarning = findWarningToHide(warnings, shownWarning, cause)
       if (!hiddenWarning) continue
-      // `shownWarning` may be hidden already, because another warning has the same fix. It must now be shown.
+      // A repeated fix or an earlier pair may have hidden `shownWarning`. It is shown again, because
+      // otherwise both warnings of this pair would disappear.
       hiddenWarnings.delete(shownWarning)
       hiddenWarnings.add(hiddenWarning)
       const { message, fix } = hiddenWarning
       if (cause.usesHiddenMessageAndFix && fix) {
-        mergedWarnings.set(shownWarning, { ...shownWarning, message, fix })
+        replacementsByWarning.set(shownWarning, { ...shownWarning, message, fix })
       }
     }
   }
-  return findings
-    .filter((finding) => !hiddenWarnings.has(finding))
-    .map((finding) => mergedWarnings.get(finding) ?? finding)
+  return { hiddenWarnings, replacementsByWarning }
 }
 
 /** A warning is always shown if a team added or enforces it, or if it asks for a value to fill in. */

@@ -37,12 +37,15 @@ export function listHostManifestTexts(values: JsonObject): readonly string[] {
 
 /** Lists the objects of one kind in the host manifests, including the `items` of a List. */
 export function listHostManifestObjects(values: JsonObject, kind: string): readonly JsonObject[] {
-  return listHostManifestTexts(values)
-    .filter((text) => text.includes(kind))
-    .map(readEmbeddedManifest)
-    .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
-    .flatMap((object) => [object, ...read.objectList(object, ['items'])])
-    .filter((object) => object['kind'] === kind)
+  return (
+    listHostManifestTexts(values)
+      .filter((text) => text.includes(kind))
+      .map(readEmbeddedManifest)
+      // A template that is not valid YAML before rendering still counts, as an object with only its kind.
+      .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
+      .flatMap((object) => [object, ...read.objectList(object, ['items'])])
+      .filter((object) => object['kind'] === kind)
+  )
 }
 
 /** Lists the names of the disruption budgets in the host manifests, even if the values do not render. */
@@ -151,7 +154,9 @@ export function listBackupVolumeClaims(values: JsonObject, releaseName: string):
 /** Lists the path at which to report a missing bucket, if the job backs up to S3 and has none yet. */
 export function listMissingBackupBucketPaths(values: JsonObject): readonly Path[] {
   if (readBackupJobSettings(values)?.storage !== 's3') return []
-  if (readLiteralBackupSetting(values, 'bucket') !== '') return []
+  // A bucket from a template or another object cannot be read, and is null. Only an empty text is missing.
+  const isBucketEmpty = readLiteralBackupSetting(values, 'bucket') === ''
+  if (!isBucketEmpty) return []
   // The bucket is not a setting of its own, but the environment variable `BUCKET` within the manifest.
   const bucketPath = [...valuePaths.hostManifestsTemplate, 'BUCKET']
   return [bucketPath]

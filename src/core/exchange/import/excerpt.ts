@@ -7,14 +7,14 @@ import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
 import { createImportFailure, type ImportFailure, type ImportNote, createCautionNote } from './result.ts'
 
 // Reads an excerpt: a Kubernetes object, such as a HelmRelease, that was pasted without its first lines. The
-// kind is guessed from typical fields, and the missing levels are added.
+// kind is guessed from typical fields, and the omitted outer levels are added.
 
 /** The fields by which a kind of object is recognised. */
 interface KindSignature {
   readonly kind: string
   readonly apiVersion: string
   /**
-   * Each of these fields identifies the kind, even if the first keys of its path are cut off. The key `0`
+   * Each of these fields identifies the kind, even if the outer levels of its path are omitted. The key `0`
    * stands for the first item of a list.
    */
   readonly fields: readonly Path[]
@@ -82,8 +82,9 @@ const kindSignatures: readonly KindSignature[] = [
 ]
 
 /** An excerpt usually starts at `spec` or one or two levels below. */
-const maxMissingLevels = 2
+const maxOmittedLevels = 2
 const maxShownKindLength = 60
+const documentRootPath: Path = []
 /** Matches a line with a key, such as `  chart: vcluster` or `- name: a`. */
 const keyLinePattern = /^(?<indentation> *)(?:- +)?(?<key>[\w-]+):(?: |$)/
 /** Matches the keys that are typical of an object that installs a chart. */
@@ -101,7 +102,12 @@ export function findReleaseInExcerpt(
   const rebuiltExcerpt = rebuildObject(excerpt)
   if (!rebuiltExcerpt) return null
   // The fields are read from the rebuilt object, but their positions from the document as it was pasted.
-  const objectInDocument: ObjectInDocument = { ...rebuiltExcerpt, path: [], document, documentValue: excerpt }
+  const objectInDocument: ObjectInDocument = {
+    ...rebuiltExcerpt,
+    path: documentRootPath,
+    document,
+    documentValue: excerpt,
+  }
   const [result] = findReleasesInObjects([objectInDocument], otherObjects)
   if (!result) return null
   if (!result.ok) return result
@@ -119,14 +125,14 @@ function rebuildObject(excerpt: Json): RebuiltObject | null {
   const kindInText = readNonEmptyText(excerpt, ['kind'])
   const possibleSignatures = kindSignatures.filter((signature) => isSignaturePossible(signature, kindInText))
   // An object with a `kind` starts at its top level.
-  const levelLimit = kindInText === null ? maxMissingLevels : 0
-  for (let missingLevelCount = 0; missingLevelCount <= levelLimit; missingLevelCount++) {
+  const levelLimit = kindInText === null ? maxOmittedLevels : 0
+  for (let omittedLevelCount = 0; omittedLevelCount <= levelLimit; omittedLevelCount++) {
     for (const { kind, apiVersion, fields } of possibleSignatures) {
-      const fieldPath = fields.find((path) => hasIdentifyingField(excerpt, path, missingLevelCount))
+      const fieldPath = fields.find((path) => hasIdentifyingField(excerpt, path, omittedLevelCount))
       if (!fieldPath) continue
-      const object = wrapInKeys(excerpt, fieldPath.slice(0, missingLevelCount))
+      const object = wrapInKeys(excerpt, fieldPath.slice(0, omittedLevelCount))
       if (!isObject(object)) return null
-      return { object: { ...object, apiVersion, kind }, omittedOuterLevels: missingLevelCount }
+      return { object: { ...object, apiVersion, kind }, omittedOuterLevels: omittedLevelCount }
     }
   }
   return null
@@ -137,13 +143,14 @@ function isSignaturePossible(signature: KindSignature, kindInText: string | null
   return kindInText.toLowerCase() === signature.kind.toLowerCase()
 }
 
-/** Checks whether an excerpt has a field, assuming that the first keys of the field's path were cut off. */
-function hasIdentifyingField(excerpt: Json, fieldPath: Path, missingLevelCount: number): boolean {
-  const pathInExcerpt = fieldPath.slice(missingLevelCount)
+/** Checks whether an excerpt has a field, assuming that the outer levels of the field's path are omitted. */
+function hasIdentifyingField(excerpt: Json, fieldPath: Path, omittedLevelCount: number): boolean {
+  const pathInExcerpt = fieldPath.slice(omittedLevelCount)
   // A single key is too little to identify a kind.
   if (pathInExcerpt.length < 2) return false
-  // If an excerpt starts with `spec`, that is taken for the `spec` of the object, and not for a nested one.
-  const startsAtNestedSpec = missingLevelCount > 0 && pathInExcerpt[0] === 'spec'
+  // A HelmRelease has a second `spec` at `spec.chart.spec`. If an excerpt starts with `spec:`, that is taken
+  // for the outer one, so no level can be omitted above it.
+  const startsAtNestedSpec = omittedLevelCount > 0 && pathInExcerpt[0] === 'spec'
   return !startsAtNestedSpec && hasContent(getAtPath(excerpt, pathInExcerpt))
 }
 

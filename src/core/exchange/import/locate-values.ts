@@ -5,8 +5,8 @@ import type { TextOrigin } from './embedded-text.ts'
 import { legacyKeyRenames } from './legacy/legacy-format.ts'
 
 // Finds the line and column of an imported setting in the text that the user pasted, so that findings can
-// point to it. If a path is not in the text, a locator returns the span of its nearest ancestor, with the
-// number of keys that it found.
+// point to it. If a path is not in the text, a locator returns the span of its nearest ancestor. For `a.b.c`
+// in a text that has only `a.b`, that is the span of `b`, with a `foundKeyCount` of 2.
 
 interface LocatorOptions {
   /** Whether the text uses the names of settings from before 0.20. */
@@ -30,8 +30,9 @@ export function createImportedValuesLocator(
     const yamlSpan = yamlLocator?.(path) ?? null
     const nonYamlSpan = nonYamlLocator?.(path)
     if (!nonYamlSpan) return yamlSpan
-    // The YAML only wins if it has more keys of the path.
-    return yamlSpan && yamlSpan.foundKeyCount > nonYamlSpan.foundKeyCount ? yamlSpan : nonYamlSpan
+    // The span with more keys of the path is nearer to the setting.
+    const isYamlNearer = yamlSpan !== null && yamlSpan.foundKeyCount > nonYamlSpan.foundKeyCount
+    return isYamlNearer ? yamlSpan : nonYamlSpan
   }
   return usesLegacyNames ? createLegacyLocator(locateInText) : locateInText
 }
@@ -44,8 +45,10 @@ function createEmbeddedYamlLocator({ text, valuesPath, lineOffset, columnOffset 
   return (path) => {
     const span = locateInYaml([...valuesPath, ...path])
     if (!span) return null
+    // The keys that lead to the values, such as `spec.values` in a HelmRelease, are not part of `path`.
     const keysFoundInValues = span.foundKeyCount - valuesPath.length
-    if (keysFoundInValues <= 0) return null
+    const isSpanWithinValues = keysFoundInValues > 0
+    if (!isSpanWithinValues) return null
     return {
       startLine: span.startLine + lineOffset,
       startColumn: span.startColumn + columnOffset,

@@ -130,6 +130,7 @@ function parseNonShellValue(
     findVariable,
   )
   const text = complexValuePattern.test(writtenValue) ? createShellPlaceholder(name) : expandedValue
+  // A tool such as Make or GitHub Actions sets this variable itself, before it starts a shell.
   return { text, isSetBeforeShellRuns: true }
 }
 
@@ -144,16 +145,19 @@ function* parseShellStatements(
     yield { name, value: { text: expandShellVariables(expansion, findVariable) } }
   }
 
-  let firstUnreadColumn = 0
+  // Indices count from the start of the line's content, and offsets from the start of the script.
+  let firstUnreadIndex = 0
   for (const leadIn of content.matchAll(assignmentLeadInPattern)) {
-    if (leadIn.index < firstUnreadColumn) continue
-    const nameColumn = leadIn.index + leadIn[0].length
-    const nameOffset = contentOffset + nameColumn
+    // In `A="x; B=1"`, the `; ` looks like the start of a statement, but belongs to the value of A.
+    const isInsideEarlierValue = leadIn.index < firstUnreadIndex
+    if (isInsideEarlierValue) continue
+    const nameIndex = leadIn.index + leadIn[0].length
+    const nameOffset = contentOffset + nameIndex
     const textFromName = scriptText.slice(nameOffset, nameOffset + maxShellAssignmentsLength)
     const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
     const followsCondition = leadIn.groups?.['condition'] !== undefined
     for (const assignment of assignments) yield { ...assignment, followsCondition }
-    firstUnreadColumn = nameColumn + readLength
+    firstUnreadIndex = nameIndex + readLength
   }
 }
 
@@ -196,8 +200,9 @@ function readStringValue(
   const endOffset = valueOffset + word.length
   // If an unquoted `$(…)` spans several lines, the word ends before its bracket.
   const endsBeforeBracket = text.charAt(endOffset) === '('
-  const isCommandOutput =
-    word.startsWith('`') || endsBeforeBracket || replaceScriptFolderCommands(word).startsWith('"$(')
+  // `"$(dirname "$0")/values.yaml"` is a path that we can follow, so such commands do not count.
+  const startsWithQuotedCommand = replaceScriptFolderCommands(word).startsWith('"$(')
+  const isCommandOutput = word.startsWith('`') || endsBeforeBracket || startsWithQuotedCommand
   const valueText = isCommandOutput ? createShellPlaceholder(name) : unquoteShellWord(word, findVariable)
   return { value: { text: valueText }, endOffset }
 }

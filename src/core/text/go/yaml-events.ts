@@ -55,28 +55,35 @@ export function readYamlEvents(text: string, options: ParserOptions = {}): Event
   }
 }
 
-/** Repairs the latest error and parses again, until the text is valid or no repair is left. */
+/**
+ * Repairs one error after another, until the text is valid. Otherwise it throws the error that it could not
+ * repair.
+ */
 function parseWithRepairs(originalText: string, options: ParserOptions, firstError: YAMLException): Event[] {
   const repairLimit = Math.min(maxRepairs, maxReparsedCharacters / originalText.length)
   let repairedText: RepairedText = { text: originalText, insertions: [] }
-  let latestError = firstError
+  let errorToRepair = firstError
   let errorToReport = locateError(firstError, repairedText)
   for (let repairCount = 0; repairCount < repairLimit; repairCount++) {
-    const nextAttempt = repairError(repairedText, latestError)
-    if (!nextAttempt) break
-    repairedText = nextAttempt
+    const nextText = repairError(repairedText, errorToRepair)
+    if (!nextText) break
+    repairedText = nextText
     try {
-      return parseEvents(nextAttempt.text, options).map((event) => restoreEventOffsets(event, nextAttempt))
+      return parseRepairedText(repairedText, options)
     } catch (error) {
       if (!(error instanceof YAMLException)) throw error
-      latestError = error
+      errorToRepair = error
     }
     // Another error in the same line only shows that the repair did not help, so the earlier one is reported.
-    const locatedError = locateError(latestError, repairedText)
+    const locatedError = locateError(errorToRepair, repairedText)
     if (locatedError.line > errorToReport.line) errorToReport = locatedError
   }
   const errorOffset = Math.min(errorToReport.originalOffset, originalText.length)
   return YAMLException.throwAt(originalText, errorOffset, errorToReport.reason)
+}
+
+function parseRepairedText(repairedText: RepairedText, options: ParserOptions): Event[] {
+  return parseEvents(repairedText.text, options).map((event) => restoreEventOffsets(event, repairedText))
 }
 
 interface LocatedError {
@@ -102,6 +109,7 @@ function repairError(repairedText: RepairedText, { mark, reason }: YAMLException
   return isAttachedComment ? insertSpaces(repairedText, [errorOffset], ' ') : null
 }
 
+/** Indents the line of the error. Spaces are inserted unless replacing tabs is enough. */
 function repairIndentation(repairedText: RepairedText, errorOffset: number): RepairedText {
   const { text, insertions } = repairedText
   const lineStart = text.lastIndexOf('\n', errorOffset - 1) + 1
@@ -113,18 +121,27 @@ function repairIndentation(repairedText: RepairedText, errorOffset: number): Rep
     const lineWithSpaces = lineBeforeError.replaceAll('\t', ' ')
     return { text: text.slice(0, lineStart) + lineWithSpaces + text.slice(errorOffset), insertions }
   }
-  // If the first error is at a closing bracket, all lines that start with one are indented at once. That is
-  // harmless for a line within a string, because the value is read from the original text.
   const isFirstInsertion = insertions.length === 0
-  const bracketLines = isFirstInsertion ? findClosingBracketLines(text) : []
-  const isErrorAtClosingBracket = bracketLines.some(({ bracketOffset }) => bracketOffset === errorOffset)
-  if (isErrorAtClosingBracket) {
-    const lineStarts = bracketLines.map((line) => line.start)
-    return insertSpaces(repairedText, lineStarts, deepIndentation)
-  }
+  const textWithIndentedBrackets = isFirstInsertion
+    ? indentAllClosingBrackets(repairedText, errorOffset)
+    : null
+  if (textWithIndentedBrackets) return textWithIndentedBrackets
   // A tab does not count as indentation, so the spaces must come before it.
   const insertionOffset = hasTab ? lineStart : errorOffset
   return insertSpaces(repairedText, [insertionOffset], deepIndentation)
+}
+
+/**
+ * A formatter writes all closing brackets of a file alike, and each repair costs a parse. So if the error is
+ * at a closing bracket, this indents all lines that start with one. That is harmless for a line within a
+ * string, because the value is read from the original text. Returns null for an error elsewhere.
+ */
+function indentAllClosingBrackets(repairedText: RepairedText, errorOffset: number): RepairedText | null {
+  const bracketLines = findClosingBracketLines(repairedText.text)
+  const isErrorAtClosingBracket = bracketLines.some(({ bracketOffset }) => bracketOffset === errorOffset)
+  if (!isErrorAtClosingBracket) return null
+  const lineStarts = bracketLines.map((line) => line.start)
+  return insertSpaces(repairedText, lineStarts, deepIndentation)
 }
 
 function findClosingBracketLines(text: string): readonly { start: number; bracketOffset: number }[] {

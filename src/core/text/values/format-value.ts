@@ -50,20 +50,24 @@ export function formatBlockValue(
   position: ValuePosition,
   preferredQuote = '',
 ): BlockValueLines {
-  const allowsBlockScalar = position !== 'own-lines' && !style.shouldQuoteMultilineStrings
-  const blockScalar = typeof value === 'string' && allowsBlockScalar ? formatBlockScalar(value) : null
-  if (blockScalar) {
-    const indent = position === 'after-key' ? style.mapIndent : itemIndent
-    return { inlineText: blockScalar.inlineText, linesBelow: indentLines(blockScalar.linesBelow, indent) }
+  if (typeof value === 'string' && position !== 'own-lines' && !style.shouldQuoteMultilineStrings) {
+    const blockScalar = formatBlockScalar(value)
+    if (blockScalar) {
+      const indent = position === 'after-key' ? style.mapIndent : itemIndent
+      return { inlineText: blockScalar.inlineText, linesBelow: indentLines(blockScalar.linesBelow, indent) }
+    }
   }
-  const lines = formatCollectionLines(value, style)
-  if (position === 'own-lines') return { inlineText: '', linesBelow: lines }
-  const [firstLine, ...otherLines] = lines
-  if (firstLine === undefined) return { inlineText: formatScalar(value, preferredQuote), linesBelow: [] }
-  if (position === 'after-dash')
+  const collectionLines = formatCollectionLines(value, style)
+  if (position === 'own-lines') return { inlineText: '', linesBelow: collectionLines }
+  const isScalarOrEmptyCollection = collectionLines.length === 0
+  if (isScalarOrEmptyCollection) return { inlineText: formatScalar(value, preferredQuote), linesBelow: [] }
+  if (position === 'after-dash') {
+    // In a list item, a collection starts on the line of the dash: `- name: a`.
+    const [firstLine = '', ...otherLines] = collectionLines
     return { inlineText: firstLine, linesBelow: indentLines(otherLines, itemIndent) }
+  }
   const collectionIndent = isObject(value) ? style.mapIndent : style.listIndent
-  return { inlineText: '', linesBelow: indentLines(lines, collectionIndent) }
+  return { inlineText: '', linesBelow: indentLines(collectionLines, collectionIndent) }
 }
 
 /** Formats a map or a list in block style. A scalar or an empty collection has no lines. */
@@ -161,16 +165,26 @@ function doubleQuote(text: string): string {
  * per line if it already has that.
  */
 export function detectFlowStyle(document: ValuesDocument, node: YamlNode): FlowStyle {
-  const { source, root, eol, style } = document
+  const { source, root, eol } = document
   const isJson = (root !== null && isJsonMap(source, root)) || isJsonMap(source, node)
   const isMultilineJsonFile = isJson && root !== null && hasChildPerLine(source, root)
   const isMultiline = hasChildPerLine(source, node) || isMultilineJsonFile
-  const existingStep = detectIndentStep(source, node) || (root && detectIndentStep(source, root))
   return {
     isJson,
     newlineWithIndent: isMultiline ? eol + getLineIndentation(source, node.start) : null,
-    indentStep: existingStep || ' '.repeat(style.mapIndent),
+    indentStep: chooseIndentStep(document, node),
   }
+}
+
+/**
+ * Takes the indentation per level from the node, or else from the root, or else from the file's block maps.
+ */
+function chooseIndentStep({ source, root, style }: ValuesDocument, node: YamlNode): string {
+  for (const collection of root ? [node, root] : [node]) {
+    const indentStep = detectIndentStep(source, collection)
+    if (indentStep !== '') return indentStep
+  }
+  return ' '.repeat(style.mapIndent)
 }
 
 /**

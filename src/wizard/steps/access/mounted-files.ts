@@ -30,13 +30,16 @@ export function withFileMountedForApiServer(
   file: ApiServerFile,
   volumeSource?: JsonObject,
 ): JsonObject {
-  const { flagName: pathFlag, configMapName: volumeName, fileName } = file
+  const volumeName = file.configMapName
+  const { fileName } = file
   const mountPath = `/etc/${volumeName}`
-  const configMapSource = { configMap: { name: volumeName, items: [{ key: fileName, path: fileName }] } }
+  const configMapSource = {
+    configMap: { name: file.configMapName, items: [{ key: fileName, path: fileName }] },
+  }
   const volume = { name: volumeName, ...(volumeSource ?? configMapSource) }
   const mount = { name: volumeName, mountPath, readOnly: true }
 
-  let newValues = withApiServerFlag(values, pathFlag, `${mountPath}/${fileName}`)
+  let newValues = withApiServerFlag(values, file.flagName, `${mountPath}/${fileName}`)
   newValues = withKeyedItem(
     newValues,
     volumesPath,
@@ -52,11 +55,12 @@ export function withFileMountedForApiServer(
  * file.
  */
 export function buildMountedFileItemMatchers(
-  { flagName: pathFlag }: ApiServerFile,
-  { flagPrefix = pathFlag }: { readonly flagPrefix?: string } = {},
+  file: ApiServerFile,
+  options: { readonly flagPrefix?: string } = {},
 ): NonNullable<OwnedValues['ownsItemByListPath']> {
-  const isRelatedFlag = ({ key: flagName }: KeyedItem): boolean => flagName.startsWith(flagPrefix)
-  const fileFlags = { pathFlag, isRelatedFlag }
+  const relatedFlagPrefix = options.flagPrefix ?? file.flagName
+  const isRelatedFlag = (flag: KeyedItem): boolean => flag.key.startsWith(relatedFlagPrefix)
+  const fileFlags = { pathFlag: file.flagName, isRelatedFlag }
   return {
     [apiServerArgsPath]: isRelatedFlag,
     [mountsPath]: (mount, values) => isMountOnlyForFile(mount, values, fileFlags),
@@ -66,32 +70,34 @@ export function buildMountedFileItemMatchers(
 
 /**
  * Checks whether a mount, whatever its name, provides the file, and no other setting of the control plane
- * uses its folder.
+ * mentions the path of the mount.
  */
 function isMountOnlyForFile(
   mount: KeyedItem,
   values: JsonObject,
   { pathFlag, isRelatedFlag }: FileFlags,
 ): boolean {
-  const folder = readMountFolder(mount)
-  if (folder === '') return false
+  const mountPath = readMountPath(mount)
+  if (mountPath === null) return false
   const filePath = readApiServerFlag(values, pathFlag)
-  const providesFile = filePath === folder || filePath.startsWith(`${folder}/`)
+  // A mount is either the single file itself (with `subPath`), or a folder above the file.
+  const providesFile = filePath === mountPath || filePath.startsWith(`${mountPath}/`)
   if (!providesFile) return false
 
   const otherValues = withoutOwnedValues(values, {
     ownedPaths: [mountsPath, volumesPath],
     ownsItemByListPath: { [apiServerArgsPath]: isRelatedFlag },
   })
-  // Any setting could mention the folder, so they are all searched as one text.
-  const isFolderUsedElsewhere = JSON.stringify(otherValues['controlPlane'] ?? {}).includes(folder)
-  return !isFolderUsedElsewhere
+  // Any setting could mention the path, so all settings of the control plane are searched as one text.
+  const isPathUsedElsewhere = JSON.stringify(otherValues['controlPlane'] ?? {}).includes(mountPath)
+  return !isPathUsedElsewhere
 }
 
-/** Returns the `mountPath` without a final slash, or an empty text if there is none. */
-function readMountFolder(mount: KeyedItem): string {
+/** Returns the `mountPath` without a final slash. Returns null if it is missing, empty or just `/`. */
+function readMountPath(mount: KeyedItem): string | null {
   const mountPath = getAtPath(mount.elements[0] ?? null, ['mountPath'])
-  return typeof mountPath === 'string' ? mountPath.replace(/\/$/, '') : ''
+  if (typeof mountPath !== 'string') return null
+  return mountPath.replace(/\/$/, '') || null
 }
 
 /** Checks whether a volume is mounted only for the file, and no other setting refers to it by name. */

@@ -17,13 +17,11 @@ import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
 const questionId = 'zone-failure'
 
 /**
- * The constraint for a required zone spread.
+ * With these fields, a zone gets a second pod only when each of the 3 zones has one.
  *
- * It needs no `matchLabelKeys` to keep a rolling update from putting both CoreDNS pods into one zone. With
- * `minDomains: 3`, a zone gets a second pod only when each of the 3 zones has one. That would take 4 pods,
- * and the update has only 3 at a time.
- *
- * The default node inclusion policies count the zones of all selected nodes, including failed ones.
+ * That also holds for a rolling update of 2 CoreDNS replicas: it has only 3 pods at a time, so they never
+ * share a zone, and `matchLabelKeys` is not needed. Zones whose nodes have failed still count, because the
+ * node inclusion policies keep their defaults.
  */
 const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
 
@@ -32,9 +30,15 @@ const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
  * they have no help text.
  */
 const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
-  controlPlane: defineZoneSpread('vcluster', `${podComponentPaths.controlPlane}.scheduling`),
-  etcd: defineZoneSpread('vcluster-etcd', `${podComponentPaths.etcd}.scheduling`),
-  coredns: defineZoneSpread(null, podComponentPaths.coredns),
+  controlPlane: defineZoneSpread({
+    appLabel: 'vcluster',
+    schedulingPath: `${podComponentPaths.controlPlane}.scheduling`,
+  }),
+  etcd: defineZoneSpread({
+    appLabel: 'vcluster-etcd',
+    schedulingPath: `${podComponentPaths.etcd}.scheduling`,
+  }),
+  coredns: defineZoneSpread({ appLabel: null, schedulingPath: podComponentPaths.coredns }),
 }
 
 /**
@@ -50,7 +54,7 @@ const isZoneSwitchOn: ConfigCondition = (config, view) => {
 export const zoneSwitch = defineSwitch(
   {
     questionId,
-    // The switch would show the findings about any paths listed here, and it should show none.
+    // A question shows the findings about its `paths`. This switch should show no findings.
     paths: [],
     dependsOnPaths: ['controlPlane.backingStore'],
     title: 'Also survive the failure of a zone',
@@ -63,8 +67,13 @@ export const zoneSwitch = defineSwitch(
   buildZoneSwitchEdits,
 )
 
-/** `appLabel` selects the pods. It is null for CoreDNS, which has other labels. */
-function defineZoneSpread(appLabel: string | null, schedulingPath: string): QuestionEntry {
+interface ComponentPods {
+  /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
+  readonly appLabel: string | null
+  readonly schedulingPath: string
+}
+
+function defineZoneSpread({ appLabel, schedulingPath }: ComponentPods): QuestionEntry {
   return defineSpreadQuestion({
     questionId,
     appLabel,

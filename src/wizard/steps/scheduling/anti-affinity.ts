@@ -103,12 +103,11 @@ export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: str
 }
 
 /**
- * Returns an affinity for etcd that still keeps its pods apart. Any affinity replaces the chart's preferred
- * anti-affinity, so the chart's term is added to an affinity that has no anti-affinity. If the affinity has
- * the wizard's required term, the chart's term is redundant and is removed. Returns undefined if the chart
- * default is enough.
+ * Returns an affinity for etcd that still keeps its pods apart, or undefined if the chart default is enough.
+ * The chart's default is a preferred anti-affinity term, which any affinity in the values replaces.
  */
 export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
+  // The wizard's preferred term is the same as the chart's default.
   const chartAffinity = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
   if (!isObject(affinity) || isSameJson(affinity, chartAffinity)) return undefined
   const preferredTermsPath = ['podAntiAffinity', affinityListKeys.preferred]
@@ -117,7 +116,9 @@ export function withEtcdAntiAffinity(affinity: Json | undefined, release: string
     getAtPath(affinity, preferredTermsPath),
     getAtPath(chartAffinity, preferredTermsPath),
   )
+  // A required term already keeps the pods apart, so the preferred one is redundant.
   if (hasRequiredTerm && prefersOnlyChartTerm) return unsetAtPath(affinity, preferredTermsPath)
+  // An affinity with a `podAntiAffinity` keeps its own. Any other, such as a node affinity, gets the chart's.
   return { ...chartAffinity, ...affinity }
 }
 

@@ -19,10 +19,9 @@ const ingressEnabledPath = splitDottedPath('controlPlane.ingress.enabled')
 const ingressClassPath = splitDottedPath('controlPlane.ingress.spec.ingressClassName')
 
 /**
- * Matches the names of Ingress classes that may stand for ingress-nginx: the empty name, `nginx`, and
- * `webapprouting` on AKS.
+ * Matches the names of Ingress classes that may stand for ingress-nginx: `nginx`, and `webapprouting` on AKS.
  */
-const nginxClassPattern = /^$|nginx|webapprouting/
+const nginxClassPattern = /nginx|webapprouting/
 const maxListedClasses = 5
 const httpsPort = 443
 
@@ -91,7 +90,7 @@ export const platformHintRules: readonly Rule[] = [
 /** Reports an Ingress that is meant for ingress-nginx, on a host cluster that does not seem to have it. */
 function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly RawFinding[] {
   const className = read.string(values, ingressClassPath)
-  const needsNginx = read.isTrue(values, ingressEnabledPath) && nginxClassPattern.test(className)
+  const needsNginx = read.isTrue(values, ingressEnabledPath) && mayStandForNginx(className)
   if (!needsNginx) return []
 
   const hostIngressClasses = host?.ingressClasses
@@ -103,12 +102,18 @@ function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly R
   }
 
   // Other rules report a named class that is missing, and a host cluster without any class.
-  if (className !== '' || hostIngressClasses.length === 0) return []
-  if (hostIngressClasses.some((name) => nginxClassPattern.test(name))) return []
+  const hasNamedClass = className !== ''
+  if (hasNamedClass || hostIngressClasses.length === 0) return []
+  if (hostIngressClasses.some(mayStandForNginx)) return []
   const missingText = t`The host cluster has no ${'IngressClass'} ${'nginx'}.`
   const existingText = t`It has ${hostIngressClasses.slice(0, maxListedClasses).join(', ')}.`
   const message = `${missingText} ${existingText}`
   return [{ paths: [ingressEnabledPath], title: t`No Ingress class for nginx`, message }]
+}
+
+/** An Ingress without a class counts too, because the chart's annotations are written for ingress-nginx. */
+function mayStandForNginx(className: string): boolean {
+  return className === '' || nginxClassPattern.test(className)
 }
 
 /**
@@ -116,6 +121,7 @@ function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly R
  * the platform may have it.
  */
 function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
+  // The class is null for a platform without an Ingress controller, and undefined if the facts do not say.
   const builtInClass = getPlatformFacts(platform).builtInIngressClass
   const hasNoController = builtInClass === null
   if (hasNoController) return t`This platform includes no Ingress controller: install one first.`

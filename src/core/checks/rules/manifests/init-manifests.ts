@@ -123,14 +123,15 @@ export const initManifestRules: readonly Rule[] = [
   helmFunctionsRule,
 ]
 
-/** Reports the first document of a setting that the control plane cannot read. */
+/**
+ * Reports the first document of a setting that the control plane cannot read.
+ * @param path must be one of the arrays in `initManifestPaths`, because paths are compared by identity
+ */
 function checkManifestsText(values: JsonObject, path: Path): readonly RawFinding[] {
-  // Comparing the arrays by identity works, because the `path` of a manifest is an array from
-  // `initManifestPaths`.
   const manifests = listInitManifests(values).filter((manifest) => manifest.path === path)
-  const invalidManifest = manifests.find(({ errorMessage }) => errorMessage !== null)
-  if (!invalidManifest?.errorMessage) return []
-  const finding = { paths: [path], message: invalidManifest.errorMessage }
+  const firstErrorMessage = manifests.find(({ errorMessage }) => errorMessage !== null)?.errorMessage
+  if (!firstErrorMessage) return []
+  const finding = { paths: [path], message: firstErrorMessage }
   const separatorFix = buildSeparatorFix(read.string(values, path), path)
   return [separatorFix ? { ...finding, fix: separatorFix } : finding]
 }
@@ -170,8 +171,8 @@ function checkUnrenderedActions(context: RuleContext, manifestsPath: Path): read
 function buildMoveToTemplateFix(context: RuleContext, manifestsPath: Path, text: string): Fix {
   const sectionPath = manifestsPath.slice(0, -1)
   const templatePath = [...sectionPath, 'manifestsTemplate']
-  // If the template is a placeholder for another tool, `values` lacks it, so the overrides as written come
-  // first.
+  // The existing template may be a placeholder that another tool fills in, such as `${MANIFESTS}`. `values`
+  // leaves placeholders out, so reading the template from there would make the fix delete it.
   const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
   const newTemplate = existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text
   const edits = [editValue.unset(manifestsPath), editValue.set(templatePath, newTemplate)]
