@@ -18,11 +18,11 @@ import styles from './UpgradePane.module.css'
 // To offer a patch for a running virtual cluster, the page needs the files that install it. After a reload or
 // from a link, it has only the values, so this panel asks for the files.
 
-interface UserFilesChooserProps {
+interface AskForFilesProps {
   readonly runningRelease: RunningReleaseState
 }
 
-export function UserFilesChooser({ runningRelease }: UserFilesChooserProps): React.JSX.Element {
+export function UserFilesChooser({ runningRelease }: AskForFilesProps): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
   // The label identifies the release within a folder, so it is set only if a folder was opened.
   const wasOpenedFromFolder = runningRelease.label !== undefined
@@ -86,11 +86,14 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
     config.release,
     resolveInstaller(config).tool,
   )
-  // Links and drafts have placeholders instead of secrets, so take the real ones from the files.
-  const configWithRealSecrets = { ...config, overrides: values }
-  const { overrides } = fillReceivedWithLocalSecrets(config, configWithRealSecrets)
+  // The config may come from a link or a draft, which have placeholders instead of secrets. The files have
+  // the real secrets.
+  const configFromFiles = { ...config, overrides: values }
+  const { overrides: overridesWithSecrets } = fillReceivedWithLocalSecrets(config, configFromFiles)
   const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
   setUserFiles(files)
-  dispatch({ type: 'edit-without-follow-ups', patch: { overrides, cluster: { previous: releaseFromFiles } } })
+  // Like any opened file, this change is applied exactly as given, without adapting other settings to it.
+  const patch = { overrides: overridesWithSecrets, cluster: { previous: releaseFromFiles } }
+  dispatch({ type: 'edit-without-follow-ups', patch })
   return true
 }

@@ -77,12 +77,13 @@ export default function Findings(): React.JSX.Element {
  * says.
  */
 function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boolean {
-  // In the state `unfilled`, the status usually counts the values to correct or fill in, as the headings of
-  // their groups do. The exception is a page URL that left out values of a running cluster: no group reports
-  // that.
-  const statusCountsValuesToFillIn = readiness.state === 'unfilled' && !view.runningChanges?.hasMissingValues
-  const warningsHeading = messages.headingsBySeverity.warning(readiness.warningCount)
-  return statusCountsValuesToFillIn || readiness.title === warningsHeading
+  const repeatsWarningsHeading =
+    readiness.title === messages.headingsBySeverity.warning(readiness.warningCount)
+  if (repeatsWarningsHeading) return true
+  // If the page was opened from a URL that lacks some values of a running cluster, only the status says so.
+  if (view.runningChanges?.hasMissingValues) return false
+  // The status counts the values to correct or fill in, and so do the headings of their groups.
+  return readiness.state === 'unfilled'
 }
 
 /**
@@ -141,12 +142,13 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
   const [isAcceptDialogOpen, setAcceptDialogOpen] = useState(false)
   const isFileParsable = useWizard((state) => state.config.invalidText === null)
   const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
-  // Accepting writes a comment next to the setting, so it needs a setting in a file that can be parsed.
-  const isAboutTextPosition = Boolean(finding.filePosition)
-  const canBeAccepted = isFileParsable && !isAboutTextPosition && !finding.isEnforcedByTeam
+  // Accepting writes a comment next to the setting, so it needs a setting in a file that can be parsed. A
+  // finding has a `filePosition` only if no setting locates it.
+  const hasNoSettingToComment = Boolean(finding.filePosition)
+  const canBeAccepted = isFileParsable && !hasNoSettingToComment && !finding.isEnforcedByTeam
 
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
-  const links = [{ title: messages.goToStep(stepTitle), onClick: () => openFindingField(finding) }]
+  const links = [{ title: messages.goToStep(stepTitle), onClick: () => goToFinding(finding) }]
   if (line !== undefined)
     links.push({ title: messages.lineNumber(line), onClick: () => revealInValuesFile(line) })
   if (canBeAccepted)
@@ -177,8 +179,11 @@ function hasFormField(path: Finding['paths'][number]): boolean {
   return findFirstFormLocation(path) !== null
 }
 
-/** Opens the field of a finding, in its step or under "All settings", and focuses it. */
-function openFindingField(finding: Finding): void {
+/**
+ * Goes to where the user can resolve a finding: the field of its setting, or else another input, or else its
+ * step.
+ */
+function goToFinding(finding: Finding): void {
   const path = finding.paths.find(hasFormField) ?? finding.paths[0]
   if (path) {
     goToSettingField(path)

@@ -55,9 +55,12 @@ function wrapInSection(
 
 /** Helm merges a map with its default, so the rows show both. A list replaces its default. */
 function convertValueToRows(shape: RowShape, value: Json | undefined, chartDefault: Json | undefined): Rows {
-  const isMap = shape.type === 'object'
-  if (isMap) return convertMapToRows(asMap(value), asMap(chartDefault))
+  if (isMapShape(shape)) return convertMapToRows(asMap(value), asMap(chartDefault))
   return asList(value ?? chartDefault).map((item) => convertItemToRow(shape, item))
+}
+
+function isMapShape(shape: RowShape): boolean {
+  return shape.type === 'object'
 }
 
 /**
@@ -84,9 +87,14 @@ function convertItemToRow(shape: RowShape, item: Json): EditableRow {
   return createUntouchedRow(item, cellValues)
 }
 
+/**
+ * Creates a row that remembers its original cells and value. The row is "untouched" for as long as its cells
+ * equal the original ones.
+ */
 function createUntouchedRow(originalValue: Json, cellValues: readonly (Json | undefined)[]): EditableRow {
   const cells = cellValues.map(formatInputText)
-  return { cells, given: { cells, value: originalValue } }
+  const original = { cells, value: originalValue }
+  return { cells, given: original }
 }
 
 /**
@@ -106,7 +114,7 @@ function parseRows(
   const splitRows = enteredRows.map((row) => splitCellsAtSeparators(shape, row))
   const rows = splitRows.filter((row) => !isRowLeftBlank(row))
 
-  const isMap = shape.type === 'object'
+  const isMap = isMapShape(shape)
   const value = isMap ? convertRowsToMap(shape, rows, asMap(chartDefault)) : convertRowsToList(shape, rows)
   const valueWithoutEffect = isMap ? {} : asList(chartDefault)
   return { ok: true, value: isSameJson(value, valueWithoutEffect) ? undefined : value }
@@ -123,8 +131,8 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
     const key = normaliseCellText(shape, row, mapKeyColumnIndex)
     rowKeys.add(key)
     if (usesDefaultValue(row)) continue
-    const originalValue = row.given?.value
-    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, originalValue))
+    const { given: original } = row
+    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, original?.value))
   }
   for (const defaultKey of Object.keys(defaults)) {
     if (!rowKeys.has(defaultKey)) overrides.set(defaultKey, null)
@@ -136,8 +144,10 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
 function usesDefaultValue(row: EditableRow): boolean {
   const hasDefault = row.defaultText !== undefined
   const isValueEmpty = row.cells[mapValueColumnIndex]?.trim() === ''
-  // An untouched row came from the overrides, so its empty value is an override too.
-  return hasDefault && isValueEmpty && !isRowUntouched(row)
+  // An override such as `team: ''` has an empty value cell too. Unlike the row of a default, its row has
+  // original cells, so it counts as untouched.
+  const isExistingOverride = isRowUntouched(row)
+  return hasDefault && isValueEmpty && !isExistingOverride
 }
 
 function convertRowsToList(shape: RowShape, rows: Rows): Json {

@@ -52,13 +52,13 @@ interface RepairProps {
 }
 
 export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
-  const { means: meaning, excerpt, conflict: otherClusterNote, also: otherSymptoms } = recognisedMessage
+  const { excerpt, conflict: otherClusterNote } = recognisedMessage
   const isFileForOtherCluster = otherClusterNote !== null
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
       <ResultTitle>{cause.title}</ResultTitle>
-      <p className={styles['lead']}>{meaning}</p>
+      <p className={styles['lead']}>{recognisedMessage.means}</p>
       <div className={styles['quote']}>
         <ExcerptText {...excerpt} />
         <BackButton />
@@ -75,7 +75,7 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
         <ConfirmationCheck check={cause.check} causeIndex={causeIndex} />
       </Panel>
       <RepairSection cause={cause} isFileForOtherCluster={isFileForOtherCluster} />
-      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={otherSymptoms} />
+      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={recognisedMessage.also} />
     </>
   )
 }
@@ -181,8 +181,8 @@ interface RepairStepItemProps extends RepairProps {
 }
 
 /**
- * Shows a step with its commands. If the cause is a failed node and a values file is open, a button that
- * simulates the failure replaces the commands.
+ * Shows a step with its commands. A failed node has only one step, which is to simulate the failure. If a
+ * values file is open, a button for that simulation replaces the commands.
  */
 function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemProps): React.JSX.Element {
   const { text, commands, runbook: runbookChapter, changes: changesCluster } = step

@@ -25,7 +25,7 @@ interface ValuesAtCursor {
   readonly cursorOffset: number
   /** The number of columns that were removed from each line. */
   readonly indent: number
-  readonly settingsReference: EditorChartData
+  readonly chartData: EditorChartData
 }
 
 export async function listCompletionsInDocument(
@@ -35,7 +35,7 @@ export async function listCompletionsInDocument(
 ): Promise<readonly Completion[]> {
   const values = await loadValuesAtCursor(text, position, chartMinor)
   if (!values) return []
-  const { valuesText, cursorOffset, settingsReference: chartData, indent } = values
+  const { valuesText, cursorOffset, chartData, indent } = values
   return listCompletions(valuesText, cursorOffset, chartData).map((completion) => ({
     ...completion,
     range: indentRange(completion.range, indent),
@@ -50,7 +50,7 @@ export async function describeHoveredSetting(
 ): Promise<Hover | null> {
   const values = await loadValuesAtCursor(text, position, chartMinor)
   if (!values) return null
-  const hover = findHover(values.valuesText, values.cursorOffset, values.settingsReference)
+  const hover = findHover(values.valuesText, values.cursorOffset, values.chartData)
   if (!hover) return null
   return { ...hover, range: indentRange(hover.range, values.indent) }
 }
@@ -71,7 +71,7 @@ async function loadValuesAtCursor(
   const lineStartOffset = earlierLines.reduce((sum, line) => sum + line.length + 1, 0)
   const column = Math.max(0, cursor.character - block.indent)
   const cursorOffset = Math.min(lineStartOffset + column, block.text.length)
-  return { valuesText: block.text, cursorOffset, indent: block.indent, settingsReference: chartData }
+  return { valuesText: block.text, cursorOffset, indent: block.indent, chartData }
 }
 
 /**

@@ -99,7 +99,7 @@ export function listManualInstructions(task: BlockedEditTask): readonly string[]
   const { cluster, changes, newChartVersion, obstacles } = task
   const settingInstructions = changes.map((change) => formatLocatedInstruction(task, change))
   if (newChartVersion === null) return settingInstructions
-  // The entry without a path is about the chart version.
+  // An obstacle has the path of its setting, so the one without a path is about the chart version.
   const versionObstacle = obstacles.find(({ path }) => path === null)?.reason
   return [formatVersionInstruction(cluster, newChartVersion, versionObstacle), ...settingInstructions]
 }
@@ -109,8 +109,7 @@ function formatLocatedInstruction(
   { cluster, obstacles, suggestedFiles }: BlockedEditTask,
   change: PathChange,
 ): string {
-  const pathPrefix =
-    cluster.tracedCluster?.wrapperChart?.key ?? toPathPrefix(cluster.importedRelease.wrapperKey)
+  const pathPrefix = findClusterPathPrefix(cluster)
   const obstacle = obstacles.find(({ path }) => isSameJson(path, change.path))?.reason
   if (obstacle === 'secret') return formatSecretInstruction(formatPath([...pathPrefix, ...change.path]))
 
@@ -139,8 +138,17 @@ function formatSecretInstruction(name: string): string {
 }
 
 /**
- * A wrapper chart, which has vCluster as a dependency, has vCluster's values below a key. That key then
- * precedes the path of each setting.
+ * Returns what precedes the path of each setting in the files of a cluster. A wrapper chart, which has
+ * vCluster as a dependency, has vCluster's values below a key.
+ */
+function findClusterPathPrefix({ tracedCluster, importedRelease }: ImportedCluster): Path {
+  const prefixFromRepository = tracedCluster?.wrapperChart?.key
+  return prefixFromRepository ?? toPathPrefix(importedRelease.wrapperKey)
+}
+
+/**
+ * Converts the key below which a wrapper chart has vCluster's values to a path, which is empty without a
+ * wrapper.
  */
 function toPathPrefix(wrapperKey: string | undefined): Path {
   return wrapperKey === undefined ? [] : [wrapperKey]
@@ -162,11 +170,12 @@ function formatVersionInstruction(
   obstacle: EditObstacle | undefined,
 ): string {
   const instruction = t`Set the chart version to ${version}.`
-  const versionFilePath = (cluster.tracedCluster && findVersionLine(cluster.tracedCluster)?.file) ?? ''
-  if (versionFilePath.endsWith('.lock')) {
+  const versionLine = cluster.tracedCluster ? findVersionLine(cluster.tracedCluster) : null
+  // Helm generates Chart.lock from Chart.yaml, so the user must not be sent to a line in the lock file.
+  if (versionLine?.file.endsWith('.lock')) {
     return `${instruction} ${t`Change Chart.yaml, and run helm dependency update.`}`
   }
-  const isDependency = dependencyFilePattern.test(versionFilePath)
+  const isDependency = versionLine !== null && dependencyFilePattern.test(versionLine.file)
   const text = addLocationAndReason(instruction, findVersionLocation(cluster), obstacle)
   return isDependency ? `${text} ${t`Then run helm dependency update.`}` : text
 }
@@ -182,7 +191,8 @@ export const describeOtherChangedReleases = (labels: readonly string[]): string 
 export function planManualUpgrade(input: PlanInput): Plan {
   // The first plan only tells which upgrades there are. The second one includes the instructions for them.
   const { upgrades } = buildPlan(input)
-  const pathPrefix = toPathPrefix(input.installer.wrapper)
+  const { wrapper: wrapperKey } = input.installer
+  const pathPrefix = toPathPrefix(wrapperKey)
   const patchesByUpgradeId = new Map<string, FilePatch>()
   for (const { id, from, to } of upgrades) {
     const newVersion = to.catalog.chartVersion

@@ -38,12 +38,13 @@ const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
 const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
 
 /** Replaces the URL of a gap that has no `expectedRepositoryUrl`, so that it matches no repository. */
-const unknownUrl = '?'
+const urlMatchingNoRepository = '?'
 
 /**
  * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to
  * it.
- * @param contributingFiles the files from which virtual clusters take their name, version or values
+ * @param contributingFiles the files from which the successfully evaluated virtual clusters take their name,
+ *   version or values
  */
 export function findRelevantGaps(
   repository: Repository,
@@ -138,10 +139,13 @@ function assessKustomizationGap(
 ): GapAssessment {
   const { documentText, lineText } = index.findDocument(file, line ?? 1)
   const isRemoteResource = line !== undefined && remoteAddressPattern.test(lineText)
-  // A remote resource changes nothing about the releases beside it, so only its own address counts.
-  if (isRemoteResource && index.pathsLeadingToEvaluatedCluster.has(file)) {
+  // A kustomization may list a remote resource beside a virtual cluster that was evaluated successfully. That
+  // resource changes nothing about the cluster, so it matters only if its own address names vCluster.
+  const leadsToEvaluatedCluster = index.pathsLeadingToEvaluatedCluster.has(file)
+  if (isRemoteResource && leadsToEvaluatedCluster) {
     return { isRelevant: hasVclusterInName(lineText), affectedPaths: [file] }
   }
+  // Any other gap matters if the kustomization leads to a virtual cluster, whether or not that was evaluated.
   const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(documentText)
   return { isRelevant, affectedPaths: [file] }
 }
@@ -164,8 +168,10 @@ function listObjectReferences(
   repository: Repository,
 ): readonly string[] {
   const references = listReferencedPaths(repository, gap.file, objectText)
-  // The chart around a template only belongs to the gap if the template is broken.
-  return gap.isOurLimitation ? references.filter((path) => !path.endsWith('Chart.yaml')) : references
+  // A Helm template refers to the Chart.yaml of its chart, because a broken template makes the whole chart
+  // fail. A template that we merely cannot run leaves the chart intact.
+  const isChartIntact = gap.isOurLimitation
+  return isChartIntact ? references.filter((path) => !path.endsWith('Chart.yaml')) : references
 }
 
 /** Checks whether an object has "vcluster" in a place that hints at what it installs. */
@@ -174,8 +180,10 @@ function isNamedAfterVcluster(
   references: readonly string[],
   index: RepositoryReferenceIndex,
 ): boolean {
+  // In a repository named `vcluster-fleet`, each `repoURL` that points to the repository itself contains
+  // "vcluster", whatever is installed. So such URLs are removed. If the object installs a folder that exists
+  // here, its URL is taken to be that of this repository.
   const installsLocalFolder = references.some(isFolderPath)
-  // The name of this repository says nothing about what it installs, so its URL is removed.
   const textWithoutOwnUrl = objectText.replaceAll(repoUrlFieldPattern, (field) => {
     const isOwnUrl = installsLocalFolder || index.isOwnRepoUrlField(field)
     return isOwnUrl ? '' : field
@@ -194,6 +202,8 @@ function mayHoldVclusterValues(
   objectText: string,
   { contributingFiles }: RepositoryReferenceIndex,
 ): boolean {
+  // A Flux or Argo CD object may name a ConfigMap or Secret in `valuesFrom` without being one. Such an object
+  // is judged by its own text and references instead.
   if (hasFluxOrArgoApiGroup(objectText)) return false
   return contributingFiles.has(file) || configMapOrSecretPattern.test(objectText)
 }
@@ -211,7 +221,12 @@ function completeGap(
   const reachedFiles = [...reachedPaths].filter((path) => index.repository.files.has(path))
   const usedFiles = [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])]
 
-  const expectedRepoUrlField = `repoURL:${gap.expectedRepositoryUrl ?? unknownUrl}`
-  const isFolderMissing = index.isOwnRepoUrlField(expectedRepoUrlField)
-  return isFolderMissing ? { ...gap, isOurLimitation: false, usedFiles } : { ...gap, usedFiles }
+  if (isMissingFolderOfOwnRepository(gap, index)) return { ...gap, isOurLimitation: false, usedFiles }
+  return { ...gap, usedFiles }
+}
+
+function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
+  const expectedUrl = gap.expectedRepositoryUrl ?? urlMatchingNoRepository
+  // The index compares whole YAML fields, so the URL is written as one.
+  return index.isOwnRepoUrlField(`repoURL:${expectedUrl}`)
 }

@@ -20,7 +20,7 @@ import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.t
 // Argo CD, Terraform and Helmfile.
 
 /** Where a release is declared, and which other files may belong to its installer. */
-interface DeclarationContext {
+interface ReleaseFiles {
   /** The file with the block, entry or object that declares the release. */
   readonly declaringFile: NamedFile
   /** All opened files. Terraform reads the rest of its module from them, and Helmfile its bases. */
@@ -35,7 +35,7 @@ interface DeclarationContext {
  * The fields of an `InstallerDefinition` for files that were read one by one, and not evaluated as a folder.
  * Each value then already knows the name of its opened file, so `getFileName` has nothing to convert.
  */
-const defaultFileFacts = {
+const factsWithoutFolderEvaluation = {
   isWholeFolderEvaluated: false,
   getFileName: (fileName: string): string => fileName,
 }
@@ -78,24 +78,24 @@ export function findInstallerDefinition(
 ): InstallerDefinition | null {
   if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
   // The cluster was read from a single file, so only that file can have its Flux sources.
-  const declaration = importedRelease.definition
-  if (!declaration) return null
-  return readInstaller(declaration, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
+  const releaseDefinition = importedRelease.definition
+  if (!releaseDefinition) return null
+  return readInstaller(releaseDefinition, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
 }
 
 /**
- * Finds the installer of a release that was imported from several files at once, without evaluating their
- * folder.
+ * Finds the installer of a release that was imported from one or more files, without evaluating their folder.
  */
 export function findInstallerWithoutFolder(
   importedRelease: Pick<ImportedRelease, 'definition'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  const declaration = importedRelease.definition
-  if (!declaration) return null
-  const declaringFile = allFiles.find(({ name }) => name === declaration.file) ?? allFiles[0]
+  const releaseDefinition = importedRelease.definition
+  if (!releaseDefinition) return null
+  // The definition names its file only if several files were imported.
+  const declaringFile = allFiles.find(({ name }) => name === releaseDefinition.file) ?? allFiles[0]
   if (!declaringFile) return null
-  return readInstaller(declaration, { declaringFile, allFiles, fluxSourceFiles: allFiles })
+  return readInstaller(releaseDefinition, { declaringFile, allFiles, fluxSourceFiles: allFiles })
 }
 
 function findInstallerInEvaluatedFolder(
@@ -126,24 +126,24 @@ function findInstallerInEvaluatedFolder(
  * its release.
  */
 function readInstaller(
-  declaration: ReleaseDefinition,
-  context: DeclarationContext,
+  releaseDefinition: ReleaseDefinition,
+  releaseFiles: ReleaseFiles,
 ): InstallerDefinition | null {
-  const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = context
-  if (declaration.format === 'hcl') {
-    const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
-    return { ...blocks, tool: 'Terraform', ...defaultFileFacts }
+  const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles
+  if (releaseDefinition.format === 'hcl') {
+    const blocks = collectTerraformBlocks(releaseDefinition, declaringFile, moduleCall, allFiles)
+    return { ...blocks, tool: 'Terraform', ...factsWithoutFolderEvaluation }
   }
 
-  const [document] = parseDocumentAsMaps(declaration.source, declaringFile.name)
+  const [document] = parseDocumentAsMaps(releaseDefinition.source, declaringFile.name)
   if (!document) return null
-  const releasePath = declaration.objectPath
+  const releasePath = releaseDefinition.objectPath
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
   if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
 
   const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
   const objects = convertObjectInDocument(document, releasePath, possibleFluxSources)
-  return createGitOpsInstaller(objects, defaultFileFacts)
+  return createGitOpsInstaller(objects, factsWithoutFolderEvaluation)
 }
 
 function readHelmfileInstaller(
@@ -158,7 +158,7 @@ function readHelmfileInstaller(
   }
   const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections], ...defaultFileFacts }
+  return { tool: 'Helmfile', objects: [release, ...otherSections], ...factsWithoutFolderEvaluation }
 }
 
 /**

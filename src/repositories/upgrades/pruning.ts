@@ -59,8 +59,11 @@ export function findProtectiveMetadata(
   if (owner.kind === 'Application') {
     const annotation = readField(object, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options')
     const syncOptions = annotation.split(/\s*,\s*/)
-    if (syncOptions.includes(`${trigger}=confirm`)) return { kind: 'by-hand', decidingObject: owner }
-    return syncOptions.includes(`${trigger}=false`) ? createKeptOutcome(object, `${trigger}=false`) : null
+    const needsConfirmation = syncOptions.includes(`${trigger}=confirm`)
+    // The user confirms the deletion on the Application, so the outcome names the Application.
+    if (needsConfirmation) return { kind: 'by-hand', decidingObject: owner }
+    const isDeletionOff = syncOptions.includes(`${trigger}=false`)
+    return isDeletionOff ? createKeptOutcome(object, `${trigger}=false`) : null
   }
   const metadataFields = owner.kind === 'HelmRelease' ? ['annotations'] : ['annotations', 'labels']
   const entry = protectiveEntriesByOwnerKind[owner.kind]?.find(({ key, value }) =>
@@ -74,7 +77,7 @@ export function findReasonToOrphan(
   deletedObject: GitOpsOwner,
   owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
-  if (deletedObject.kind === 'Application') return findMissingFinalizer(deletedObject, owner)
+  if (deletedObject.kind === 'Application') return findReasonToOrphanInArgo(deletedObject, owner)
   const isSuspended = readField(deletedObject, 'spec', 'suspend') === 'true'
   if (isSuspended) return createKeptOutcome(deletedObject, 'suspend: true')
   if (deletedObject.kind !== 'Kustomization') return null
@@ -84,8 +87,11 @@ export function findReasonToOrphan(
   return policy === 'MirrorPrune' ? findReasonNotToPrune(deletedObject) : null
 }
 
-/** Argo CD deletes the objects of an Application only if it has the resources finalizer. */
-function findMissingFinalizer(
+/**
+ * Argo CD deletes the objects of an Application only if it has the resources finalizer, either from its file
+ * or from its ApplicationSet.
+ */
+function findReasonToOrphanInArgo(
   application: GitOpsOwner,
   owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
@@ -97,7 +103,8 @@ function findMissingFinalizer(
     finalizer.startsWith('resources-finalizer.argocd.argoproj.io'),
   )
   if (hasResourcesFinalizer) return null
-  // An ApplicationSet adds the finalizer, but only to a template without any.
+  // An ApplicationSet adds the finalizer if its template has no finalizers, unless it is told to preserve
+  // resources.
   const mayGetFinalizer = owner?.kind === 'ApplicationSet' && finalizers.length === 0
   if (!mayGetFinalizer) return createKeptOutcome(application, 'no resources-finalizer')
   const settingName = 'preserveResourcesOnDeletion'
@@ -135,8 +142,8 @@ export function isNamespaceObjectPrunable({
   fields,
   owner,
 }: NonNullable<TracedCluster['namespaceObject']>): boolean {
-  // `findProtectiveMetadata` needs a whole `GitOpsOwner`, but reads only `fields`. The other properties are
-  // copied from the owner to satisfy the type.
+  // A Namespace is no Flux or Argo CD object, so it borrows the kind, name and file of its owner. Only its
+  // own `fields` decide whether it is protected.
   const namespaceObject = { ...owner, fields }
   const isProtected = findProtectiveMetadata(namespaceObject, owner, 'Prune')?.kind === 'kept'
   const isPruningOff = findReasonNotToPrune(owner)?.kind === 'kept'

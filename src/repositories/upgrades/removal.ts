@@ -16,7 +16,10 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 // Kustomization that applies it, and then the Kustomization that applies that one. Each object is the owner
 // of the one before it. An owner "prunes" if it deletes the objects that have disappeared from Git.
 
-/** One object of the chain, before and after the change to the repository. */
+/**
+ * One object of the chain, before the change to the repository and at the time when Flux or Argo CD applies
+ * that change.
+ */
 interface ObjectChange {
   readonly before: GitOpsOwner
   /** Null if the object is removed. */
@@ -32,6 +35,8 @@ export function predictRemoval(
   newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
   const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
+    // The cluster has left the repository, and a HelmRelease installs only this one cluster, so it is gone
+    // too.
     const isClusterHelmRelease = index === 0 && before.kind === 'HelmRelease'
     if (isClusterHelmRelease) return { before, after: null }
     return { before, after: findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot) }
@@ -56,11 +61,12 @@ export function predictOutcomeOfMove(
   const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
     // To the former owner, the objects that have moved look removed.
     if (index < ownerIndex) return { before, after: null }
-    const after = findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot)
-    if (!after) return { before, after: null }
-    // Flux may apply the commit before the owner gets its new spec. If the old spec prunes, it still counts.
+    const updatedObject = findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot)
+    if (!updatedObject) return { before, after: null }
+    // Flux may apply the commit before the owner gets its new spec. So if one commit both moves the cluster
+    // and sets `prune: false`, the old spec may still prune it.
     const wasPruning = findReasonNotToPrune(before) === null
-    return { before, after: wasPruning ? before : after }
+    return { before, after: wasPruning ? before : updatedObject }
   })
   return decideOutcome(changes)
 }
@@ -76,11 +82,12 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
   if (!innermostObject) return null
   // Everything up to the outermost removed object counts as removed.
   const removedCount = changes.findLastIndex(({ after }) => after === null) + 1
-  const outermostRemovedObject = chain.slice(0, removedCount).at(-1) ?? innermostObject
+  const outermostRemovedObject = chain.slice(0, removedCount).at(-1)
   const remainingOwner = changes[removedCount]?.after
+  // Without a remaining owner, the whole chain is removed, and nothing is left to delete it.
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findReasonNotToPrune(remainingOwner)
-    : { kind: 'unowned', decidingObject: outermostRemovedObject }
+    : { kind: 'unowned', decidingObject: outermostRemovedObject ?? innermostObject }
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
@@ -130,12 +137,13 @@ function findObjectAfterChange(
   // The object is in the chain of no installed cluster. It counts as removed if its file no longer has it.
   const newContent = findObjectInSourceFile(object, newSnapshot)
   if (!newContent) return null
-  // It also counts as removed if it is in the chain of a cluster that certainly has no installer.
-  // (`isInstallerFound` is null if that is unknown.)
-  const uninstalledClusters = newSnapshot.clusters.filter(
+  // An object that is still in a file counts as removed too if nothing applies that file any more, as when
+  // its entry in a kustomization.yaml is commented out. Clusters whose installer is merely unknown (null) do
+  // not show that.
+  const clustersWithoutInstaller = newSnapshot.clusters.filter(
     ({ isInstallerFound }) => isInstallerFound === false,
   )
-  if (findInChains(object, uninstalledClusters)) return null
+  if (findInChains(object, clustersWithoutInstaller)) return null
 
   // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
   const oldContent = findObjectInSourceFile(object, oldSnapshot) ?? null

@@ -37,7 +37,10 @@ export function formatSupportStatus(
   return state === 'security' ? t`critical fixes until ${formatDate(until)}` : t`ended ${formatDate(until)}`
 }
 
-/** Explains why upgrades end before the newest version, or returns null if they do not. */
+/**
+ * Explains that upgrades end before the newest version because it is recommended for new virtual clusters
+ * only. Returns null in any other case.
+ */
 export function describeUpgradeLimit(supportContext: SupportContext): string | null {
   const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
   const [newestMinor] = chartMinorsNewestStableFirst
@@ -66,16 +69,12 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
 export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fileOutcomes'>): string | null {
   if (fileOutcomes.length === 0) return null
   const counts = countFileOutcomes(fileOutcomes)
-  const {
-    cluster: checkedInClusterCount,
-    alone: checkedAloneCount,
-    withoutInstaller: withoutInstallerCount,
-  } = counts
-  const checkedCount = checkedInClusterCount + checkedAloneCount + withoutInstallerCount
+  // A file is checked as a part of a cluster, alone, or as a part of a cluster whose installer was not found.
+  const checkedCount = counts.cluster + counts.alone + counts.withoutInstaller
   const sentences = [t`Files about vCluster: ${checkedCount} checked, ${counts.unchecked} not checked.`]
-  if (withoutInstallerCount > 0)
-    sentences.push(t`We did not find what installs ${withoutInstallerCount} of them.`)
-  if (checkedAloneCount > 0) sentences.push(t`Checked without the files around them: ${checkedAloneCount}.`)
+  if (counts.withoutInstaller > 0)
+    sentences.push(t`We did not find what installs ${counts.withoutInstaller} of them.`)
+  if (counts.alone > 0) sentences.push(t`Checked without the files around them: ${counts.alone}.`)
   return sentences.join(' ')
 }
 
@@ -89,7 +88,10 @@ export function describeUncertainInstallation({
   importedRelease,
   file,
 }: AssessedCluster): string | null {
-  if (isInstallerFound === false) {
+  // The installer is unknown if a part of the repository that may install the cluster cannot be evaluated.
+  const isInstallerUnknown = isInstallerFound === null
+  const isInstallerAbsent = isInstallerFound === false
+  if (isInstallerAbsent) {
     // This note says that Terraform's `count` is 0 or its `for_each` is empty.
     const emptyLoopNote = importedRelease.notes.find(isEmptyLoopNote)
     return emptyLoopNote?.message ?? t`We did not find what installs it.`
@@ -101,7 +103,6 @@ export function describeUncertainInstallation({
     importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
   if (isFromSingleFile && isApplicationSet)
     return t`It is the template of an ApplicationSet, and may stand for several virtual clusters.`
-  const isInstallerUnknown = isInstallerFound === null
   if (isInstallerUnknown) return t`It is unknown whether the repository installs it, and with which changes.`
   return tracedCluster
     ? describeUncertainTracedName(tracedCluster)

@@ -40,6 +40,8 @@ export function summarisePodPlacement(view: DerivedView, config: Config): string
   const spread = analyseSpread(view, config, components)
   if (selectorTexts.length === 0) return summariseSpread(spread, view)
 
+  // `spread.text` describes only the control plane. It would mislead if etcd or CoreDNS is spread
+  // differently.
   const isSpreadUniform = !spread.differsForEtcd && !spread.mayDnsShareNode
   const shouldMentionSpread = isSpreadUniform && !spread.isUnrestricted
   const parts = shouldMentionSpread ? [...selectorTexts, spread.text] : selectorTexts
@@ -71,21 +73,22 @@ function describeNodeLabel(key: string, value: Json): string {
 
 function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
   const maxPodsByComponent = countMaxPodsOnOneNode(view, config)
+  // `describeNodeSpread` returns only translated words, so a kind of spread is recognised by its text.
   const onePerNodeText = t`one per node`
+  const anyNodeText = t`any node`
   const describeComponent = (component: MainComponent): string => {
     const maxPods = maxPodsByComponent.get(component)
     const arePodsAlwaysApart = maxPods !== undefined && maxPods <= 1
     return arePodsAlwaysApart ? onePerNodeText : describeNodeSpread(view.effectiveValues, component)
   }
-  // `describeNodeSpread` returns only words, so the kinds of spread are told apart by their texts.
-  const text = describeComponent('controlPlane')
-  const isOnePerNode = text === onePerNodeText
+  const controlPlaneText = describeComponent('controlPlane')
+  const isOnePerNode = controlPlaneText === onePerNodeText
   const maxDnsPods = maxPodsByComponent.get('coredns') ?? 1
   return {
-    text,
+    text: controlPlaneText,
     isOnePerNode,
-    isUnrestricted: text === t`any node`,
-    differsForEtcd: components.includes('etcd') && describeComponent('etcd') !== text,
+    isUnrestricted: controlPlaneText === anyNodeText,
+    differsForEtcd: components.includes('etcd') && describeComponent('etcd') !== controlPlaneText,
     mayDnsShareNode: isOnePerNode && maxDnsPods > 1,
     hasReplicatedComponent: maxPodsByComponent.size > 0,
   }
@@ -107,12 +110,12 @@ function countMaxPodsOnOneNode(view: DerivedView, config: Config): ReadonlyMap<s
 }
 
 function summariseSpread(spread: Spread, view: DerivedView): string {
-  if (spread.differsForEtcd) {
-    // Rules that keep replicas apart have no effect on single pods. Without manifests, the replica counts are
-    // unknown.
-    const hasOnlySinglePods = view.manifests.length > 0 && !spread.hasReplicatedComponent
-    return hasOnlySinglePods ? t`Any node` : t`Varies by component`
-  }
+  const areReplicaCountsKnown = view.manifests.length > 0
+  const hasOnlySinglePods = areReplicaCountsKnown && !spread.hasReplicatedComponent
+  // With one pod each, etcd and the control plane may run on any node even if their rules differ, because the
+  // rules only keep replicas apart.
+  if (spread.differsForEtcd && hasOnlySinglePods) return t`Any node`
+  if (spread.differsForEtcd) return t`Varies by component`
   if (spread.mayDnsShareNode) return t`DNS may share a node`
   if (spread.isOnePerNode) return t`One replica per node`
   return spread.text.charAt(0).toUpperCase() + spread.text.slice(1)

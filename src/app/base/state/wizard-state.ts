@@ -124,7 +124,7 @@ export const buildPageEnvironment = (): DeriveOptions => ({
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
 export function setTeam(teamPolicy: TeamPolicy | undefined): void {
   team = teamPolicy
-  deriveViewAgain()
+  updateViewFromScratch()
 }
 
 /**
@@ -153,10 +153,16 @@ export function renderConfigManifests(config: Config, chart = engine?.chart): De
 /** The chart that rendered the present manifests; null until it is loaded. */
 export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
 
-/** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */
+/**
+ * The first state that `showConfig` has shown in the browser. Parts of the prerendered page may hydrate later
+ * and must start from what they show.
+ */
 export let hydrationState: WizardState | null = null
 
-/** Replaces the state and derives its view. `catalog` must be that of the config's chart. */
+/**
+ * Replaces the state and derives its view. The first call in the browser also sets `hydrationState`.
+ * `catalog` must be that of the config's chart.
+ */
 export function showConfig(
   config: Config,
   catalog: Catalog,
@@ -206,13 +212,16 @@ export function showValuesEarlyIfPossible(config: Config, history: UndoHistory):
   runAfterNextFrame(() => {
     const latestState = getWizardState()
     const isEditStillPending = latestState.stateBeforePendingEdit !== null && latestState.config === config
-    if (isEditStillPending) showStateAgain(latestState, latestState.catalog)
+    if (isEditStillPending) updateViewIncrementally(latestState, latestState.catalog)
   })
   return true
 }
 
-/** Derives the view of a state again, and keeps its undo history and its marks of changed lines. */
-function showStateAgain(
+/**
+ * Derives the view of a state, reusing what is unchanged. It keeps the undo history and the marks of changed
+ * lines.
+ */
+function updateViewIncrementally(
   { config, undoStack, redoStack, viewBeforeEdit }: WizardState,
   catalog: Catalog,
 ): void {
@@ -223,8 +232,9 @@ function showStateAgain(
 type SwitchToChart = () => Catalog
 
 /**
- * Loads the chart of a config and that of its running release; null if there is nothing to load. The caller
- * decides afterwards whether to switch to them.
+ * Loads the chart of a config and that of its running release; null if there is nothing to load. Loading
+ * changes nothing yet, because the user may choose another version in the meantime. The caller switches to
+ * the charts by calling the resulting function.
  */
 export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null {
   const isCurrentChart = config.chart === getWizardState().catalog.minor
@@ -259,30 +269,43 @@ export function loadRulesAndTemplates(): Promise<void> {
   return whenRulesLoaded
 }
 
+/** The user can edit the config during each `await`, so the state is read again after each. */
 async function loadAndDerive(): Promise<void> {
   const loadedEngine = await loadEngine(getWizardState().config)
-  if (!engine) await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
+  // The browser compiles each rule on its first call, so the first engine is warmed up in short tasks.
+  const isFirstEngine = engine === null
+  if (isFirstEngine)
+    await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
   const { config, catalog } = getWizardState()
-  // If another version was selected in the meantime, it has loaded its own engine.
-  if (config.chart !== loadedEngine.chart.catalog.minor) return
+  // Selecting another chart version loads an engine of its own, which must not be replaced.
+  const wasOtherChartSelected = config.chart !== loadedEngine.chart.catalog.minor
+  if (wasOtherChartSelected) return
   engine = loadedEngine
   const view = deriveConfigView(config, catalog)
   await yieldToEventLoop()
+  showFirstFullView(config, catalog, view)
+}
 
+/**
+ * Shows the first view with findings, which was derived from `config`. If the user has edited the config
+ * since, the view is derived anew, unless that edit has already done so or has changed the chart.
+ */
+function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView): void {
   const latestState = getWizardState()
-  if (latestState.config === config) {
+  const isViewUpToDate = latestState.config === config
+  if (isViewUpToDate) {
     wizardStore.setState({ ...latestState, view, areRulesLoaded: true }, true)
-  } else if (!latestState.areRulesLoaded && latestState.config.chart === config.chart) {
-    // The user has edited the config during the pause, so `view` is outdated.
-    showStateAgain(latestState, catalog)
+    return
   }
+  const hasSameChart = latestState.config.chart === config.chart
+  if (hasSameChart && !latestState.areRulesLoaded) updateViewIncrementally(latestState, catalog)
 }
 
 /**
  * Derives the view from scratch, after the user's chart package has rendered or the rules of the team have
  * changed.
  */
-function deriveViewAgain(): void {
+function updateViewFromScratch(): void {
   const state = getWizardState()
   const matchingEngine = findMatchingEngine(state.config)
   if (!matchingEngine || !state.areRulesLoaded) return
@@ -295,4 +318,4 @@ function deriveViewAgain(): void {
   )
   wizardStore.setState({ ...state, view, stateBeforePendingEdit: null }, true)
 }
-setPackageRenderedHandler(deriveViewAgain)
+setPackageRenderedHandler(updateViewFromScratch)

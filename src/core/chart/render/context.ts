@@ -64,8 +64,9 @@ interface TemplateData {
   /** The chart defaults, merged with the user's overrides. */
   readonly values: JsonObject
   readonly release: { readonly name: string; readonly namespace: string; readonly isUpgrade: boolean }
+  /** What templates see as `.Chart`. The caller of a render may choose any version to show here. */
   readonly chart: { readonly name: string; readonly version: string }
-  /** The exact version whose templates run (`0.31.1`). Unlike `chart.version`, it cannot be overridden. */
+  /** The exact version whose templates run (`0.31.1`), whichever version `chart.version` shows. */
   readonly templatesVersion: string
   readonly kubeVersion: KubeVersion
   readonly versionSpecific: VersionSpecificParts
@@ -162,9 +163,7 @@ export function createContext(input: ContextInput): TemplateContext {
  * Code shared by templates that differs between chart versions: the chart's named templates (`define`
  * blocks), and parts of large templates. An older minor version replaces only the parts that differ.
  */
-interface VersionSpecificParts extends NamingParts, RbacParts, WorkloadParts, NetworkParts {}
-
-interface NamingParts {
+interface VersionSpecificParts extends RbacParts, WorkloadParts, NetworkParts {
   /** The value of the `chart` label (`vcluster.version.label`). */
   formatChartLabel(context: TemplateContext): string
 }
@@ -176,7 +175,10 @@ export interface MetricsEndpoint {
   readonly isServed: TemplateCondition
 }
 
-/** Differences in Services, routes, monitoring and policies. */
+/**
+ * Differences in Services, routes, monitoring and policies, and in the named templates that values can
+ * include.
+ */
 export interface NetworkParts {
   /**
    * Returns the release name for the selectors of Services, policies and budgets; older charts omit the
@@ -248,7 +250,7 @@ export type ReleaseLabelPlace = 'workload' | 'selector' | 'pods' | 'etcd'
 
 /** Differences in the workload, which is the control plane's StatefulSet or Deployment. */
 export interface WorkloadParts {
-  /** These run before the workload is rendered. Each throws a TemplateError if the values are invalid. */
+  /** These run before the workload is rendered. Each throws a `HelmError` if the values are invalid. */
   readonly valueValidators: readonly ((context: TemplateContext) => void)[]
   /** `vcluster.kind`: the kind of the control plane's workload. */
   chooseWorkloadKind(context: TemplateContext): 'StatefulSet' | 'Deployment'
@@ -258,9 +260,10 @@ export interface WorkloadParts {
   isVolumeClaimEnabled(context: TemplateContext): boolean
   /** The backing stores that are considered, as paths below `controlPlane.backingStore`. */
   readonly backingStores: readonly string[]
-  /** `vcluster.distro`: the name of the distribution in use. */
-  getDistroName(context: TemplateContext): ChartDistro['name']
+  /** Returns the distribution that the values enable. */
   chooseDistro(context: TemplateContext): ChartDistro
+  /** `vcluster.distro`: the name of the distribution that `chooseDistro` returns. */
+  getDistroName(context: TemplateContext): ChartDistro['name']
   /** The init containers of the k8s distribution. */
   buildKubernetesInitContainers(context: TemplateContext): readonly Container[]
   /** `vcluster.k8s.image.tag` */

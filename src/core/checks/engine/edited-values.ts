@@ -39,7 +39,8 @@ export function findUnmatchedValues(
 }
 
 function findUnmatchedItems(list: JsonArray, otherList: JsonArray, path: Path): readonly UnmatchedValue[] {
-  // A list may have thousands of items with a finding each, and a fix changes few of them.
+  // A list may have thousands of items, of which a fix changes few. So the items are first compared by
+  // identity, which is fast, and only the changed ones by content.
   const changedIndexes: number[] = []
   for (let index = 0; index < list.length; index++) {
     if (list[index] !== otherList[index]) changedIndexes.push(index)
@@ -47,25 +48,27 @@ function findUnmatchedItems(list: JsonArray, otherList: JsonArray, path: Path): 
   const compareItem = (index: number): readonly UnmatchedValue[] =>
     findUnmatchedValues(list[index] ?? null, otherList[index], [...path, String(index)])
 
-  // If only one item changed, none can have moved.
+  // A move changes at least two positions, so a single replaced item needs no search in the other list.
   const isOneItemReplaced = list.length === otherList.length && changedIndexes.length === 1
   if (isOneItemReplaced) return changedIndexes.flatMap(compareItem)
 
-  const isInOtherList = createItemSearch(list, otherList)
-  return changedIndexes.filter((index) => !isInOtherList(list[index] ?? null)).flatMap(compareItem)
+  const hasOnlyMoved = createMovedItemTest(list, otherList)
+  return changedIndexes.filter((index) => !hasOnlyMoved(list[index] ?? null)).flatMap(compareItem)
 }
 
 /**
- * Returns a function that tells whether `otherList` contains an item of `list`. Most items are the same
- * objects in both lists, so only the rest is compared by content.
+ * Returns a function that tells whether an item of `list` is anywhere in `otherList`, as the same object or
+ * as an equal copy.
  */
-function createItemSearch(list: JsonArray, otherList: JsonArray): (item: Json) => boolean {
+function createMovedItemTest(list: JsonArray, otherList: JsonArray): (item: Json) => boolean {
   const items = new Set(list)
   const otherItems = new Set(otherList)
-  const unsharedItemTexts = new Set(otherList.filter((item) => !items.has(item)).map(toCanonicalJson))
+  // Converting to JSON is slow, so it is skipped for the objects that both lists share.
+  const itemsOnlyInOtherList = otherList.filter((item) => !items.has(item))
+  const possibleCopiesAsJson = new Set(itemsOnlyInOtherList.map(toCanonicalJson))
   return (item) => {
     if (otherItems.has(item)) return true
-    return unsharedItemTexts.size > 0 && unsharedItemTexts.has(toCanonicalJson(item))
+    return possibleCopiesAsJson.size > 0 && possibleCopiesAsJson.has(toCanonicalJson(item))
   }
 }
 

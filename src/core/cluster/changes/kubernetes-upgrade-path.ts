@@ -32,8 +32,9 @@ const k8sSection = 'controlPlane.distro.k8s'
 const firstChartMinorWithImageTag = 25
 
 /**
- * Plans the upgrades from the running Kubernetes version to the target on the new chart. Returns none if no
- * version would be skipped, or if the chart has no image for one of them.
+ * Plans the upgrades from the Kubernetes version of `runningRelease`, whose chart is already upgraded, to
+ * that of `targetRelease`. From 1.30 to 1.32, they lead to 1.31 and 1.32. Returns none if no version would be
+ * skipped, or if the chart has no image for one of them.
  */
 export function planKubernetesUpgrades(
   runningRelease: RenderedRelease,
@@ -72,18 +73,19 @@ export function buildIntermediateKubernetesEdit(
   if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
   if (isKubernetesVersionChangeGuessed(runningRelease, intermediateRelease)) return null
 
-  const runningKubeMinor = readKubeMinorNumber(runningRelease)
-  const intermediateKubeMinor = readKubeMinorNumber(intermediateRelease)
-  const targetKubeMinor = readKubeMinorNumber(targetRelease)
-  const defaultKubeMinor = readDefaultKubeMinorNumber(intermediateRelease.catalog)
-  if (!runningKubeMinor || !intermediateKubeMinor || !targetKubeMinor || !defaultKubeMinor) return null
+  const runningMinorNumber = readKubeMinorNumber(runningRelease)
+  const intermediateMinorNumber = readKubeMinorNumber(intermediateRelease)
+  const targetMinorNumber = readKubeMinorNumber(targetRelease)
+  const defaultMinorNumber = readDefaultKubeMinorNumber(intermediateRelease.catalog)
+  if (!runningMinorNumber || !intermediateMinorNumber || !targetMinorNumber || !defaultMinorNumber)
+    return null
 
   // Kubernetes advances by one minor version, but neither beyond the target nor beyond this chart's default.
-  const shouldAdvance = runningKubeMinor < targetKubeMinor && runningKubeMinor < defaultKubeMinor
-  const wantedKubeMinor = shouldAdvance ? runningKubeMinor + 1 : runningKubeMinor
-  if (intermediateKubeMinor === wantedKubeMinor) return null
+  const shouldAdvance = runningMinorNumber < targetMinorNumber && runningMinorNumber < defaultMinorNumber
+  const wantedMinorNumber = shouldAdvance ? runningMinorNumber + 1 : runningMinorNumber
+  if (intermediateMinorNumber === wantedMinorNumber) return null
   const tag = shouldAdvance
-    ? findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(wantedKubeMinor))
+    ? findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(wantedMinorNumber))
     : getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
   return tag === null ? null : buildKubernetesVersionEdit(intermediateRelease, tag)
 }
@@ -121,18 +123,16 @@ function listMinorUpgrades(
   targetRelease: RenderedRelease,
 ): readonly KubernetesMinorUpgrade[] {
   if (!usesK8sDistro(targetRelease) || !usesK8sDistro(runningRelease)) return []
-  const runningKubeMinor = readKubeMinorNumber(runningRelease)
-  const targetKubeMinor = readKubeMinorNumber(targetRelease)
-  if (!runningKubeMinor || !targetKubeMinor) return []
+  const runningMinorNumber = readKubeMinorNumber(runningRelease)
+  const targetMinorNumber = readKubeMinorNumber(targetRelease)
+  if (!runningMinorNumber || !targetMinorNumber) return []
+  // Every edit is applied to the values of the running release, so the target's tag must suit those values.
+  const targetTag = getKubernetesTagToCarryOver(/* source */ targetRelease, /* destination */ runningRelease)
   const upgrades: KubernetesMinorUpgrade[] = []
-  for (let minorNumber = runningKubeMinor + 1; minorNumber <= targetKubeMinor; minorNumber++) {
+  for (let minorNumber = runningMinorNumber + 1; minorNumber <= targetMinorNumber; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)
-    // The last upgrade sets the exact tag of the target, in the form that the running release's values take,
-    // because every edit applies to those values.
-    const isLastUpgrade = minorNumber === targetKubeMinor
-    const tag = isLastUpgrade
-      ? getKubernetesTagToCarryOver(targetRelease, runningRelease)
-      : findChartKubernetesImageTag(targetRelease.catalog, kubeMinor)
+    const isLastUpgrade = minorNumber === targetMinorNumber
+    const tag = isLastUpgrade ? targetTag : findChartKubernetesImageTag(targetRelease.catalog, kubeMinor)
     if (tag === null) return []
     upgrades.push({
       kubeMinor,

@@ -34,7 +34,7 @@ const firstTitlePattern = /^\s*(?:KIND|NAMESPACE|NAME)(?:\s|$)/
 const missingValuePattern = /^<(?:none|unset|unknown)>$/
 
 /**
- * Reads a table from its header and the lines below it. The table is empty if its lines do not fit together.
+ * Reads a table from its heading and the lines below it. The table is empty if its lines do not fit together.
  * @param cutWidth the number of characters after which the terminal cut all lines, or 0 if it did not
  */
 export function readTable(lines: readonly string[], cutWidth: number): PrintedTable {
@@ -52,32 +52,34 @@ export function isTableHeader(line: string): boolean {
   return firstTitlePattern.test(line) && !/[a-z]/.test(line)
 }
 
-/** Returns null if the header has too few or too many titles for a table. */
+/** Returns null if the heading has too few or too many titles for a table. */
 function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | null {
-  const [headerLine = '', ...bodyLines] = lines
-  const header = readTableHeading(headerLine)
-  const { titles } = header
+  const [headingLine = '', ...bodyLines] = lines
+  const heading = readTableHeading(headingLine)
+  const { titles } = heading
   if (titles.length < 2 || titles.length > maxColumnCount) return null
-  const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeader(line, headerLine))
-  const layout = detectCellSeparation(rowLines, header)
-  const rows = rowLines.map((line) => readTableCells(line, header, layout))
+  const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeading(line, headingLine))
+  const cellSeparation = detectCellSeparation(rowLines, heading)
+  const rows = rowLines.map((line) => readTableCells(line, heading, cellSeparation))
 
-  // With tabs, the last cell may be missing.
-  if (headerLine.includes('\t')) return { titles, rows, minCellCount: titles.length - 1 }
+  // If the last cell is empty, the tab before it may have been trimmed from the end of the line.
+  if (headingLine.includes('\t')) return { titles, rows, minCellCount: titles.length - 1 }
   // With single spaces, each word is a cell, so any number of cells at the end may be missing.
-  if (!hasMultipleSpacesBetweenWords(headerLine)) return { titles, rows, minCellCount: 1 }
+  if (!hasMultipleSpacesBetweenWords(headingLine)) return { titles, rows, minCellCount: 1 }
 
   const grid = { titles, rows, minCellCount: titles.length }
-  const areCellsBelowTitles = layout === 'aligned'
-  const hasCutLine = cutWidth > 0 && [headerLine, ...rowLines].some((line) => line.length === cutWidth)
-  // The last column of a cut table may hold half a word.
-  return areCellsBelowTitles && hasCutLine ? dropLastColumn(grid) : grid
+  const wereLinesCut = cutWidth > 0
+  const hasCutLine = wereLinesCut && [headingLine, ...rowLines].some((line) => line.length === cutWidth)
+  // A cut may leave half a word in the last column. A line's length reveals the cut only if the table still
+  // has its original spacing.
+  const hasOriginalSpacing = cellSeparation === 'aligned'
+  return hasOriginalSpacing && hasCutLine ? dropLastColumn(grid) : grid
 }
 
-/** Checks whether a line separates cells as the header does: with tabs, or with several spaces. */
-function hasSeparatorsOfHeader(line: string, headerLine: string): boolean {
-  if (headerLine.includes('\t')) return line.includes('\t')
-  if (hasMultipleSpacesBetweenWords(headerLine)) return hasMultipleSpacesBetweenWords(line)
+/** Checks whether a line separates cells as the heading does: with tabs, or with several spaces. */
+function hasSeparatorsOfHeading(line: string, headingLine: string): boolean {
+  if (headingLine.includes('\t')) return line.includes('\t')
+  if (hasMultipleSpacesBetweenWords(headingLine)) return hasMultipleSpacesBetweenWords(line)
   // The titles are separated by single spaces, so any line can be a row.
   return true
 }

@@ -23,6 +23,7 @@ import { findSnapshotSectionPath } from './snapshots.ts'
 interface ConfiguredUrl {
   readonly kind: 'issuer' | 'bucket'
   readonly path: Path
+  /** This is empty, or not an HTTP URL, if the values name no web server there. */
   readonly url: string
 }
 
@@ -69,6 +70,7 @@ function readIssuerUrl(values: JsonObject): ConfiguredUrl {
 
 /** Reads the URL of the server that keeps scheduled snapshots. */
 function readSnapshotUrl(values: JsonObject): ConfiguredUrl {
+  // Without a section for snapshots, the settings below are not found, so the URL is empty.
   const sectionPath = findSnapshotSectionPath(values) ?? []
   const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
   const path = [...sectionPath, 'storage', storageType, getLocationKey(storageType)]
@@ -77,6 +79,10 @@ function readSnapshotUrl(values: JsonObject): ConfiguredUrl {
   return { kind: 'bucket', path, url }
 }
 
+/**
+ * Returns the key that says where snapshots go. Any type other than S3 and OCI is read like Azure, which has
+ * `blobUrl`.
+ */
 function getLocationKey(storageType: string): string {
   if (storageType === 's3') return 'url'
   return storageType === 'oci' ? 'repository' : 'blobUrl'
@@ -100,7 +106,7 @@ function readBackupUrl(values: JsonObject): ConfiguredUrl {
 
 /**
  * Returns null unless the URL is an HTTP URL with a known port. A server behind the proxy needs no egress
- * rule of its own.
+ * rule of its own, so `requiredEgressRule` is null for it.
  */
 function toWebDestination(
   { kind, path, url }: ConfiguredUrl,
@@ -112,11 +118,13 @@ function toWebDestination(
   const proxyVariable = url.startsWith('https:') ? 'HTTPS_PROXY' : 'HTTP_PROXY'
   const neededNoProxyEntry = findNeededNoProxyEntry(host)
   const noProxyEntries = splitCommaSeparatedList(findProxyVariable(envVariables, 'NO_PROXY')?.value ?? '')
+  // A proxy cannot reach a host inside the cluster, so such a host needs a direct connection even while
+  // NO_PROXY lacks its entry.
   const isClusterInternalHost = neededNoProxyEntry !== null
   const hasProxy = findProxyVariable(envVariables, proxyVariable) !== undefined
-  const isReachedDirectly =
+  const needsDirectConnection =
     isClusterInternalHost || !hasProxy || isExemptFromProxy(noProxyEntries, host, port)
-  const egressRule = isReachedDirectly ? endpoint.requiredEgressRule : null
+  const egressRule = needsDirectConnection ? endpoint.requiredEgressRule : null
   return {
     kind,
     path,

@@ -55,9 +55,9 @@ export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
-// Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
-// an "upgrade" leads from one state to the next. The "last upgrade" is the one that reaches the new chart;
-// only upgrades of Kubernetes can follow it.
+// Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values (a
+// `RenderedRelease`), and an "upgrade" leads from one state to the next. The "last upgrade" is the one that
+// reaches the new chart; only upgrades of Kubernetes can follow it.
 
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
@@ -171,18 +171,22 @@ function completePlanWithUpgrades(
   const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
   const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
+  // If the user changes only Kubernetes, and by several minor versions, the correction undoes that change, so
+  // the last upgrade is empty. Asking for that edit is pointless, because the first Kubernetes upgrade
+  // replaces it.
+  const neededCorrectionSteps = isLastUpgradeEmpty ? [] : correctionSteps
   const allSteps = [
-    // The added files are derived from the user's own file, so they are saved before that file changes.
+    // The files to create are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, files.filesToCreate),
     ...buildMigrationSteps(input, migratedFile),
     ...invalidValuesSteps,
-    // If only Kubernetes changes, the correction that keeps its running version is left out: the first
-    // Kubernetes upgrade would replace it.
-    ...(isLastUpgradeEmpty ? [] : correctionSteps),
+    ...neededCorrectionSteps,
     ...buildDigestReplacementSteps(input, upgradedStates),
     ...buildPreparationSteps(input, upgrades, newHostChecks),
     ...buildUpgradeAndRecoverySteps(input, upgrades),
   ]
+  // A table shows one set of commands for several upgrades, which does not work if each has its own Git
+  // patch.
   const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
   const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
   return {
@@ -307,19 +311,26 @@ function planLaterKubernetesUpgrades(
       isTestedKubernetesVersion,
     )
   }
-  // The user has asked for a newer Kubernetes if they changed its pinned version, or changed nothing else.
-  const isRequired = isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
   const upgrades = planKubernetesStages(input, lastUpgrade.release, kubernetesStages, file)
-  return isRequired ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
+  // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
+  // changed its pinned version, or changed nothing else.
+  const didUserAskForUpgrades =
+    isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
+  return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }
 
 /** Returns the name of the file that has the values of the last upgrade, migrated to the new chart. */
-const findMigratedFile = (input: PlanInput, files: StateFiles): string | undefined =>
-  canPlanPassValuesFile(input) ? files.perUpgrade.at(-1)?.file : files.filesToCreate.at(-1)?.name
+function findMigratedFile(input: PlanInput, files: StateFiles): string | undefined {
+  // A command such as `helm upgrade` passes that file itself.
+  if (canPlanPassValuesFile(input)) return files.perUpgrade.at(-1)?.file
+  // Otherwise, the user edits their own files, and the migrated values are in the last file that the plan
+  // creates.
+  return files.filesToCreate.at(-1)?.name
+}
 
-/** Returns the step in which the user saves the files that the plan adds, if there are any. */
-function buildSaveFilesSteps(input: PlanInput, addedFiles: readonly PlanFile[]): readonly PlanStep[] {
-  if (addedFiles.length === 0) return []
-  const blocks = input.buildSaveFilesBlocks?.(addedFiles) ?? []
+/** Returns the step in which the user saves the files that the plan creates, if there are any. */
+function buildSaveFilesSteps(input: PlanInput, filesToCreate: readonly PlanFile[]): readonly PlanStep[] {
+  if (filesToCreate.length === 0) return []
+  const blocks = input.buildSaveFilesBlocks?.(filesToCreate) ?? []
   return blocks.length > 0 ? [{ id: 'save-files', title: t`Save the values that change`, blocks }] : []
 }

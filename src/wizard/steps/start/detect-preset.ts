@@ -13,12 +13,13 @@ import {
   generateStartingPointFile,
 } from './write.ts'
 
-// Finds out from which preset (a ready-made configuration, which users know as a starting point) an opened
-// file or link began, so that the wizard can tell the user's edits from generated values. A selection is a
-// preset together with its options.
+// Finds out from which preset an opened file or link began, so that the wizard can tell the user's edits from
+// generated values. A starting point is a preset with a selection of its options, such as "Highly available"
+// with "No internet access".
 
 interface PresetDistance {
-  readonly differenceCount: number
+  /** The number of settings that differ, plus `otherStorePenalty` if the backing store differs. */
+  readonly score: number
   /** How many settings the preset writes. */
   readonly settingCount: number
 }
@@ -91,12 +92,14 @@ function guessSelection(config: Config): StartingPointSelection | null {
   if (namedPresets.length > 0) return findNearestPreset(config, namedPresets)
 
   const selection = findNearestPreset(config)
-  const { differenceCount, settingCount } = measureDistance(config, selection)
-  const matchesAtLeastHalf = differenceCount <= settingCount / 2
+  const { score, settingCount } = measureDistance(config, selection)
+  const matchesAtLeastHalf = score <= settingCount / 2
   return matchesAtLeastHalf ? selection : null
 }
 
-/** In a tie, the first selection wins. */
+/**
+ * In a tie, the first selection wins. If `selections` is empty, the config keeps its current starting point.
+ */
 function pickNearestSelection(
   config: Config,
   selections: readonly StartingPointSelection[],
@@ -105,20 +108,22 @@ function pickNearestSelection(
     selection,
     distance: measureDistance(config, selection),
   }))
-  const [nearestCandidate] = candidates.toSorted(
-    (a, b) => a.distance.differenceCount - b.distance.differenceCount,
-  )
+  const [nearestCandidate] = candidates.toSorted((a, b) => a.distance.score - b.distance.score)
   return nearestCandidate?.selection ?? config.start
 }
 
-/** Compares the config with a preset that is given the config's backing store. */
+/**
+ * Measures how far the config is from a starting point. Another backing store would change many settings,
+ * although it is only one choice. So the starting point is generated with the config's store, and a different
+ * store adds only a small penalty.
+ */
 function measureDistance(config: Config, selection: StartingPointSelection): PresetDistance {
   const configStore = readStoreId(config.overrides)
   const presetStore = readStoreId(generateStartingPointValues(selection, config))
   const storePenalty = presetStore === configStore ? 0 : otherStorePenalty
   const presetValues = generateStartingPointValues(selection, config, { store: configStore })
   return {
-    differenceCount: diffValues(presetValues, config.overrides).length + storePenalty,
+    score: diffValues(presetValues, config.overrides).length + storePenalty,
     settingCount: diffValues({}, presetValues).length,
   }
 }
