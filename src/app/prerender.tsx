@@ -33,7 +33,8 @@ export interface PrerenderedPage {
 }
 
 /**
- * The end of the opening tag of the empty element that `App` renders in place of the lazily loaded diagram.
+ * `App` renders an empty element with this attribute in place of the lazily loaded diagram. The text is the
+ * end of its opening tag, after which the diagram is inserted.
  */
 const diagramSlotTagEnd = 'data-first-verdict="picture">'
 
@@ -43,17 +44,19 @@ const distantExpiryYears = 2
 /** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
 export async function prerender(): Promise<PrerenderedPage> {
   const visitorDefaults = await computeVisitorDefaults()
+  const { values: configFields } = visitorDefaults
   // This sets `initialConfig`, so it must run before the store is filled.
   await initialiseVisitorDefaults(visitorDefaults)
   await initialiseState(initialConfig)
   const checkResults = await runChecks()
   setPrecomputedResults(checkResults)
 
+  // In the embedded JSON, the check results have the key `verdict`.
   const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
   return {
     html: renderPageWithDiagram(),
     embeddedData: { id: visitorDefaultsElementId, json },
-    resultsExpiryDate: computeResultsExpiryDate(visitorDefaults.values.chart),
+    resultsExpiryDate: computeResultsExpiryDate(configFields.chart),
   }
 }
 
@@ -99,7 +102,7 @@ function renderPageWithDiagram(): string {
  */
 function computeResultsExpiryDate(chartMinor: string): string {
   const today = getTodayIsoDate()
-  const supportEndDate = getSupportStatus(chartMinor, { today })?.until ?? ''
-  if (supportEndDate > today) return supportEndDate
+  const supportEndDate = getSupportStatus(chartMinor, { today })?.until
+  if (supportEndDate && supportEndDate > today) return supportEndDate
   return `${new Date().getUTCFullYear() + distantExpiryYears}-01-01`
 }

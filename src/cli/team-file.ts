@@ -52,18 +52,20 @@ export function applyTeamRules(findings: readonly Finding[], team: TeamConfig | 
   if (!team || findings.length === 0) return findings
   // No values file is passed, so no comment in it can accept these findings.
   const valuesFileText = ''
-  // The date decides whether an acceptance has expired.
-  const today = createCliEnvironment().today ?? ''
+  // The date decides whether an acceptance has expired. It is optional in the type, but the command line
+  // always sets it.
+  const { today = '' } = createCliEnvironment()
   return buildTeamPolicy(team).applyToFindings(findings, valuesFileText, today).findings
 }
 
 /**
- * Returns a path relative to the working directory. For standard input (`-`), the search starts in that
- * directory.
+ * Searches the folder of the values file and the folders above it, and returns the path of the team's file
+ * relative to the working directory. For standard input (`-`), the search starts in the working directory.
  */
 async function findNearestTeamFile(io: ReadingIo, valuesFilePath: string): Promise<string | null> {
   const workingDirectory = io.folder
-  if (workingDirectory === undefined || !io.readFile) return null
+  const hasFileSystem = workingDirectory !== undefined && io.readFile !== undefined
+  if (!hasFileSystem) return null
   let folder = valuesFilePath === '-' ? workingDirectory : dirname(resolve(workingDirectory, valuesFilePath))
   for (;;) {
     const candidatePath = relative(workingDirectory, join(folder, teamFileName))

@@ -37,7 +37,10 @@ const selectorsByComponent: Readonly<Record<FaultyComponent, string>> = {
  */
 const podCommandPattern =
   /^kubectl (?<verb>logs|describe|get|exec) (?:pod\/)?(?<podPlaceholder>\$POD|\$VC-0|\$ETCD-0)(?= )/
-/** Matches the start of a template such as `kubectl scale statefulset/$VC`, unless it reads a JSONPath. */
+/**
+ * Matches the start of a template such as `kubectl scale statefulset/$VC`. It skips a template with a
+ * JSONPath, which is written for one object and would not fit the list that a selector returns.
+ */
 const statefulSetCommandPattern =
   /^kubectl (?<verb>get|describe|scale|rollout (?:restart|status)) statefulset\/\$VC(?= )(?!.*jsonpath)/
 const readOnlyCommandPattern = /^kubectl (?:get|describe|logs) /
@@ -45,9 +48,9 @@ const readOnlyCommandPattern = /^kubectl (?:get|describe|logs) /
 const releaseSelectorPattern = /(?<selectorWithoutValue>--selector=(?:release|\S+managed-by))=\$VC/
 
 /**
- * Rewrites a template so that it needs no unknown name. For example, `kubectl logs $VC-0 --tail=50` becomes
- * `kubectl logs --selector=app=vcluster,release=$VC --tail=50`, unless a pod of the control plane is known by
- * name.
+ * Rewrites a template so that it needs no unknown name, and works whether the control plane is a StatefulSet
+ * or a Deployment. For example, `kubectl logs $VC-0 --tail=50` becomes `kubectl logs
+ * --selector=app=vcluster,release=$VC --tail=50`, unless a pod of the control plane is known by name.
  */
 export function replaceUnknownNamesWithSelectors(template: string, names: PlaceholderValues): string {
   const templateWithSelectors = selectStatefulSetOrDeployment(selectPod(template, names))
@@ -68,8 +71,10 @@ function selectPod(template: string, names: PlaceholderValues): string {
   const component = findComponent(podPlaceholder, names)
   // For a pod of an unknown component, there is no selector.
   if (component === null) return template
-  if (canStandForFaultyPod(podPlaceholder, component, names))
+  if (canStandForFaultyPod(podPlaceholder, component, names)) {
+    // The replacement is a function, because `$` has a special meaning in a replacement string.
     return template.replace(podPlaceholder, () => '$POD')
+  }
   if (podCommand.verb !== 'exec') return formatSelectorCommand(podCommand, selectorsByComponent[component])
   // `kubectl exec` takes no selector, but finds a pod of a Service. `$ETCD-0` can stay, because etcd always
   // is a StatefulSet.
@@ -98,10 +103,10 @@ function canStandForFaultyPod(
 ): boolean {
   if (!hasKnownPodName(names)) return false
   if (podPlaceholder === '$POD') return true
-  // `names.MEMBER` is always the name of a pod of the control plane or of etcd, and `names.POD` that of the
-  // faulty pod.
-  const isFaultyPodReplica = names.POD === names.MEMBER
-  return isFaultyPodReplica && names.podComponent === component
+  // `$VC-0` and `$ETCD-0` can stand for a faulty pod such as `my-vcluster-1`, but not for a tenant's pod.
+  const { POD: faultyPodName, MEMBER: controlPlaneOrEtcdPodName } = names
+  const isFaultInControlPlaneOrEtcd = faultyPodName === controlPlaneOrEtcdPodName
+  return isFaultInControlPlaneOrEtcd && names.podComponent === component
 }
 
 function formatSelectorCommand({ verb, rest }: PodCommand, selector: string): string {

@@ -83,6 +83,10 @@ export interface CodePaneProps {
 
 const noMarkers: readonly EditorMarker[] = []
 
+// Monaco keeps a separate set of markers for each "owner", which is just a name.
+const ownerOfMarkers = 'findings'
+const ownerOfDraftMarkers = 'problems'
+
 function toMarkerData(marker: EditorMarker): monaco.editor.IMarkerData {
   return {
     severity: marker.severity === 'error' ? monaco.MarkerSeverity.Error : monaco.MarkerSeverity.Warning,
@@ -157,8 +161,8 @@ function useMonacoEditor(props: CodePaneProps) {
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
   const { languageService, markers = noMarkers, draftMarkers = noMarkers } = props
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
-  useEffect(() => showMarkers(editor, 'findings', markers), [editor, markers])
-  useEffect(() => showMarkers(editor, 'problems', draftMarkers), [editor, draftMarkers])
+  useEffect(() => showMarkers(editor, ownerOfMarkers, markers), [editor, markers])
+  useEffect(() => showMarkers(editor, ownerOfDraftMarkers, draftMarkers), [editor, draftMarkers])
   useEffect(
     () => (editor && languageService ? registerLanguage(editor, languageService) : undefined),
     [editor, languageService],
@@ -178,8 +182,9 @@ function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
 
 function showText(editor: Editor, text: string, autoFoldPattern: RegExp | undefined): void {
   const model = editor.getModel()
-  const currentText = model?.getValue() ?? text
-  if (!model || currentText === text) return
+  if (!model) return
+  const currentText = model.getValue()
+  if (currentText === text) return
   const folds = carryOverFolds(currentText, text, readFolds(editor), autoFoldPattern)
   updateModelText(model, text)
   const currentFolds = readFolds(editor)
@@ -233,6 +238,7 @@ function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp 
   const model = editor.getModel()
   if (!model || line > model.getLineCount()) return
   if (alignment === undefined) {
+    // A selected line must be visible, so even the automatic folds are opened.
     unfoldLine(editor, line)
     scrollToLines(editor, line, lastLine)
     editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
@@ -240,6 +246,7 @@ function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp 
     return
   }
 
+  // A request that only scrolls must not move the text away from a user who is reading it.
   const isReadOnly = editor.getOption(monaco.editor.EditorOption.readOnly)
   const isUserReading = isReadOnly && editor.hasTextFocus()
   if (isUserReading) return
@@ -249,6 +256,7 @@ function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp 
     unfoldLine(editor, line, autoFoldPattern)
     scrollToLines(editor, line, lastLine)
   }
+  // The cursor follows only in a read-only text. In an editable one, it stays where the user types.
   if (isReadOnly) editor.setPosition({ lineNumber: line, column: 1 })
 }
 

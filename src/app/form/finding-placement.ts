@@ -16,10 +16,10 @@ export const endOfStepAnchor = 'end'
 export const allSettingsViewId = 'settings'
 
 /**
- * Notes (findings of severity `info`) appear only on the findings page, except the note of this rule. It
+ * Findings of severity `info` appear only on the findings page. This rule is the exception, because it
  * advises against the value of its field.
  */
-const noteRuleShownAtField = 'priorityclass-system'
+const onlyInfoRuleShownAtField = 'priorityclass-system'
 
 interface PlacedFinding {
   readonly finding: Finding
@@ -33,8 +33,9 @@ interface StepPlacement {
 }
 
 /**
- * All fields of a step ask for the same placement, so it is computed only once for each `view`, which is
- * derived anew after every edit. The next placement also uses it to keep the findings where they were.
+ * The latest result of `listPlacedFindings`, which alone reads and writes it. It has two uses:
+ * - Until the next edit creates a new `view`, it is the cached answer for all fields of the step.
+ * - After an edit, it says where each finding was, so that the finding does not jump to another field.
  */
 let lastPlacement: StepPlacement | undefined
 
@@ -94,13 +95,14 @@ export function placeFindings(
 }
 
 function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardState): boolean {
-  const isOnlyOnFindingsPage = finding.severity === 'info' && finding.rule !== noteRuleShownAtField
+  const isOnlyOnFindingsPage = finding.severity === 'info' && finding.rule !== onlyInfoRuleShownAtField
   if (isOnlyOnFindingsPage) return true
   // A field whose value must still be filled in shows its own hint.
   if (finding.isValueToFill) return true
   // If adding nodes would help, the row "Available nodes" already reports the missing nodes.
-  const neededNodeCount = view.nodeShortage?.neededNodeCount ?? null
-  const hasAvailableNodesRow = stepId === 'high-availability' && neededNodeCount !== null
+  const neededNodeCount = view.nodeShortage?.neededNodeCount
+  const wouldMoreNodesHelp = typeof neededNodeCount === 'number'
+  const hasAvailableNodesRow = stepId === 'high-availability' && wouldMoreNodesHelp
   return hasAvailableNodesRow && finding.rule === missingNodesRuleId
 }
 

@@ -31,7 +31,10 @@ export interface ParsedImport {
   readonly chartMinor: string
   /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
-  /** This is set only if the release was chosen in the table of virtual clusters. */
+  /**
+   * The name under which the table of virtual clusters lists the release. It is missing if the release was
+   * not chosen there.
+   */
   readonly label?: string
 }
 
@@ -54,7 +57,8 @@ export function openRunningRelease(
   const namespace = imported.release.namespace ?? enteredDetails.namespace
   const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
 
-  // A fact counts as confirmed only if the text or the user has given it.
+  // The name and the installer count as confirmed only if the text or the user has given them. The chart
+  // always does, because the text was parsed for that chart minor.
   const confirmedFactIds: AssumedFactId[] = []
   if (name && namespace) confirmedFactIds.push('name')
   if (imported.installer || enteredDetails.installerId) confirmedFactIds.push('installer')
@@ -78,8 +82,8 @@ export function openAsNewCluster(
   chartMinor: string,
   enteredDetails: EnteredReleaseDetails,
 ): void {
-  // If the imported text names a release, that name is taken. The form asks for no other name in this case,
-  // so the new virtual cluster gets the default name.
+  // If the imported text names a release, a second virtual cluster must not reuse that name. The form asks
+  // for no other name in this case, so the new virtual cluster gets the default name.
   const isExistingRelease = imported.release.name !== undefined
   const release = isExistingRelease
     ? defaultConfig.release
@@ -159,7 +163,7 @@ function buildRunningRelease(
   const completedImport: ImportedRelease = {
     ...imported,
     exactChartVersion: enteredDetails.exactChartVersion ?? imported.exactChartVersion,
-    // A release from the table is identified by its label instead of the text of its file.
+    // `file` holds the text of the imported file. A release from the table stores its label instead.
     file: isFromClusterTable ? null : imported.file,
   }
   const runningRelease = buildPreviousRelease(

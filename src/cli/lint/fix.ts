@@ -34,12 +34,15 @@ export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io)
   // Without a FILE or FOLDER argument, there is only the configuration of `-f`.
   if (!lintTargets) return fixSingleFile(request, fixOptions, io)
 
+  // The coverage says which parts of a folder were checked, so it exists only for a folder.
   const isFolderGiven = lintTargets.coverage !== null
   const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
-  const mayChangeSeveralFiles = isFolderGiven || lintTargets.targets.length > 1
-  if (options.write && mayChangeSeveralFiles) return fixAllAndLintAgain(lintTargets, request, options, io)
+  const hasSeveralTargets = lintTargets.targets.length > 1
+  if (options.write && (isFolderGiven || hasSeveralTargets))
+    return fixAllAndLintAgain(lintTargets, request, options, io)
 
-  if (mayNeedSeveralFiles(lintTargets))
+  // From here on, the fixed values are printed or saved as one file.
+  if (mayHaveValuesInSeveralFiles(lintTargets))
     throw new UsageError('--fix takes one file; --fix --write takes several')
   const [target] = lintTargets.targets
   if (!target) return 0
@@ -47,7 +50,7 @@ export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io)
 }
 
 /** Returns false only if there is at most one virtual cluster, and all of its values are in one file. */
-function mayNeedSeveralFiles({ targets, coverage }: LintTargets): boolean {
+function mayHaveValuesInSeveralFiles({ targets, coverage }: LintTargets): boolean {
   if (targets.length > 1) return true
   const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
   const [target] = targets
@@ -88,8 +91,8 @@ async function saveAllFixes(
 
   const ioWithoutReport = { ...io, out: () => Promise.resolve() }
   for (const target of lintTargets.targets) {
-    const isInRepository = target.repository && target.cluster
-    if (isInRepository) continue
+    const isAlreadyFixedWithRepository = target.repository && target.cluster
+    if (isAlreadyFixedWithRepository) continue
     const fileRequest = buildSingleFileRequest(target, lintTargets, request)
     exitCodes.push(await fixSingleFile(fileRequest, options, ioWithoutReport))
   }
@@ -115,8 +118,10 @@ async function collectRepositoryFixes(
       { ...request, valuesSources: lintTargets.valuesSources },
       io,
     )
-    const fixInputs = lintedRelease.fixInputs
-    if (!fixInputs) continue
+    const { fixInputs } = lintedRelease
+    const isUnreadable = fixInputs === null
+    if (isUnreadable) continue
+    // The findings whose fixes could be applied in memory are the ones to fix in the files.
     const fixableFindings = computeSafeFixes(fixInputs, options).applied
     const clusterFixes = fixesByRepository.get(repository.files) ?? []
     clusterFixes.push({
@@ -146,8 +151,9 @@ function buildSingleFileRequest(
 
 async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
   const lintedRelease = await checkConfiguration(request, io)
-  const fixInputs = lintedRelease.fixInputs
-  if (!fixInputs) return reportUnreadableFile(lintedRelease, options, io)
+  const { fixInputs } = lintedRelease
+  const isUnreadable = fixInputs === null
+  if (isUnreadable) return reportUnreadableFile(lintedRelease, options, io)
 
   const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } =
     lintedRelease.loadedRelease

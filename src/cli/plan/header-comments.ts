@@ -28,24 +28,25 @@ export function dropOverruledHeaderComments(
   runningSideAsRead: PlanSide,
   newSideAsRead: PlanSide,
 ): ResolvedSides {
-  const runningSide = overruleRunningHeader(runningSideAsRead, options)
+  const runningSide = dropOverruledRunningHeader(runningSideAsRead, options)
   const runningVersion =
     options.fromChart ?? runningSide.exactChartVersion ?? runningSide.declaredChart?.minor
 
-  // The header of the new file asks for an upgrade only if it has changed, and never for a downgrade.
+  // The version in the header of the new file is overruled by `--chart`. It is also overruled if both files
+  // have the same one, which asks for no upgrade, or if it could cause a downgrade.
   const hasChartOption = options.chart !== undefined
   const isHeaderUnchanged =
     getVersionKnownOnlyFromHeader(newSideAsRead) === getVersionKnownOnlyFromHeader(runningSideAsRead)
   const wouldDowngrade =
     runningVersion !== undefined && canHeaderVersionCauseDowngrade(newSideAsRead, runningVersion)
-  const shouldIgnoreNewHeader = hasChartOption || isHeaderUnchanged || wouldDowngrade
-  const newSide = shouldIgnoreNewHeader ? dropHeaderVersion(newSideAsRead) : newSideAsRead
+  const isNewHeaderOverruled = hasChartOption || isHeaderUnchanged || wouldDowngrade
+  const newSide = isNewHeaderOverruled ? dropHeaderVersion(newSideAsRead) : newSideAsRead
 
-  return { runningSide, newSide, versionsFromComments: collectHeaderVersions(runningSide, newSide) }
+  return { runningSide, newSide, versionsFromComments: collectVersionsFromComments(runningSide, newSide) }
 }
 
 /** Lets `--name`, `--namespace` and `--from-chart` win over the header comment of the running side. */
-function overruleRunningHeader(runningSide: PlanSide, options: PlanChangeOptions): PlanSide {
+function dropOverruledRunningHeader(runningSide: PlanSide, options: PlanChangeOptions): PlanSide {
   // A plain values file without an installer can have its names only from the header comment.
   const isPlainValuesFile = runningSide.kind === 'values' && runningSide.installer === null
   const namedSide = isPlainValuesFile ? applyNameOptions(runningSide, options) : runningSide
@@ -60,7 +61,7 @@ function applyNameOptions(side: PlanSide, options: PlanChangeOptions): PlanSide 
   return { ...side, release }
 }
 
-function collectHeaderVersions(runningSide: PlanSide, newSide: PlanSide): VersionsFromComments {
+function collectVersionsFromComments(runningSide: PlanSide, newSide: PlanSide): VersionsFromComments {
   const runningVersion = getVersionKnownOnlyFromHeader(runningSide)
   const newVersion = getVersionKnownOnlyFromHeader(newSide)
   const versions: { from?: string; to?: string } = {}

@@ -8,7 +8,8 @@ import { findTemplatePlaceholderLines, findUnevaluatedInstaller } from './uneval
 import { isSkippedButPossiblyValid, mayHideCluster, describeUnreadReason } from './unread.ts'
 
 // An import problem tells the user about a part of their files that we could not check. It is either a
-// failure to import a file, or a gap: a part that we do not evaluate, such as a remote Kustomize base.
+// failure to import a file, or a gap: a part that cannot be evaluated. A gap may be valid, like a remote
+// Kustomize base, or a mistake, like a reference to a missing file.
 
 /** Line and column start at 1. */
 export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
@@ -56,7 +57,7 @@ export function listGapProblems({
     return createGapProblem(getFile(gap.file), gap.reason, {
       line: gap.line ?? 1,
       affectedFiles: affectedFilePaths.map(getFile),
-      // The evaluation also reports broken and missing files, so it must say if a part may be valid.
+      // A gap that is not due to our limitations is a broken or missing file.
       isPossiblyValid: gap.isOurLimitation ?? false,
     })
   })
@@ -101,6 +102,7 @@ function collapseProblemsOfOneFile(problems: readonly ImportProblem[]): readonly
   const message = t`The virtual cluster in this template is not evaluated.`
   const templateGap = createGapProblem(placeholderProblem.file, message, { line: placeholderProblem.line })
   const otherProblems = problems.filter(({ line }) => !placeholderLines.has(line))
-  // The gap keeps `affectedFiles` and `hidesNoCluster` of the first problem that it replaces.
-  return [...otherProblems, { ...placeholderProblem, ...templateGap }]
+  // The first replaced problem is the base, so that its `affectedFiles` and `hidesNoCluster` are not lost.
+  const mergedGap = { ...placeholderProblem, ...templateGap }
+  return [...otherProblems, mergedGap]
 }

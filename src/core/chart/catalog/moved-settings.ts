@@ -66,6 +66,8 @@ export const movedSettings: readonly MovedSetting[] = [
   }),
   defineTypeChange(30, 'privateNodes.autoNodes', { oldType: 'object', convert: groupNodePoolsByProvider }),
 
+  // `experimental.sleepMode` has two entries: its successor is `sleepMode` in charts 0.24 to 0.31, and
+  // `sleep.auto` from 0.32 on.
   defineMove(24, 'experimental.sleepMode', ['sleepMode'], listExperimentalSleepModeParts),
   defineMove(24, 'experimental.sleepMode', ['sleep.auto'], listSleepModeParts),
   defineMove(32, 'sleepMode', ['sleep.auto'], listSleepModeParts),
@@ -100,6 +102,7 @@ export const movedSettings: readonly MovedSetting[] = [
   defineRemoval(36, 'sync.toHost.volumeSnapshots'),
   defineRemoval(36, 'sync.toHost.volumeSnapshotContents'),
   defineRemoval(36, 'sync.fromHost.volumeSnapshotClasses'),
+  // This setting has no successor, but its default `enabled: auto` can be discarded without loss.
   defineMove(36, 'rbac.enableVolumeSnapshotRules', [], listSnapshotRulesParts),
 
   defineMove(29, `${secretSyncPath}.stores`, [`${secretSyncPath}.toHost.stores`]),

@@ -135,7 +135,8 @@ function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
  */
 function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
   const objectsBefore = context.renderedChart?.objects ?? renderWithFixes([], context)
-  if (objectsBefore.length === 0) return []
+  const canRender = objectsBefore.length > 0
+  if (!canRender) return []
   const harmsObjects = (fixes: readonly Fix[]): boolean =>
     removesOrDuplicatesObject(objectsBefore, renderWithFixes(fixes, context), context)
   if (!harmsObjects(batch)) return []
@@ -148,10 +149,10 @@ function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): 
  */
 function renderWithFixes(fixes: readonly Fix[], context: RuleContext): readonly JsonObject[] {
   const fixedOverrides = fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides)
-  // The context has `renderObjectsForOverrides` only if the values are valid. Without it, the settings that
-  // the schema rejects must be removed before rendering.
   if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(fixedOverrides)
   if (!context.renderRelease) return []
+  // The context lacks `renderObjectsForOverrides` if the values are invalid, for example with an unknown key.
+  // The chart then renders only once the settings that its schema rejects are removed.
   const { manifests } = context.renderRelease(removeSchemaViolations(context, fixedOverrides))
   const objects: JsonObject[] = []
   for (const { object } of manifests) {
@@ -196,7 +197,9 @@ function isDuplicate(
     ...renderedObjects.filter((object) => object['kind'] === kind),
     ...(context.findObjectsInFolder?.(kind) ?? []),
   ]
-  if (objectsOfSameKind.some((object) => hasSameName(newObject, object, context.release.namespace)))
+  if (
+    objectsOfSameKind.some((object) => hasSameNameAndNamespace(newObject, object, context.release.namespace))
+  )
     return true
   if (kind !== 'PodDisruptionBudget') return false
   // A second disruption budget for the same pods would block every eviction.
@@ -207,7 +210,11 @@ function isDuplicate(
     )
 }
 
-function hasSameName(newObject: JsonObject, existingObject: JsonObject, releaseNamespace: string): boolean {
+function hasSameNameAndNamespace(
+  newObject: JsonObject,
+  existingObject: JsonObject,
+  releaseNamespace: string,
+): boolean {
   return (
     formatObjectId(existingObject) === formatObjectId(newObject) &&
     isInReleaseNamespace(removePlaceholders(existingObject), releaseNamespace)

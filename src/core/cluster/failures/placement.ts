@@ -63,6 +63,7 @@ export interface Pod {
   readonly node: SchedulableNode | null
 }
 
+/** What the placement rules need to know of a pod that has a node. */
 export interface ScheduledPod {
   readonly node: SchedulableNode
   /** The pod was deleted, but its node has not confirmed that. */
@@ -118,8 +119,8 @@ export function predictScheduledNode(
   otherPods: readonly Pod[],
   host: HostNodeState,
 ): SchedulableNode | null {
-  const allPods = otherPods.filter(hasNode)
-  const workloadPods = allPods.filter((pod) => pod.workload === workload)
+  const otherScheduledPods = otherPods.filter(hasNode)
+  const workloadPods = otherScheduledPods.filter((pod) => pod.workload === workload)
   const canAttachVolume = (node: SchedulableNode): boolean => {
     if (previousNode === null) return true
     if (workload.persistentVolumeScope === 'zone') return node.zone === previousNode.zone
@@ -127,32 +128,36 @@ export function predictScheduledNode(
     return true
   }
   const candidates = listNodesForNextPod(workload, workloadPods, host).filter(canAttachVolume)
-  return pickLeastPenalisedNode(candidates, createSchedulerPenalties(workload, workloadPods, allPods))
+  return pickLeastPenalisedNode(
+    candidates,
+    createSchedulerPenalties(workload, workloadPods, otherScheduledPods),
+  )
 }
 
 /** Rates nodes as the scheduler probably does: first by the preferred rules, then by an even spread. */
 function createSchedulerPenalties(
   { placementRules, usesDefaultSpreading }: SimulatedWorkload,
   workloadPods: readonly ScheduledPod[],
-  allPods: readonly ScheduledPod[],
+  otherScheduledPods: readonly ScheduledPod[],
 ): (node: SchedulableNode) => Penalties {
-  const replicaCounts = countPodsPerNodeAndZone(workloadPods)
-  const allPodCounts = countPodsPerNodeAndZone(allPods)
+  const workloadPodCounts = countPodsPerNodeAndZone(workloadPods)
+  const allPodCounts = countPodsPerNodeAndZone(otherScheduledPods)
   const preferredRules = placementRules.filter((rule) => !rule.isRequired)
   // Pods with only a required per-node rule usually end up in different zones anyway (measured with CoreDNS).
   const shouldBreakTiesByZone = placementRules.every((rule) => rule.isRequired && rule.domainKind === 'node')
 
   return (node) => {
-    const replicasOnNode = replicaCounts.node.get(node.name) ?? 0
-    const replicasInZone = replicaCounts.zone.get(node.zone) ?? 0
+    const workloadPodsOnNode = workloadPodCounts.node.get(node.name) ?? 0
+    const workloadPodsInZone = workloadPodCounts.zone.get(node.zone) ?? 0
     let preferencePenalty = 0
     for (const rule of preferredRules) {
-      preferencePenalty += rule.weight * (rule.domainKind === 'node' ? replicasOnNode : replicasInZone)
+      preferencePenalty +=
+        rule.weight * (rule.domainKind === 'node' ? workloadPodsOnNode : workloadPodsInZone)
     }
-    const defaultSpreadPenalty = usesDefaultSpreading ? replicasInZone : 0
+    const defaultSpreadPenalty = usesDefaultSpreading ? workloadPodsInZone : 0
     const allPodsOnNode = allPodCounts.node.get(node.name) ?? 0
-    const penalties = [preferencePenalty, replicasOnNode, defaultSpreadPenalty, allPodsOnNode]
-    if (shouldBreakTiesByZone) penalties.push(replicasInZone, allPodCounts.zone.get(node.zone) ?? 0)
+    const penalties = [preferencePenalty, workloadPodsOnNode, defaultSpreadPenalty, allPodsOnNode]
+    if (shouldBreakTiesByZone) penalties.push(workloadPodsInZone, allPodCounts.zone.get(node.zone) ?? 0)
     return penalties
   }
 }
@@ -162,22 +167,25 @@ function createSchedulerPenalties(
  * would stay Pending are left out.
  */
 export function packPodsOntoNodes(
-  workload: PodConstraints,
+  constraints: PodConstraints,
   nodes: readonly SchedulableNode[],
 ): readonly SchedulableNode[] {
   // Spread constraints that honour taints are ignored: they let pods crowd together during a drain, and those
   // pods do not move back.
-  const constraints = {
-    ...workload,
-    placementRules: workload.placementRules.filter(({ honorsTaints }) => !honorsTaints),
+  const lastingConstraints = {
+    ...constraints,
+    placementRules: constraints.placementRules.filter(({ honorsTaints }) => !honorsTaints),
   }
   const workloadPods: ScheduledPod[] = []
-  while (workloadPods.length < workload.replicaCount) {
-    const candidates = listNodesForNextPod(constraints, workloadPods, {
+  while (workloadPods.length < constraints.replicaCount) {
+    const candidates = listNodesForNextPod(lastingConstraints, workloadPods, {
       nodes,
       unusableNodeNames: noNodeNames,
     })
-    const node = pickLeastPenalisedNode(candidates, createPackingPenalties(constraints, workloadPods, nodes))
+    const node = pickLeastPenalisedNode(
+      candidates,
+      createPackingPenalties(lastingConstraints, workloadPods, nodes),
+    )
     if (!node) break
     workloadPods.push({ node })
   }
@@ -203,8 +211,9 @@ function createPackingPenalties(
   const isFirstNodeFull = countNodePods(firstNode) >= countMaxPodsPerDomain(constraints, 'node', nodes)
   if (isFirstNodeFull) return preferFullestNode
 
-  // A spread constraint lets the first node take another pod only after the emptiest zones and nodes have
-  // caught up. So they come next whenever the first node is not allowed.
+  // A spread constraint may forbid the first node for now: with a skew of 1, it gets a second pod only once
+  // every other node has one. The pod then goes to the emptiest zone and node, so that the first node is
+  // allowed again as soon as possible.
   const hasRequiredZoneRule = constraints.placementRules.some(
     (rule) => rule.isRequired && rule.domainKind === 'zone',
   )
@@ -238,15 +247,15 @@ function arePenaltiesLower(penalties: Penalties, otherPenalties: Penalties): boo
  * Lists the nodes on which the required rules allow another pod of a workload, given those already placed.
  */
 function listNodesForNextPod(
-  workload: PodConstraints,
+  constraints: PodConstraints,
   scheduledPods: readonly ScheduledPod[],
   host: HostNodeState,
 ): readonly SchedulableNode[] {
   const { unusableNodeNames } = host
-  const nodes = filterAllowedNodes(workload, host.nodes)
+  const nodes = filterAllowedNodes(constraints, host.nodes)
   const usableNodes =
     unusableNodeNames.size === 0 ? nodes : nodes.filter(({ name }) => !unusableNodeNames.has(name))
-  const requiredRules = workload.placementRules.filter((rule) => rule.isRequired)
+  const requiredRules = constraints.placementRules.filter((rule) => rule.isRequired)
   const ruleFilters = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
     if (isAntiAffinity) return createAntiAffinityFilter(rule.domainKind, scheduledPods)
@@ -298,13 +307,13 @@ function createSpreadFilter(
 
 /** Returns the most pods of a workload that its required rules allow on one node or in one zone. */
 export function countMaxPodsPerDomain(
-  workload: PodConstraints,
+  constraints: PodConstraints,
   domainKind: FailureDomainKind,
   allNodes: readonly SchedulableNode[],
 ): number {
-  const nodes = filterAllowedNodes(workload, allNodes)
-  const limitPerNode = computePodLimit(workload, 'node', nodes)
-  const limitPerZone = computePodLimit(workload, 'zone', nodes)
+  const nodes = filterAllowedNodes(constraints, allNodes)
+  const limitPerNode = computePodLimit(constraints, 'node', nodes)
+  const limitPerZone = computePodLimit(constraints, 'zone', nodes)
   if (domainKind === 'node') return Math.min(limitPerNode, limitPerZone)
   const largestZoneNodeCount = Math.max(0, ...countNodesPerZone(nodes))
   return Math.min(limitPerZone, largestZoneNodeCount * limitPerNode)
@@ -312,24 +321,24 @@ export function countMaxPodsPerDomain(
 
 /** Returns the most pods in one domain, considering only the required rules for this kind of domain. */
 function computePodLimit(
-  workload: PodConstraints,
+  constraints: PodConstraints,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): number {
   const domainCount = listDomains(domainKind, nodes).size
   const areAllNodesLabelled = nodes.every((node) => getFailureDomainName(domainKind, node) !== null)
-  const requiredRules = workload.placementRules.filter(
+  const requiredRules = constraints.placementRules.filter(
     (rule) => rule.isRequired && rule.domainKind === domainKind,
   )
   const limits = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
-    if (isAntiAffinity) return areAllNodesLabelled ? 1 : workload.replicaCount
+    if (isAntiAffinity) return areAllNodesLabelled ? 1 : constraints.replicaCount
     if (domainCount < rule.minDomains) return rule.skew
     // The fullest domain has at most `skew` (`maxSkew` in Kubernetes) more pods than each of the other
     // domains.
-    return Math.floor((workload.replicaCount + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
+    return Math.floor((constraints.replicaCount + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
   })
-  return Math.min(workload.replicaCount, ...limits)
+  return Math.min(constraints.replicaCount, ...limits)
 }
 
 /**

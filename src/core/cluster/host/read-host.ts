@@ -24,7 +24,11 @@ type HostReadResult =
 /** What the parts of the pasted text have shown so far. */
 interface ParsingState {
   readonly objects: ParsedObjectStore
-  /** The kinds that were listed completely, so that finding no object means that none exists. */
+  /**
+   * The kinds that were listed completely, so that finding no object means that none exists. `VirtualCluster`
+   * is no kind of Kubernetes: it stands for the table of the wizard's command that lists the virtual
+   * clusters.
+   */
   readonly completeKinds: Set<HostKind | 'VirtualCluster'>
   /** The kinds that the user may not list. */
   readonly forbiddenKinds: Set<HostKind>
@@ -70,7 +74,7 @@ export function parseKubectlOutput(text: string): HostReadResult {
 
   const state = parseOutputParts(splitOutputs(text))
   if (!state) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
-  return { ok: true, facts: buildHostFacts(state.objects, collectCompleteKinds(state)) }
+  return { ok: true, facts: buildHostFacts(state.objects, decideCompleteKinds(state)) }
 }
 
 /** Parses the tables, JSON, YAML and single lines of the text. Returns null if they have too many objects. */
@@ -105,10 +109,10 @@ function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'tab
 }
 
 /**
- * The wizard's command for the host cluster lists all its kinds completely, except those that the user may
- * not list.
+ * Decides which kinds are complete, once the whole text is parsed. Besides the recorded kinds, these are all
+ * kinds of the wizard's command for the host cluster. A kind that the user may not list is never complete.
  */
-function collectCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
+function decideCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
   const completeKinds = new Set(state.completeKinds)
   const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
   if (state.hasHostCommandTable && hasEnoughPermissions) {
@@ -134,9 +138,9 @@ function recordKindCompleteness(state: ParsingState, line: LinePart): void {
 }
 
 /**
- * Returns the kinds that a `kubectl get` line has listed completely. This only matters for kinds without any
- * object, so the next line must be "No resources found", or the start of tables for several kinds, some of
- * which may be empty.
+ * Returns the kinds that a `kubectl get` line has listed completely, which proves that a kind without objects
+ * has none. That can happen in two ways: kubectl answers "No resources found", or it was asked for several
+ * kinds, as in `get nodes,storageclasses`, and prints no table for the empty ones.
  */
 function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostKind[] {
   const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
@@ -167,6 +171,7 @@ function addTable(state: ParsingState, { columns, rows }: PrintedTable): void {
   for (const row of rows) {
     const object = convertRowToObject ? readHostObject(convertRowToObject(row)) : readTableRow(row, columns)
     if (object) state.objects.add(object)
+    // The caller rejects a text with too many objects, so the remaining rows need not be read.
     if (state.objects.size > limits.objects) return
   }
 }

@@ -79,7 +79,7 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
   const scalars = structure.roots.flatMap((root) => classifyScalars(root))
   const keysAndValues = [...structure.keys, ...scalars.map(({ node }) => node)]
   return [
-    ...scalars.flatMap((scalar) => searchScalarInDocument(document, scalar, depth)),
+    ...scalars.flatMap((scalar) => searchScalarAndComment(document, scalar, depth)),
     ...structure.keys.flatMap((key) => searchKey(document, key)),
     ...findSecretsInComments(document, keysAndValues, (block) => findSecretsInDocument(block, depth + 1)),
   ]
@@ -123,7 +123,7 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
   return [
     ...scalars
       .filter(needsMoreThanPlainSearch)
-      .flatMap((scalar) => searchScalarInDocument(document, scalar, depth)),
+      .flatMap((scalar) => searchScalarAndComment(document, scalar, depth)),
     ...findSecretsInPlainText(document),
     ...searchEmbeddedJson(document, depth),
     ...findSecretsInComments(document, scalarRanges, (block) => findSecretsInDocument(block, depth + 1)),
@@ -146,6 +146,7 @@ function isPlainScalar(node: PositionedNode): boolean {
 function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
   return findOutermostBraces(document).flatMap(({ start, end }) => {
     const json = document.slice(start, end)
+    // Searching the whole document again would only repeat this search.
     const isWholeDocument = json === document
     return isWholeDocument ? [] : shiftSpans(findSecretsInDocument(json, depth + 1), start)
   })
@@ -165,7 +166,7 @@ function searchKey(document: string, key: OffsetRange): SecretSpan[] {
 }
 
 /** Finds the secrets in a scalar and in the comment after it. The positions are relative to the document. */
-function searchScalarInDocument(
+function searchScalarAndComment(
   document: string,
   scalar: DocumentScalar,
   depth: number,
@@ -173,18 +174,22 @@ function searchScalarInDocument(
   const { node, secretReason } = scalar
   if (isProse(scalar)) return []
   const isMarkedAsSecret = secretReason !== null
-  if (!isMarkedAsSecret) return node.isAlias ? [] : searchInsideScalar(document, scalar, depth)
+  if (!isMarkedAsSecret) {
+    // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
+    return node.isAlias ? [] : searchScalarByStyle(document, scalar, depth)
+  }
 
   const offsetAfterScalar = node.end + node.quote.length
   const commentSpans = findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)
   if (!couldBeLiteralSecret(scalar.text))
-    return [...searchInsideScalar(document, scalar, depth), ...commentSpans]
+    return [...searchScalarByStyle(document, scalar, depth), ...commentSpans]
 
-  // The whole value is a secret. In JSON, a number counts only as a password, and its replacement needs
-  // quotes.
   const isUnquotedJson = node.hasDoubleQuotedKey === true && node.quote === ''
+  // A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
+  // `"token": 1234`.
   const isJsonNumber = isUnquotedJson && onlyDigitsPattern.test(scalar.text)
   if (isJsonNumber && !doesNameSuggestPassword(scalar.name)) return []
+  // The whole value is a secret. JSON stays valid only if the placeholder is in quotes.
   const replacement = isUnquotedJson ? `"${secretPlaceholder}"` : secretPlaceholder
   return [
     { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason: secretReason, replacement },
@@ -200,8 +205,11 @@ function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
   return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
 }
 
-/** Searches a scalar that is not a secret as a whole, but may contain some. */
-function searchInsideScalar(document: string, scalar: DocumentScalar, depth: number): SecretSpan[] {
+/**
+ * Searches a scalar that is not a secret as a whole, in the way that its style (quoted, plain or block)
+ * requires. The positions are relative to the document.
+ */
+function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: number): SecretSpan[] {
   const { node } = scalar
   let spans: readonly SecretSpan[]
   if (node.quote !== '') {

@@ -29,7 +29,10 @@ interface Parameter {
   readonly start: number
   readonly valueStart: number
   readonly valueEnd: number
-  /** The whole value, including its quotes or braces. It is empty for an unquoted value. */
+  /**
+   * The quoted text at the start of the value, with its quotes or braces. It is empty if the value starts
+   * with neither.
+   */
   readonly quotedValue: string
 }
 
@@ -98,6 +101,7 @@ export function findParameterSecrets(text: string, format: ParameterFormat): Sec
       spans.push(createUrlPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
       continue
     }
+    // In a web URL, `&` really ends a token, as in `?token=abc&page=2`. Only a password may contain it there.
     const mayContainSeparator = format !== 'web-query' || doesNameSuggestPassword(parameter.name)
     const continuingParameters = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
     lastIndexOfPreviousSecret = index + continuingParameters.length
@@ -152,9 +156,14 @@ function isSecretParameter(text: string, parameter: Parameter, format: Parameter
   return format === 'web-query' ? looksLikeSecretParameter(name, value) : true
 }
 
+/**
+ * Checks for a value such as `"abc"`, but not `"abc"def`. The braces of `{abc}` do not count as quotes, so
+ * they are redacted with the secret.
+ */
 function isValueFullyQuoted({ valueStart, valueEnd, quotedValue }: Parameter): boolean {
   const isInBraces = quotedValue.startsWith('{')
-  return valueStart + quotedValue.length === valueEnd && !isInBraces
+  const endsWithClosingQuote = valueStart + quotedValue.length === valueEnd
+  return endsWithClosingQuote && !isInBraces
 }
 
 function takeUntilHarmlessName(parameters: readonly Parameter[], firstIndex: number): readonly Parameter[] {
@@ -180,5 +189,7 @@ function createUnquotedSecretSpan(
   const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
   const isCertain = [first, ...continuingParameters].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
-  return { ...span, prefixOfGuessedSecret: text.slice(first.start, first.valueStart) }
+  // A guessed secret is redacted elsewhere only if it follows the same text there, such as `&magic=`.
+  const separatorAndName = text.slice(first.start, first.valueStart)
+  return { ...span, prefixOfGuessedSecret: separatorAndName }
 }

@@ -43,7 +43,7 @@ interface ForLoop {
 }
 
 const expressionStartPattern = /\$\{/g
-const nonEmptyPattern = /./
+const anyExpressionPattern = /./
 /** Matches a string token, but not the single `"` of a string that is never closed. */
 const stringTokenPattern = /^"./
 const numberTokenPattern = /^\d/
@@ -56,7 +56,7 @@ const evaluateAsUnknown: Evaluator = () => undefined
  * they are.
  * @param expressionFilter matches the source of the expressions to evaluate; by default, all
  */
-export function evaluateHcl(value: Json, scope: HclScope, expressionFilter = nonEmptyPattern): Json {
+export function evaluateHcl(value: Json, scope: HclScope, expressionFilter = anyExpressionPattern): Json {
   const evaluateChild = (child: Json): Json => evaluateHcl(child, scope, expressionFilter)
   if (isObject(value)) return mapHclAttributes(value, evaluateChild)
   if (Array.isArray(value)) return (value as readonly Json[]).map(evaluateChild)
@@ -77,9 +77,11 @@ export function extendHclScope(scope: HclScope, valuesByName: Readonly<Record<st
  */
 function interpolateString(template: string, scope: HclScope, expressionFilter: RegExp): Json {
   let output = ''
-  let unreadOffset = 0
+  let lastReplacementEnd = 0
   for (const { index: expressionOffset } of template.matchAll(expressionStartPattern)) {
-    const isInReplacedExpression = expressionOffset < unreadOffset
+    // Expressions can be nested, as in `${upper("${a}")}`. The inner one is gone once the outer one is
+    // replaced.
+    const isInReplacedExpression = expressionOffset < lastReplacementEnd
     if (isInReplacedExpression || scope.budget.remainingCharacters < 0) continue
     const expressionSource = readUpToClosingBrace(template, expressionOffset + '${'.length)
     scope.budget.remainingCharacters -= expressionSource.length
@@ -91,10 +93,10 @@ function interpolateString(template: string, scope: HclScope, expressionFilter: 
     if (expressionLength === template.length) return result
     // A list, a map or null cannot be part of a string.
     if (typeof result === 'object') continue
-    output += template.slice(unreadOffset, expressionOffset) + String(result)
-    unreadOffset = expressionOffset + expressionLength
+    output += template.slice(lastReplacementEnd, expressionOffset) + String(result)
+    lastReplacementEnd = expressionOffset + expressionLength
   }
-  return output + template.slice(unreadOffset)
+  return output + template.slice(lastReplacementEnd)
 }
 
 /** Returns the text up to the brace that closes the one before `startOffset`, or else up to the end. */
@@ -235,9 +237,9 @@ function parseCommaSeparated<Part>(
 }
 
 /**
- * Parses an item of a list or map. An unknown item becomes the placeholder `${unknown(…)}`. To show what the
- * item may depend on, the placeholder contains the source of the whole expression, with spaces in place of
- * its braces.
+ * Parses an item of a list or map. An unknown item becomes a placeholder, so that the other items stay
+ * usable: `[1, var.a]` gives 1 and `${unknown([1, var.a])}`. The placeholder quotes the whole expression, to
+ * show what the item may depend on. Braces become spaces there, so that the first `}` ends the placeholder.
  */
 function parseItem(tokens: HclTokenStream): ItemEvaluator {
   const evaluate = parseExpression(tokens)

@@ -89,7 +89,9 @@ function findApplicableAssignment(
   const assignments = history.assignmentsByName.get(name) ?? []
   const nextIndex = countLeadingMatches(assignments, (assignment) => assignment.lineIndex <= lineIndex)
   const previousAssignment = assignments[nextIndex - 1]
-  if (previousAssignment && lineIndex < previousAssignment.block.lineAfter) return previousAssignment
+  const isInBlockOfPrevious =
+    previousAssignment !== undefined && lineIndex < previousAssignment.block.lineAfter
+  if (isInBlockOfPrevious) return previousAssignment
 
   // In a pipeline, the variables of a step can follow its command.
   const nextAssignment = assignments[nextIndex]
@@ -112,13 +114,16 @@ function recordAssignment(history: VariableHistory, assignment: ParsedAssignment
     previousAssignment !== undefined &&
     (followsCondition === true || line.block.indent > previousAssignment.block.indent)
 
-  // If an option of the script can override a default, the default is kept.
-  if (isInBranch && !isAppended && scriptArgumentPattern.test(assignment.value.text)) return
+  // A branch such as `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know
+  // the arguments, so the earlier value stays.
+  const isOverrideByArgument = isInBranch && !isAppended && scriptArgumentPattern.test(assignment.value.text)
+  if (isOverrideByArgument) return
 
   // A branch after `if [ -z "$NAME" ]` sets a default, which only applies if there is no value yet.
   if (isInBranch && isNearEmptinessTest(history.scriptText, line, name)) {
-    if (!previousAssignment.value?.text)
-      assignments.push({ lineIndex: line.index, value: knownValue, block: previousAssignment.block })
+    const hasValueAlready = Boolean(previousAssignment.value?.text)
+    if (hasValueAlready) return
+    assignments.push({ lineIndex: line.index, value: knownValue, block: previousAssignment.block })
     return
   }
 
@@ -144,7 +149,9 @@ function isOnlyKnownAtRunTime(history: VariableHistory, { name, value }: ParsedA
   if (isArray) return false
   // An empty variable that the script tests later is waiting for its real value.
   if (value.text === '') return history.namesTestedForEmptiness.has(name)
-  return value.text !== scriptFolderPlaceholder && solePlaceholderPattern.test(value.text)
+  // The script's own folder is written as a placeholder too, but we know what it stands for.
+  if (value.text === scriptFolderPlaceholder) return false
+  return solePlaceholderPattern.test(value.text)
 }
 
 function isNearEmptinessTest(scriptText: string, line: ScriptLine, name: string): boolean {
@@ -163,8 +170,10 @@ function appendToVariable(
   { isInBranch }: { readonly isInBranch: boolean },
 ): ShellVariable {
   const addedText = isInBranch ? createShellPlaceholder(addition.text.trim()) : addition.text
-  // A shell joins strings directly. Items of an array, the `+=` of Make and our placeholders get a space.
-  const isSeparateWord = isInBranch || addition.words !== undefined || addition.isSetBeforeShellRuns === true
+  // A shell joins strings directly. A space goes before our placeholder for a branch, before the items of an
+  // array, and before what a tool such as Make appends.
+  const isAppendedByTool = addition.isSetBeforeShellRuns === true
+  const isSeparateWord = isInBranch || addition.words !== undefined || isAppendedByTool
   const text = isSeparateWord ? `${oldValue.text} ${addedText}` : oldValue.text + addedText
   if (!addition.words) return { ...oldValue, text }
 

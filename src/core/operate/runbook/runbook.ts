@@ -58,12 +58,14 @@ export function buildRunbook(input: RunbookInput): Runbook {
   const { name, namespace } = input.config.release
   const { chartVersion } = input.catalog
   const context = collectRunbookContext(input)
+  const title = t`Runbook: ${name} in ${namespace}, vCluster ${chartVersion}`
+  // The context describes the rendered control plane, so there is none if the chart rejects the values, for
+  // example.
+  const isControlPlaneRendered = context !== null
+  if (!isControlPlaneRendered) return { title, sections: [buildNoRunbookSection(input)] }
+
   // Only Standalone and the Docker driver, which run without a host cluster, have machines.
   const machines = planMachines(input.config)
-  const title = t`Runbook: ${name} in ${namespace}, vCluster ${chartVersion}`
-
-  const hasControlPlane = context !== null
-  if (!hasControlPlane) return { title, sections: [buildNoRunbookSection(input)] }
   if (!machines) return { title, sections: buildHostedSections(context) }
   return {
     title: t`Runbook: ${name}, vCluster ${chartVersion}`,

@@ -83,6 +83,7 @@ export function restoreUnicodeBreaks(
  * reads the same.
  */
 function correctScalar(event: ScalarEvent, originalText: string): string | null {
+  // A missing value, as in `key:`, has no place in the source, so its offset is negative.
   const isEmptyValue = event.valueStart < 0
   if (isEmptyValue) return null
   const rawValue = originalText.slice(event.valueStart, event.valueEnd)
@@ -127,8 +128,8 @@ function removeIndentation(lines: string, width: number): string {
 
 /**
  * Folds the content of a double-quoted YAML string to one line. A backslash before a line break joins the
- * lines without a space. Returns null if a document marker ends the string early, or if a string of several
- * lines contains U+0000.
+ * lines without a space. Returns null if a string of several lines is invalid YAML: a document marker such as
+ * `---` ends it early, or it contains U+0000, which YAML forbids.
  */
 export function foldQuotedLines(content: string): string | null {
   const firstBreakOffset = content.search(lineBreakPattern)
@@ -139,12 +140,13 @@ export function foldQuotedLines(content: string): string | null {
   for (const match of content.matchAll(breakRunPattern)) {
     const [run] = match
     const line = content.slice(lineStart, match.index)
-    const startsWithSpace = /^[ \t]/.test(run)
-    const isBreakEscaped = !startsWithSpace && endsInUnescapedBackslash(line)
+    // A backslash escapes the break only if no space or tab is between them.
+    const hasSpaceBeforeBreak = /^[ \t]/.test(run)
+    const isBreakEscaped = !hasSpaceBeforeBreak && endsInUnescapedBackslash(line)
     if (isBreakEscaped) {
       const lineWithoutBackslash = line.slice(0, -1)
-      const laterBreaks = listBreaks(run).slice(1)
-      foldedContent += lineWithoutBackslash + escapeBreaks(laterBreaks.join(''))
+      const breaksAfterEscapedOne = listBreaks(run).slice(1)
+      foldedContent += lineWithoutBackslash + escapeBreaks(breaksAfterEscapedOne.join(''))
     } else {
       foldedContent += line + escapeBreaks(foldBreakRun(run))
     }

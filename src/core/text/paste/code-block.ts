@@ -42,7 +42,8 @@ function removeInlineFences(
     const content = index === firstIndex ? line.slice(backtickFence.length) : line
     return index === lastIndex ? content.trimEnd().slice(0, -backtickFence.length) : content
   }
-  return repairMatchingLines(lines, () => describeFence(backtickFence), stripFences)
+  const getMessage = (): string => describeFence(backtickFence)
+  return repairMatchingLines(lines, getMessage, stripFences)
 }
 
 /**
@@ -63,8 +64,10 @@ function removeFenceLines(
   if (hasMatchingFences || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
 
   const [reportedIndex] = fenceIndexes
+  if (reportedIndex === undefined) return null
+  // With a further fence in between, as in a guide with two code blocks, the text is not one block.
   const hasInnerFence = lines.slice(firstIndex + 1, lastIndex).some(isOpeningFence)
-  if (reportedIndex === undefined || hasInnerFence) return null
+  if (hasInnerFence) return null
   const shownFence = (lines[reportedIndex] ?? '').trim().slice(0, maxShownFenceLength)
   return {
     lines: lines.map((line, index) => (fenceIndexes.includes(index) ? '' : line)),

@@ -48,6 +48,8 @@ function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObje
 }
 
 function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
+  // `patchAndMoveComments` takes care of the comments of settings that move, and calls this to change the
+  // values.
   const patchText = (text: string): string =>
     patchStepwise(text, newValues) ??
     rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
@@ -95,7 +97,8 @@ function tryRewriteAroundChanges(
 ): string | null {
   const topLevelDepth = 1
   const singlePath = changedPaths.length === 1 ? changedPaths[0] : undefined
-  for (let depth = singlePath?.length ?? topLevelDepth; depth >= topLevelDepth; depth--) {
+  const startDepth = singlePath ? singlePath.length : topLevelDepth
+  for (let depth = startDepth; depth >= topLevelDepth; depth--) {
     const patchedText = tryPatch(document, newValues, { wholeRewriteDepth: depth, shouldAlignComments: true })
     if (patchedText !== null) return patchedText
   }
@@ -139,10 +142,11 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
     const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
     appendText(linesBelow.map((line) => line + eol).join(''))
   }
-  // An empty first document gets `{}`, so that the next document does not become the first. A root in braces
-  // is left as `{}` anyway.
+  // If all values are removed from the first of several documents, it needs `{}`, or the second document
+  // would become the first. A root that is written in braces ("flow style") keeps its `{}` anyway.
   const becomesBlank = Object.keys(newValues).length === 0 && !root?.isFlow
-  if (becomesBlank && document.textAfterFirstDocument !== '') appendText(`{}${eol}`)
+  const hasTextAfterDocument = document.textAfterFirstDocument !== ''
+  if (becomesBlank && hasTextAfterDocument) appendText(`{}${eol}`)
 }
 
 /**

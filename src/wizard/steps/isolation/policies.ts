@@ -106,9 +106,9 @@ export const networkIsolationSetUp: SetUp = {
  */
 export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
   if (!hasLimitRangePolicy(config, view)) return {}
-  // In a file that the user has opened, every limit counts as the user's own. If the wizard has generated the
-  // starting point, a limit that differs from the starting point was added afterwards, possibly by the
-  // wizard.
+  // The wizard later updates or removes the limits that it has added, so it must not mistake a limit of the
+  // user for one of them. In a file that the user has opened, every limit counts as the user's. In a
+  // generated starting point, only a limit that has changed since can have been added by the wizard.
   const isGeneratedStart = config.start.presetId !== null
   const mayBeAddedByWizard = (path: Path): boolean =>
     isGeneratedStart && differsFromStartingPoint(config, path)
@@ -125,8 +125,9 @@ function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean 
     .map(readEnabled)
     .some((value) => value === true || value === 'true')
   if (!isEitherEnabled) return false
-  const enabledAsText = JSON.stringify(readEnabled(policyPath))
-  return !enabledAsText.includes('false')
+  // The search in the JSON text finds both the boolean `false` and the text "false".
+  const isExplicitlyDisabled = JSON.stringify(readEnabled(policyPath)).includes('false')
+  return !isExplicitlyDisabled
 }
 
 function hasSettingsBesidesEnabled(overrides: JsonObject, policyPath: string): boolean {
@@ -169,7 +170,8 @@ function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean):
   const pinQuotaEdit = buildSetOrUnsetEdit(quotaEnabledPath, isQuotaOn)
   if (isOn) return [pinQuotaEdit, buildEnableEdit(limitRangePath)]
   if (isQuotaOn) return [pinQuotaEdit, buildDisableEdit(limitRangePath)]
-  // Both policies are off now. The quota keeps `enabled: false` only if it has other settings too.
+  // Both policies are off now. If the quota has other settings, such as a CPU limit, `enabled: false` stays
+  // next to them. Otherwise, nothing of the quota remains in the values.
   const hasQuotaSettings = hasSettingsBesidesEnabled(config.overrides, quotaPath)
   return [
     hasQuotaSettings ? pinQuotaEdit : buildRemoveEdit(quotaEnabledPath),
@@ -209,12 +211,12 @@ function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
   const newLists = hasNetworkIsolation(after.config, after.view)
     ? listRequiredLists(after)
     : oldLists.map((list) => ({ ...list, items: [] }))
-  let values = after.config.overrides
+  let overrides = after.config.overrides
   for (const newList of newLists) {
     const oldList = oldLists.find(({ id }) => id === newList.id)
-    values = updateRequiredNetworkList(values, oldList, newList)
+    overrides = updateRequiredNetworkList(overrides, oldList, newList)
   }
-  return values
+  return overrides
 }
 
 function listRequiredLists({ config, view }: FormState): readonly RequiredNetworkList[] {

@@ -276,7 +276,10 @@ export class Evaluator {
     }
   }
 
-  /** Reads a chain of fields, such as `.a.b.c`. An entry that exists but is empty yields nil. */
+  /**
+   * Reads a chain of fields, such as `.a.b.c`. A key that a map has is read directly, and yields nil if its
+   * value is null or undefined. `evaluateMember` handles missing keys, methods and all other receivers.
+   */
   private followPath(dot: GoValue, start: GoValue, fieldNames: readonly string[]): GoValue {
     let value = start
     for (const name of fieldNames) {
@@ -301,10 +304,11 @@ export class Evaluator {
     }
     const method = receiver instanceof GoObject ? receiver.methods[name] : undefined
     if (method) return this.evaluateCall(dot, name, method, callArguments)
-    const objectData = unwrapGoObject(receiver)
     if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
     if (isGoMap(receiver)) return readMapField(receiver, name, missingKey)
-    if (isGoMap(objectData) && Object.hasOwn(objectData, name)) return objectData[name]
+    // A `GoObject` keeps its fields in a map. Unlike a missing key of a map, a missing field always fails.
+    const objectFields = unwrapGoObject(receiver)
+    if (isGoMap(objectFields) && Object.hasOwn(objectFields, name)) return objectFields[name]
     throw createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
   }
 
@@ -385,7 +389,10 @@ export class Evaluator {
   }
 }
 
-/** The nil that a command returns counts as no value, so its fields can still be read. */
+/**
+ * The nil that a command returns counts as no value. So if `.a` is nil, `(.a).b` yields no value, whereas
+ * `.a.b` fails.
+ */
 function nilToNoValue(value: GoValue): GoValue {
   return value ?? undefined
 }
