@@ -97,7 +97,7 @@ function VersionToInstallRow(): React.JSX.Element {
     view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
   )
   useEffect(() => {
-    void offerHostedChartPackages()
+    void fetchSiteChartPackages()
   }, [])
 
   const packageOptions = chartPackages.map(({ id, title }) => ({ value: id, label: title }))
@@ -132,8 +132,12 @@ function VersionToInstallRow(): React.JSX.Element {
   )
 }
 
-/** Adds the chart packages (.tgz) that are deployed together with this web page to the list of versions. */
-async function offerHostedChartPackages(): Promise<void> {
+/**
+ * Fetches the list of the chart packages (.tgz) that are deployed together with this web page. The first call
+ * of `listSiteCharts` also stores that list, and `useOfferedCharts` then returns it.
+ */
+async function fetchSiteChartPackages(): Promise<void> {
+  // The form itself is more urgent than these extra versions, so its code loads first.
   await waitForFormChunks()
   const { listSiteCharts } = await import('../base/loading/packages.ts')
   await listSiteCharts()

@@ -17,8 +17,7 @@ const maxQueryLength = 200
 
 const handlersByKey: Readonly<Record<string, (field: HTMLElement) => void>> = {
   ArrowDown: () => {
-    // An empty search lists all settings.
-    if (isQueryEmpty()) showSearchResults('')
+    if (isQueryEmpty()) showAllSettings()
     else moveSearchSelection(1, countSearchResults())
   },
   ArrowUp: () => moveSearchSelection(-1, countSearchResults()),
@@ -32,8 +31,8 @@ const handlersByKey: Readonly<Record<string, (field: HTMLElement) => void>> = {
 export function SettingsSearchBox(): React.JSX.Element {
   const { text, selectedIndex } = useSearchQuery()
   const hasQuery = text !== ''
-  const listAllIfEmpty = (): void => {
-    if (!hasQuery) showSearchResults('')
+  const showAllSettingsIfEmpty = (): void => {
+    if (!hasQuery) showAllSettings()
   }
   return (
     <search className={styles['box']}>
@@ -55,7 +54,7 @@ export function SettingsSearchBox(): React.JSX.Element {
         maxLength={maxQueryLength}
         value={text}
         onChange={(event) => showSearchResults(event.target.value)}
-        onClick={listAllIfEmpty}
+        onClick={showAllSettingsIfEmpty}
         onKeyDown={handleSearchKey}
       />
       <Kbd>{hasQuery ? messages.escapeKey() : '/'}</Kbd>
@@ -70,6 +69,11 @@ function handleSearchKey(event: React.KeyboardEvent<HTMLInputElement>): void {
   handler(event.currentTarget)
 }
 
+/** An empty search shows all settings, instead of a list of results. */
+function showAllSettings(): void {
+  showSearchResults('')
+}
+
 function isQueryEmpty(): boolean {
   return useSearchQuery.getState().text === ''
 }
@@ -79,12 +83,14 @@ function countSearchResults(): number {
 }
 
 /**
- * Opens the selected result, if there is one. Returns false while the results are loading, so that it is
- * tried again.
+ * Opens the selected result, if there is one. Returns whether it is done; it is not while the results are
+ * loading.
  */
 function openSelectedResult(): boolean {
-  if (isQueryEmpty()) return true
-  if (!document.querySelector('#search-results')) return false
+  const hasNothingToOpen = isQueryEmpty()
+  if (hasNothingToOpen) return true
+  const areResultsLoading = !document.querySelector('#search-results')
+  if (areResultsLoading) return false
   document.querySelector<HTMLElement>('#search-results [aria-selected="true"]')?.click()
   return true
 }

@@ -24,9 +24,13 @@ import type { WizardState } from '../base/state/store.ts'
 // missing values it has.
 
 /**
- * Each list has one step ID for every time that a step shows a finding or missing value, so the caller can
- * count them. For example, two errors on the step `access` give
- * `['findings', 'access', 'findings', 'access']`, because the Findings page shows both errors too.
+ * The ID of the Findings page, which shows every error and warning in addition to the steps that it is about.
+ */
+const findingsPageId = 'findings'
+
+/**
+ * The lists are for counting: a step has as many errors as `stepIdPerError` has entries with its ID, and
+ * likewise for the other lists.
  */
 interface StepStatuses {
   /** The summary of each step, by step ID. */
@@ -76,7 +80,7 @@ export function listSeveritiesCausedByAnswers(
 function listStepIdPerFinding(severity: Finding['severity'], state: WizardState): readonly string[] {
   return listActionableFindings(state.view)
     .filter((finding) => finding.severity === severity)
-    .flatMap((finding) => ['findings', ...listStepsShowingFinding(finding, state)])
+    .flatMap((finding) => [findingsPageId, ...listStepsShowingFinding(finding, state)])
 }
 
 function summariseAllSteps(state: WizardState): Readonly<Record<string, string>> {
@@ -98,7 +102,7 @@ function chooseStepSummary(stepId: string, changeRows: readonly ChangeRow[], sta
   return summariseChangesOrSettings(stepId, changeRows, state)
 }
 
-/** Names the running release and its chart version, or else the starting point (preset) of a new one. */
+/** Names the running release and its chart version, or else the starting point of a new one. */
 function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState): string {
   const { release, chart: newChart, cluster } = state.config
   if (cluster.previous) {
@@ -107,19 +111,21 @@ function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState
     return t`${release.name}, ${runningChart} to ${newChart}`
   }
   const summary = summariseChangesOrSettings('start', changeRows, state)
-  if (!isEditedVariantOfPreset(state)) return summary
+  if (!isEditedVariantOfStartingPoint(state)) return summary
   // The summary has the form "starting point, platform". The platform is dropped to make room for "Edited",
   // so that the first edit does not make the text wrap.
-  const [presetTitle = ''] = summary.split(', ')
-  return t`Edited: ${presetTitle}`
+  const [startingPointTitle = ''] = summary.split(', ')
+  return t`Edited: ${startingPointTitle}`
 }
 
 /**
- * Checks whether the user has edited the chosen preset, but not so much that it counts as "Your own values".
+ * Checks whether the user has edited the chosen starting point, but not so much that it counts as "Your own
+ * values".
  */
-function isEditedVariantOfPreset({ config, view, catalog }: WizardState): boolean {
-  const isPresetStillMatched = readSelectedPresetAnswer({ config, view }) === config.start.presetId
-  return isPresetStillMatched && isStartingPointEdited(config, catalog)
+function isEditedVariantOfStartingPoint({ config, view, catalog }: WizardState): boolean {
+  const matchingStartingPointId = readSelectedPresetAnswer({ config, view })
+  const isStillMatched = matchingStartingPointId === config.start.presetId
+  return isStillMatched && isStartingPointEdited(config, catalog)
 }
 
 /**

@@ -82,15 +82,15 @@ async function assessReplacement(
   difference: ClusterDifference,
   fallbackChartVersion: string | undefined,
 ): Promise<AffectedCluster> {
-  const { latestSnapshot: snapshot, identityChanges } = difference
-  const runningRelease = await renderRunningRelease(snapshot.importedRelease, fallbackChartVersion)
+  const { latestSnapshot, identityChanges } = difference
+  const renderedRelease = await renderSingleRelease(latestSnapshot.importedRelease, fallbackChartVersion)
   // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and may
   // keep the release running.
   const isObjectRenamed = identityChanges.some(({ field }) => installerObjectFields.has(field))
   const isOldReleaseKept = isObjectRenamed && difference.removal?.kind === 'kept'
   const consequences = isOldReleaseKept
     ? [`${describeRemoval(difference)}.`]
-    : describeReplacement(snapshot.identity.tool, identityChanges, runningRelease)
+    : describeReplacement(latestSnapshot.identity.tool, identityChanges, renderedRelease)
   return {
     ...createEmptyAssessment(difference),
     change: 'removed',
@@ -117,18 +117,18 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
 
 /** Without the chart, only the fields of the installer can be compared. */
 function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
-  const installerReport = difference.installerReport
-  const effects = listInstallerFieldEffects(installerReport)
+  const { installerReport } = difference
+  const installerEffects = listInstallerFieldEffects(installerReport)
   // Only a harmful change of the installer matters more than the unknown version.
-  const shouldIgnoreWarnings = true
+  const isHarmRequired = true
   const installerTitle = installerReport.changes.some(isHarmful)
-    ? findInstallerHeadline(installerReport, shouldIgnoreWarnings)
+    ? findInstallerHeadline(installerReport, isHarmRequired)
     : null
   return {
     ...createEmptyAssessment(difference),
-    change: getUpdateKind(effects),
+    change: getUpdateKind(installerEffects),
     mayHaveUnknownEffects: true,
-    effects,
+    effects: installerEffects,
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
 }
@@ -138,37 +138,45 @@ function assessUpdate(
   difference: ClusterDifference,
   { before, after, invalidPaths, warnings }: RenderedChange,
 ): AffectedCluster {
-  const valueEffects = [...listChangeEffects(before, after, invalidPaths)]
-  if (difference.losesNamespace) valueEffects.unshift(namespacePrunedEffect)
-  const rows = buildChangeRows(before, after, valueEffects)
-  const effects = addInstallerEffects(valueEffects, difference.installerReport)
-  const title = chooseUpdateTitle(difference, { allEffects: effects, valueEffects, rows })
+  const releaseEffects = [...listChangeEffects(before, after, invalidPaths)]
+  if (difference.losesNamespace) releaseEffects.unshift(namespacePrunedEffect)
+  const rows = buildChangeRows(before, after, releaseEffects)
+  const allEffects = addInstallerEffects(releaseEffects, difference.installerReport)
+  const title = chooseUpdateTitle(difference, { allEffects, releaseEffects, rows })
 
   const notes = listUnknownTitles(difference).filter((unknownTitle) => unknownTitle !== title)
   if (difference.latestSnapshot.isInstallerFound === false)
     notes.push('We did not find what installs it. The effects apply if it runs.')
   notes.push(...warnings.map(formatWarning))
 
-  const change = getUpdateKind(listInstallerFieldEffects(difference.installerReport))
-  return { ...createEmptyAssessment(difference), change, effects, changedValues: rows, notes, title }
+  const installerEffects = listInstallerFieldEffects(difference.installerReport)
+  const change = getUpdateKind(installerEffects)
+  return {
+    ...createEmptyAssessment(difference),
+    change,
+    effects: allEffects,
+    changedValues: rows,
+    notes,
+    title,
+  }
 }
 
 function chooseUpdateTitle(
   difference: ClusterDifference,
   update: {
     readonly allEffects: readonly ChangeEffect[]
-    readonly valueEffects: readonly ChangeEffect[]
+    /** All effects except those of the installer's fields. */
+    readonly releaseEffects: readonly ChangeEffect[]
     readonly rows: readonly ChangedValueRow[]
   },
 ): string {
   // If something is unknown, the title says so, unless a harmful effect is certain anyway.
   const [unknownTitle] = listUnknownTitles(difference)
   if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
-  const installerTitle = findInstallerHeadline(
-    difference.installerReport,
-    hasHarmfulEffect(update.valueEffects),
-  )
-  return installerTitle ?? buildChangeHeadline(update.rows, update.valueEffects).title
+  // If the release itself is harmed, a change of the installer gives the title only if it is harmful too.
+  const isHarmRequired = hasHarmfulEffect(update.releaseEffects)
+  const installerTitle = findInstallerHeadline(difference.installerReport, isHarmRequired)
+  return installerTitle ?? buildChangeHeadline(update.rows, update.releaseEffects).title
 }
 
 function hasHarmfulEffect(effects: readonly ChangeEffect[]): boolean {
@@ -195,7 +203,7 @@ function listUnknownTitles(difference: ClusterDifference): readonly string[] {
  * Renders a single release, by using it as both sides of a change. Returns null if its chart is not available
  * or rejects its values.
  */
-async function renderRunningRelease(
+async function renderSingleRelease(
   release: ImportedRelease,
   fallbackChartVersion: string | undefined,
 ): Promise<RenderedRelease | null> {
@@ -222,12 +230,22 @@ async function renderChange(
   const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
   if (!oldChart || !newChart) return null
 
-  const config = {
+  const configForRendering = {
     ...defaultConfig,
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
-  const before = renderReleaseWithGivenPatchVersion(config, oldChart, oldRelease.values, nodeJsEncodings)
-  const after = renderReleaseWithGivenPatchVersion(config, newChart, newRelease.values, nodeJsEncodings)
+  const before = renderReleaseWithGivenPatchVersion(
+    configForRendering,
+    oldChart,
+    oldRelease.values,
+    nodeJsEncodings,
+  )
+  const after = renderReleaseWithGivenPatchVersion(
+    configForRendering,
+    newChart,
+    newRelease.values,
+    nodeJsEncodings,
+  )
   const { errors, warnings } = collectFindingsForReport(
     {
       config: defaultConfig,

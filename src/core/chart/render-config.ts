@@ -62,7 +62,7 @@ export function renderConfig(
   const { chart } = loadedChart
   const mergedConfig = mergeConfigValues(config, loadedChart)
   const { catalog, minimalOverrides, effectiveValues } = mergedConfig
-  // A chart that the user supplied keeps the version in its Chart.yaml.
+  // A chart that the user supplied is given no version, so that it uses the one in its own Chart.yaml.
   const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
   const { valuesToRender, rejections } = validateDespitePlaceholders(mergedConfig, chart, chartVersion)
   const renderResult =
@@ -133,6 +133,7 @@ function validateDespitePlaceholders(
   if (rejections.length === 0) return { valuesToRender: effectiveValues, rejections }
 
   const overridesWithoutPlaceholders = removePlaceholders(minimalOverrides)
+  // `removePlaceholders` returns the very same object if there is nothing to remove.
   const hasPlaceholders = overridesWithoutPlaceholders !== minimalOverrides
   if (!hasPlaceholders) return { valuesToRender: effectiveValues, rejections }
 
@@ -159,7 +160,7 @@ function findHiddenRejections(
     const involvesPlaceholder = placeholderPaths.hasPathAncestorOrDescendant(path)
     return !involvesPlaceholder || isUnknownSetting(catalog, path)
   }
-  return rejections.filter(({ path }) => path && wasRemoved(path) && isRealViolation(path))
+  return rejections.filter(({ path }) => path !== undefined && wasRemoved(path) && isRealViolation(path))
 }
 
 function isUnknownSetting(catalog: Catalog, path: Path): boolean {

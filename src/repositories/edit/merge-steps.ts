@@ -30,7 +30,7 @@ const introducingStepId = 'check'
 
 export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep[] {
   if (clusters.length === 1) return clusters[0]?.steps ?? []
-  const scope = { hasOneKubeContext: mayShareKubeContext(clusters), clusterCount: clusters.length }
+  const scope = { hasOneKubeContext: canAssumeOneKubeContext(clusters), clusterCount: clusters.length }
   // Shared scripts need a variable for the name of the Application or HelmRelease unless they can derive it.
   const needsAppVariable = !canDeriveAppNames(clusters)
   const steps = mergeOrderedLists(clusters.map((cluster) => cluster.steps))
@@ -67,8 +67,8 @@ export function mergeOrderedLists<Item extends { readonly id: string }>(
   return mergedItems
 }
 
-/** Checks whether, as far as the files say, all virtual clusters are in the same host cluster. */
-function mayShareKubeContext(clusters: readonly ClusterSteps[]): boolean {
+/** Checks whether nothing in the files suggests that the virtual clusters are in different host clusters. */
+function canAssumeOneKubeContext(clusters: readonly ClusterSteps[]): boolean {
   // Two releases with the same name and namespace must be in different host clusters.
   const distinctReleases = new Set(clusters.map(({ names }) => `${names?.namespace}/${names?.name}`))
   if (distinctReleases.size < clusters.length) return false
@@ -108,6 +108,9 @@ function buildIntroduction(
   { hasOneKubeContext }: { readonly hasOneKubeContext: boolean },
 ): RunbookBlock {
   const introduction = t`Finish each step for all ${clusters.length} virtual clusters before the next: ${formatClusterLabels(clusters)}. NAME and NAMESPACE stand for those of each one.`
+  if (!hasOneKubeContext) return runbookBlock.text(introduction)
+  // With one context, scripts loop over all clusters. The single context is only our assumption, so the hint
+  // also says what to do if it is wrong.
   const loopHint = t`A script with a list of clusters stops at the first failure. If they have different host clusters, run it once for each host, with only its part of the list.`
-  return runbookBlock.text(hasOneKubeContext ? `${introduction} ${loopHint}` : introduction)
+  return runbookBlock.text(`${introduction} ${loopHint}`)
 }

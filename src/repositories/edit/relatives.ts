@@ -94,14 +94,17 @@ function isOverriddenByRelative(
   // The relative does not set this value at all.
   if (!settingLocation) return false
 
+  // The relative may have had the same value, either literally or with its own name: `release: blue` where
+  // the edited cluster had `release: red`.
   const value = getAtPath(cluster.importedRelease.values, path)
-  const hasSameOldValue =
-    isSameJson(value, renameReleaseInValue(oldValueOfEditedCluster, renaming)) ||
-    isSameJson(value, oldValueOfEditedCluster)
+  const oldValueWithOwnName = renameReleaseInValue(oldValueOfEditedCluster, renaming)
+  const hasSameOldValue = isSameJson(value, oldValueWithOwnName) || isSameJson(value, oldValueOfEditedCluster)
   if (hasSameOldValue) return false
 
   // A change replaces a list as a whole, so the items in which the relative differs would be lost.
   if (Array.isArray(value)) return true
+  // A different value is not the relative's own if it comes from a shared file. For example, the edited
+  // cluster may override a value of the base, which the relative only inherits.
   const isSetInSharedFile = editedClusterAndRelatives.some(
     ({ cluster: other }) => other !== cluster && usesFile(other, settingLocation.file),
   )
@@ -129,6 +132,8 @@ function renameReleaseInText(key: string, text: string, { oldRelease, newRelease
   // A service hostname such as `red.team-a.svc` contains both the name and the namespace.
   const isServiceHostname = text.includes(`.${oldRelease.namespace}`)
   if (!isServiceHostname) return text
+  // The namespace may contain the name, as `vcluster-red` does. So the name is replaced only outside of the
+  // namespace.
   const partsAroundNamespace = text.split(oldRelease.namespace)
   const renamedParts = partsAroundNamespace.map((part) => replaceName(part, oldRelease.name, newRelease.name))
   return renamedParts.join(newRelease.namespace)

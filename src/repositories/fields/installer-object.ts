@@ -27,15 +27,20 @@ export interface InstallerObject {
    */
   readonly isOwner?: boolean
   /**
-   * The pairing keys of all owners that apply this object directly. `InstallerDefinition.objects` has only
-   * one of these owners.
+   * Several owners may apply this object, as when two Kustomizations include its folder.
+   * `InstallerDefinition.objects` follows only one of them, but this list has the pairing keys of all.
    */
   readonly directOwnerKeys?: readonly string[] | undefined
   /**
-   * The field that refers to this object, and the pairing key of the object with that field. If both versions
+   * Set if another object refers to this one, as a HelmRelease refers to its HelmRepository. If both versions
    * of the repository have this object, only its content matters, and not its name.
    */
-  readonly referringField?: { readonly key: string; readonly field: string }
+  readonly referringField?: {
+    /** The pairing key of the referring object. */
+    readonly key: string
+    /** The dotted path of the reference in the referring object. */
+    readonly field: string
+  }
 }
 
 /** Everything that decides how one release is installed. */
@@ -77,7 +82,7 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
   for (const object of definition.objects) {
     const root: FieldNode = {
       value: object.content,
-      treatment: object.fieldRoles,
+      roleSpec: object.fieldRoles,
       pathWithoutIndexes: [],
       path: object.contentPath ?? [],
       isOptionOrFinalizer: false,
@@ -104,7 +109,7 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
 interface FieldNode {
   readonly value: TracedValue
   /** A role, a function that chooses the role, or a table for the fields below it. */
-  readonly treatment: FieldRoleSpec
+  readonly roleSpec: FieldRoleSpec
   readonly path: Path
   readonly pathWithoutIndexes: Path
   readonly isOptionOrFinalizer: boolean
@@ -113,7 +118,7 @@ interface FieldNode {
 /** Descends as far as the tables go, and yields the fields that are set. */
 function* walkLeaves(node: FieldNode): Generator<FieldNode> {
   if (isUnset(node.value)) return
-  const children = typeof node.treatment === 'object' ? listChildren(node, node.treatment) : null
+  const children = typeof node.roleSpec === 'object' ? listChildren(node, node.roleSpec) : null
   if (children === null) {
     yield node
     return
@@ -128,15 +133,15 @@ function isUnset(value: TracedValue): boolean {
 
 /** Returns the role of a field, or null if it needs no comparison. */
 function resolveRole(
-  { treatment, value, pathWithoutIndexes }: FieldNode,
+  { roleSpec, value, pathWithoutIndexes }: FieldNode,
   definition: InstallerDefinition,
 ): InstallerField['role'] | null {
   // The table expects fields below this value, but the value has none, so we know nothing about its effect.
-  if (typeof treatment === 'object') return 'unchecked'
+  if (typeof roleSpec === 'object') return 'unchecked'
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
-  const role = typeof treatment === 'function' ? treatment(value, fieldName) : treatment
-  // A `folder-input` refers to other files. If those files were not evaluated, we can only assume what the
-  // field leads to, which is what the role `origin` stands for.
+  const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
+  // A `folder-input` refers to other files. If those files were not evaluated, a change has an unknown
+  // effect, like that of a repository URL, whose role is `origin`.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
   // The effect of an input already shows in the release's name, version or values.
   return role === 'input' || role === 'harmless' ? null : role
@@ -150,14 +155,15 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
   const { value, path, pathWithoutIndexes } = parent
   const createChild = (key: string, childValue: TracedValue): FieldNode => ({
     value: childValue,
-    treatment: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
+    roleSpec: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
     path: [...path, key],
     pathWithoutIndexes: [...pathWithoutIndexes, key],
     isOptionOrFinalizer: false,
   })
   if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
   if (value.kind === 'list') {
-    // The table of a list applies to each of its items.
+    // The table of a list applies to each of its items. An item such as `Replace=true` gets no index, because
+    // its name, `Replace`, is added to the path later.
     return value.items.map((item, index) => ({
       ...parent,
       value: item,

@@ -108,13 +108,13 @@ function listClustersToImport(
   repository: RepositoryWithFiles,
   singleFileClusters: readonly ClusterWithoutLabel[],
 ): readonly ClusterToImport[] {
-  const prepareTracedImport = (traced: TracedCluster, installerSearch: InstallerSearch): ClusterToImport => ({
+  const prepareTracedImport = (traced: TracedCluster, reference: ClusterReference): ClusterToImport => ({
     labelParts: getTracedLabelParts(traced),
-    runImport: () => importRepositoryCluster(traced, installerSearch, repository),
+    runImport: () => importRepositoryCluster(traced, reference, repository),
   })
   return [
-    ...repository.clusters.map((traced) => prepareTracedImport(traced, 'found')),
-    ...repository.unreferencedClusters.map((traced) => prepareTracedImport(traced, 'not-found')),
+    ...repository.clusters.map((traced) => prepareTracedImport(traced, { isReferenced: true })),
+    ...repository.unreferencedClusters.map((traced) => prepareTracedImport(traced, { isReferenced: false })),
     ...singleFileClusters.map((cluster) => ({
       labelParts: getSingleFileLabelParts(cluster, repository),
       runImport: () => ({ cluster }),
@@ -122,19 +122,23 @@ function listClustersToImport(
   ]
 }
 
-/** Whether the evaluation of the repository has found something that installs a cluster. */
-type InstallerSearch = 'found' | 'not-found'
+interface ClusterReference {
+  /**
+   * Whether something that we have evaluated, such as a Flux Kustomization, refers to the cluster's files.
+   */
+  readonly isReferenced: boolean
+}
 
 async function importRepositoryCluster(
   traced: TracedCluster,
-  installerSearch: InstallerSearch,
+  reference: ClusterReference,
   repository: RepositoryWithFiles,
 ): Promise<ClusterOrProblem> {
   const { getFile } = repository
   const file = getFile(traced.file)
   const importResult = await importTracedCluster(traced, getFile)
   if (!importResult.ok) return { problem: createFailureProblem(file, importResult) }
-  const isInstallerFound = decideIsInstallerFound(traced, installerSearch, repository)
+  const isInstallerFound = decideIsInstallerFound(traced, reference, repository)
   return {
     cluster: {
       file,
@@ -180,13 +184,14 @@ const getSingleFileLabelParts = (
  */
 function decideIsInstallerFound(
   traced: TracedCluster,
-  installerSearch: InstallerSearch,
+  { isReferenced }: ClusterReference,
   { isFileInRelevantGap }: RepositoryWithFiles,
 ): boolean | null {
   // Terraform installs nothing for `count = 0` or an empty `for_each`.
   if (traced.importNotes?.some(isEmptyLoopNote)) return false
-  if (installerSearch === 'found') return true
-  return listClusterFilePaths(traced).some(isFileInRelevantGap) ? null : false
+  if (isReferenced) return true
+  const mayInstallerBeInGap = listClusterFilePaths(traced).some(isFileInRelevantGap)
+  return mayInstallerBeInGap ? null : false
 }
 
 /** Counts the files that could have been about vCluster, but are not. */

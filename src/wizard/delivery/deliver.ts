@@ -108,6 +108,7 @@ function buildFileInput(
   if (decision.secretHandling === 'included') return unchangedInput
 
   const redactedConfig = decision.foundSecrets.redactedConfig
+  // Despite its name, `redactedSecrets` redacts nothing here: it tells the writers which settings to move.
   const settingsToMove = { redactedSecrets: decision.foundSecrets.inValues }
   if (decision.secretHandling === 'separateFiles') {
     // The values stay real, but the text is redacted: its comments go into committed files, and may contain
@@ -116,8 +117,8 @@ function buildFileInput(
     return { ...unchangedInput, secrets: settingsToMove, view: viewWithRedactedComments }
   }
 
-  // Settings with placeholders also go into the files that Git ignores. Otherwise, the user would fill them
-  // in and commit the secrets.
+  // The remaining handling is `placeholders`. Settings with placeholders also go into the files that Git
+  // ignores. Otherwise, the user would fill them in and commit the secrets.
   const shouldMovePlaceholders =
     isForGitRepository(request) && decision.offeredSecretHandlings.includes('separateFiles')
   return {
@@ -205,9 +206,8 @@ function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): Ins
     ? buildFleetGuide(fleet, request, fileInput, operations)
     : buildSingleClusterGuide(request, fileInput, { hasSecrets: hasSecretValues || hasSecretComment })
 
-  const installer = getDownloadFormat(request.installerId)
   const installation = {
-    target: installer,
+    target: getDownloadFormat(request.installerId),
     shell: request.shell,
     kind: fleet?.kind ?? 'one',
     files: guide.files,

@@ -190,8 +190,11 @@ function traceByMarking(
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
   for (const { kind, path: manifestPath, realValue, trialValue } of differences) {
-    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedPaths(realValue).length === 0
-    if (!isChangeOfUnmarkedValue) continue
+    // If the real value already looks like a mark, as the number 700001 does, a mark in the trial proves
+    // nothing.
+    if (kind !== 'changed') continue
+    const hasAccidentalMark = findMarkedPaths(realValue).length > 0
+    if (hasAccidentalMark) continue
     for (const settingPath of findMarkedPaths(trialValue)) {
       traces.push({ settingPath, manifestPath, role: 'value', source })
     }
@@ -263,6 +266,8 @@ function traceByRemoving(
   return differences
     .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.hasPathAncestorOrDescendant(path))
     .map((difference) => {
+      // A multi-line text may be split into lines or parsed in the manifest, so it cannot be compared as a
+      // whole.
       const isCopyOfSetting =
         difference.kind === 'gone' && (isMultilineText(value) || isSameJson(difference.realValue, value))
       const role = isCopyOfSetting ? 'value' : deduceRole(difference)

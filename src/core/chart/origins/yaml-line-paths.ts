@@ -7,7 +7,7 @@ import { readValues } from '../../text/values/yaml.ts'
 /** Matches the line that starts a block scalar in a list: `- |` or `- |-`. */
 const listBlockScalarPattern = /^(?: *- )+\|[-+\d]*$/
 
-/** Stands for the line of a field that cannot be located. */
+/** The line number of a field that cannot be located. It is as if the field began above the first line. */
 const unknownLineNumber = 0
 
 /**
@@ -17,6 +17,7 @@ const unknownLineNumber = 0
 export function listYamlLinePaths(text: string): readonly Path[] {
   const pathsByStartLine = mapStartLinesToPaths(text)
   const lineCount = text.split('\n').length - 1 // The text ends with a line break.
+  const unlocatedFieldPath = pathsByStartLine.get(unknownLineNumber)
   const linePaths: Path[] = []
   let currentField: { path: Path; nextInnerLineIndex: number } | undefined
   for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
@@ -28,8 +29,8 @@ export function listYamlLinePaths(text: string): readonly Path[] {
       linePaths.push([...currentField.path, String(currentField.nextInnerLineIndex)])
       currentField.nextInnerLineIndex++
     } else {
-      // No field has begun yet. If a field could not be located, these leading lines count as its lines.
-      linePaths.push(pathsByStartLine.get(unknownLineNumber) ?? [])
+      // No located field has begun yet, so the line can only belong to a field that was not located.
+      linePaths.push(unlocatedFieldPath ?? [])
     }
   }
   return linePaths

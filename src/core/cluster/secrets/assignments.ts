@@ -165,19 +165,21 @@ function trimPunctuation(word: string): string {
 function assignsSecret(assignment: Assignment): boolean {
   const { name, isFlag, separator, value } = assignment
   if (isHarmlessValue(name, value.content)) return false
-  if (separator === '=') return true
+  const isEqualsWithoutSpaces = separator === '='
+  if (isEqualsWithoutSpaces) return true
   // A flag without a value is followed by the next flag, or by the rest of a sentence.
   if (isFlag) return !value.content.startsWith('-') && !commonWordPattern.test(value.content)
-  // The equals sign has spaces around it: `token = abc`.
-  if (separator.includes('=')) {
+  const isEqualsWithSpaces = separator.includes('=')
+  if (isEqualsWithSpaces) {
     return value.isQuoted || value.endsEntry || looksLikeRandomPassword(value.content)
   }
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
 
 function isHarmlessValue(name: string, content: string): boolean {
-  if (shellOrYamlSyntaxPattern.test(content) || !isSecretGivenItsName(name, content) || isFilePath(content))
-    return true
+  if (shellOrYamlSyntaxPattern.test(content)) return true
+  const fitsSecretName = isSecretGivenItsName(name, content)
+  if (!fitsSecretName || isFilePath(content)) return true
   return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }
 
@@ -185,6 +187,7 @@ function isHarmlessValue(name: string, content: string): boolean {
 function hasSecretAfterColon({ name, separator, value }: Assignment): boolean {
   if (value.isQuoted) return true
   if (doesNameSuggestPassword(name)) return value.endsEntry || looksLikeRandomPassword(value.content)
+  // Without a space, the colon may be part of one longer word, such as the image name `token:v1a2b3`.
   const hasSpaceAfterColon = separator !== ':'
   return hasSpaceAfterColon && !mentionsObject(name, value.content) && looksLikeRandomPassword(value.content)
 }

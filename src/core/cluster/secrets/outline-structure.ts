@@ -29,7 +29,10 @@ interface Line {
   readonly key: string
   /** The column after the indentation and the dashes. */
   readonly keyColumn: number
-  /** The column of the first dash plus `listItemIndent`, or null if the line is not a list item. */
+  /**
+   * The column that decides where a list item is nested (see `listItemIndent`), or null if the line is no
+   * list item.
+   */
   readonly itemColumn: number | null
   readonly valueStart: number
   /** The trimmed rest of the line. */
@@ -39,7 +42,8 @@ interface Line {
 const rootColumn = -1
 
 /**
- * A dash may be in the same column as its parent key. Half a column more makes the item a child of that key.
+ * In YAML, the dash of `- a` may be in the same column as its parent `list:`. But a child must start to the
+ * right of its parent here, so an item counts as starting half a column after its dash.
  */
 const listItemIndent = 0.5
 
@@ -76,7 +80,7 @@ export function outlineStructure(source: string): readonly PositionedNode[] {
   while (lineStart < source.length) {
     const line = parseLine(source, lineStart)
     const scalar = addLine(outline, line)
-    // A scalar can span several lines. The next line follows its last character.
+    // A scalar can span several lines, so reading continues below the line of its last character.
     const lastReadOffset = scalar ? Math.max(line.valueStart, scalar.end - 1) : line.valueStart
     lineStart = findLineEnd(source, lastReadOffset) + 1
   }
@@ -127,7 +131,7 @@ function addLine(outline: Outline, line: Line): PositionedNode | null {
  */
 function addScalar(outline: Outline, line: Line, column: number): PositionedNode {
   const scalar = readScalar(outline.source, line)
-  // The alias `*db` refers to the anchor `&db`.
+  // The alias `*db` refers to the anchor `&db`. Ordinary text has no `*` to replace, and so finds no anchor.
   const referencedAnchor = scalar.text?.replace(/^\*/, '&') ?? ''
   const anchoredScalar = outline.scalarsByAnchor.get(referencedAnchor)
 
@@ -180,7 +184,7 @@ function readScalar(source: string, { key, keyColumn, valueStart: start }: Line)
   const [firstCharacter] = firstLine
   if (firstCharacter === '"' || firstCharacter === "'") {
     const afterClosingQuote = findClosingQuote(source, start + 1, blockEnd, firstCharacter)
-    const hasClosingQuote = afterClosingQuote > 0
+    const hasClosingQuote = afterClosingQuote !== -1
     const isProperlyClosed = hasClosingQuote && !wordCharacterPattern.test(source[afterClosingQuote] ?? '')
     const betweenQuotes = { start: start + 1, end: afterClosingQuote - 1 }
     if (isProperlyClosed) return createScalarNode(source, key, betweenQuotes, firstCharacter)

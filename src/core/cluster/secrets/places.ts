@@ -5,16 +5,17 @@ import { safeValuePatterns, splitOnWhitespace } from './safe-value-patterns.ts'
 import { harmlessAnnotations } from './harmless-keys.ts'
 import { doesNameSuggestSecret } from './names.ts'
 
-// Helps to tell which Helm values cannot be secrets. A caller starts at `getRootPlace` and descends key by
-// key. Each "place" holds what the chart's schemas and the Kubernetes types say about that part of the
-// values. A place is null if the user could have put any text there.
+// Helps to tell which Helm values are safe, which means that they cannot be secrets. A caller starts at
+// `getRootPlace` and descends key by key, as in `controlPlane`, `statefulSet`, `resources`. Each step gives a
+// "place": what the chart's schemas and the Kubernetes types say about that path, or null if the user could
+// have put any text there.
 
 /**
  * A place in the values that only recognised keys lead to: keys from a chart's schema or from Kubernetes, or
  * names of labels and objects.
  */
 export interface KnownPlace {
-  /** The nearest key that is not a list index. */
+  /** The nearest key that is not a list index. It is empty at the root. */
   readonly key: string
   /** This place in the merged schemas of all chart versions. It is unset if they do not reach this deep. */
   readonly schemaNode?: PathTreeNode<unknown> | undefined
@@ -92,15 +93,16 @@ export function getRootPlace(): KnownPlace {
 
 /** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
 export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
-  const isReservedKey = key === anyKey || key === listItemKey
-  if (freeTextKeys.has(key) || isReservedKey) return null
+  // A key that is literally `*` or `[]` must not be mistaken for the wildcard of the schemas.
+  const looksLikeWildcard = key === anyKey || key === listItemKey
+  if (freeTextKeys.has(key) || looksLikeWildcard) return null
   const schemaNode = parent.schemaNode?.children.get(key)
-  const typeName = findKubernetesTypeName(parent, key)
-  if (schemaNode || typeName) {
+  const typeText = findKubernetesTypeText(parent, key)
+  if (schemaNode || typeText) {
     return {
       key,
       schemaNode,
-      kubernetesType: typeName ? parseKubernetesType(typeName) : undefined,
+      kubernetesType: typeText ? parseKubernetesType(typeText) : undefined,
       safeValuePattern: findLabelFieldPattern(parent.key, key),
     }
   }
@@ -134,9 +136,9 @@ export function isKnownSetting(dottedPath: string): boolean {
 /**
  * Returns the type of a field within a Kubernetes type, or of a setting that the chart passes to Kubernetes.
  */
-function findKubernetesTypeName(parent: KnownPlace, key: string): string | undefined {
-  const typeNamesByField = parent.kubernetesType?.fieldTypeTexts ?? {}
-  if (Object.hasOwn(typeNamesByField, key)) return typeNamesByField[key]
+function findKubernetesTypeText(parent: KnownPlace, key: string): string | undefined {
+  const typeTextsByField = parent.kubernetesType?.fieldTypeTexts ?? {}
+  if (Object.hasOwn(typeTextsByField, key)) return typeTextsByField[key]
   const isChartSetting = parent.schemaNode?.children.has(key)
   if (!isChartSetting) return undefined
   return kubernetesTypesByKey.get(`${parent.key}.${key}`) ?? kubernetesTypesByKey.get(key)
@@ -178,7 +180,8 @@ function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (parent.key === 'byName' && namespacedNamePattern.test(key)) {
     return { key, safeValuePattern: namespacedNamePattern, isUserKey: true }
   }
-  // Below a custom resource, such as `certificates.cert-manager.io`, the schema continues.
+  // Below a custom resource, such as `certificates.cert-manager.io`, the schema continues. It calls every
+  // such resource `*`, and so does the place.
   if (parent.key === 'customResources' && key.includes('.') && namespacedNamePattern.test(key)) {
     return { key: anyKey, schemaNode: parent.schemaNode?.children.get(anyKey), isUserKey: true }
   }

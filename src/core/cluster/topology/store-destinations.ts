@@ -17,6 +17,9 @@ const etcdPeerPort = 2380
 const mysqlPort = 3306
 const postgresPort = 5432
 
+/** The host of an endpoint whose address is missing or cannot be read. */
+const unknownHost = ''
+
 /** Matches everything up to the end of the login, such as `postgres://admin:secret@`. */
 const upToLoginEndPattern = /.*@/
 /** Matches the port in `host:5432/db` or `tcp(host:3306)/db`. */
@@ -88,24 +91,25 @@ function listExternalEtcdDestinations(values: JsonObject): readonly Destination[
   const endpoints = urls
     .map((url) => parseNetworkEndpoint(url, etcdClientPort))
     .filter((endpoint) => endpoint !== null)
-  if (endpoints.length === 0) endpoints.push(createNetworkEndpoint('', etcdClientPort))
+  if (endpoints.length === 0) endpoints.push(createNetworkEndpoint(unknownHost, etcdClientPort))
   return endpoints.map((endpoint): Destination => ({
     ...endpoint,
     kind: 'external-etcd',
     path,
     proxyVariable: 'HTTPS_PROXY',
-    noProxyEntry: endpoint.host || null,
+    noProxyEntry: endpoint.host === unknownHost ? null : endpoint.host,
   }))
 }
 
 function buildDatabaseDestination(values: JsonObject): Destination {
   const dataSource = read.string(values, valuePaths.externalDataSource)
   const host = extractValidHost(parseDatabaseAddress(dataSource)?.host ?? '')
-  const endpoint = createNetworkEndpoint(host ?? '', readDatabasePort(dataSource))
+  const endpoint = createNetworkEndpoint(host ?? unknownHost, readDatabasePort(dataSource))
   return {
     ...endpoint,
     kind: 'database',
     path: valuePaths.externalDataSource,
+    // The database client uses no HTTP proxy. Its host is still listed when we write a complete NO_PROXY.
     proxyVariable: null,
     noProxyEntry: host,
   }

@@ -18,11 +18,13 @@ export function readArgoInstaller(
   argoSource: ArgoSource,
 ): InstalledBy {
   let installer: InstalledBy = { tool: 'argo-cd', ...findOwningApplicationSet(object) }
+  // An Application without a literal name is assumed to be named like its release. If an ApplicationSet names
+  // the two differently, that assumption is wrong, so we use a placeholder.
   const needsNamePlaceholder = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
   if (needsNamePlaceholder) installer = { ...installer, name: 'APPLICATION' }
   if (isSyncAutomated(object, applicationPath)) installer = { ...installer, isAutomatic: true }
 
-  // `toNameAndNamespace` keeps only literal names, which replace the placeholder. It leaves out a template
+  // A literal name, such as `shop`, wins over the placeholder. `toNameAndNamespace` leaves out a template
   // such as `{{team}}-vcluster`.
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
   const literalNames = toNameAndNamespace(writtenName, readArgoNamespace(object))

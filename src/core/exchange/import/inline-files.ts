@@ -30,7 +30,10 @@ interface FileOpening {
 
 interface CodeBlockOpening extends FileOpening {
   readonly isYaml: boolean
-  /** A block with commands is not a file itself, but it may contain here-documents. */
+  /**
+   * A block with commands is not a file itself. A block counts as a script if its fence says so, or as soon
+   * as a here-document is found in it.
+   */
   isScript: boolean
 }
 
@@ -89,6 +92,7 @@ export function findInlineFiles(
  * number. Returns null if there are none.
  */
 export function joinInlineFilesAsYaml(text: string): string | null {
+  // The quoted string of an `echo` is left out, because its lines do not correspond to those of the text.
   const files = findInlineFiles(text).filter((file) => !file.isQuotedString)
   if (files.length === 0) return null
   const joinedLines = text.split(lineBreakPattern).map(() => '')
@@ -104,6 +108,10 @@ export function joinInlineFilesAsYaml(text: string): string | null {
   return joinedLines.join('\n')
 }
 
+/**
+ * Reads the lines from top to bottom. A code block becomes a file when it closes, unless it is a script. A
+ * here-document, inside or outside of a block, becomes a file at once, and its lines are skipped.
+ */
 function findHereDocumentsAndCodeBlocks(
   lines: readonly string[],
   getLineVariables: (lineIndex: number) => ShellVariableLookup,
@@ -126,8 +134,8 @@ function findHereDocumentsAndCodeBlocks(
       const closingIndex = findClosingIndex(hereDocument, lines)
       files.push(buildFile(hereDocument, lines, closingIndex))
       index = closingIndex
-    } else {
-      currentBlock ??= parseCodeBlockOpening(lines, index)
+    } else if (!currentBlock) {
+      currentBlock = parseCodeBlockOpening(lines, index)
     }
   }
   // A pasted text may end in the middle of a code block.

@@ -32,6 +32,12 @@ export const createUnreadableObjectFailure = (
   problem: string,
 ): ImportFailure => createImportFailure('unreadable', problem, document.linesBefore + 1)
 
+/** Matches a text that is only `{{ values }}` or `${VALUES}`. */
+const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
+
+/** For these kinds, we can write a map of values into the object even if it has none yet. */
+const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
+
 /**
  * Values that the reader has decoded itself, because the object stores them in another form, such as base64.
  */
@@ -102,6 +108,7 @@ function readMainLayer(
     return { ok: true, values: mainValues.decodedValues, valuesText: null, valuesOrigin: null }
   // An excerpt lacks the outer levels of the object, so the path within it is shorter.
   const valuesPath = [...objectPath, ...mainValues.path.slice(omittedOuterLevels)]
+  // Even without values, a HelmRelease gets an origin: it marks the place where new values can be written.
   const emptyLayer: MainLayer = {
     ok: true,
     values: {},
@@ -113,17 +120,11 @@ function readMainLayer(
   return readInlineValues(valuesPath, document, documentValue) ?? emptyLayer
 }
 
-/** Matches a text that is only `{{ values }}` or `${VALUES}`. */
-const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
-
 /** Returns the placeholder if one stands for all values, as in `values: '{{values}}'`. */
 function findValuesPlaceholder(documentValue: Json, valuesPath: Path): string | null {
   const text = readNonEmptyText(documentValue, valuesPath)?.trim() ?? ''
   return solePlaceholderPattern.test(text) ? text : null
 }
-
-/** For these kinds, we can write a map of values into the object even if it has none yet. */
-const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
 
 const createOrigin = (path: Path, { text, linesBefore }: SourceDocument): TextOrigin => ({
   text,
@@ -200,10 +201,12 @@ function locateStringValue(
 
   // Look for the first content of the string in the lines below the key.
   const documentLines = splitLinesCached(document.text)
+  const lastLineIndex = endLine - 1
   let lineIndex = keyLineIndex + 1
-  while (lineIndex < endLine && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++
-  const startsOnKeyLine = lineIndex === endLine
-  if (startsOnKeyLine) return { lineOffset: document.linesBefore + keyLineIndex, columnOffset: 0 }
+  while (lineIndex <= lastLineIndex && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++
+  // A string such as `values: "a: 1"` has no content below its key, so it begins on the key's line.
+  const isMissingBelowKey = lineIndex === lastLineIndex + 1
+  if (isMissingBelowKey) return { lineOffset: document.linesBefore + keyLineIndex, columnOffset: 0 }
 
   const indentInDocument = (documentLines[lineIndex] ?? '').indexOf(firstContent)
   const indentInString = firstLine.search(/\S/)

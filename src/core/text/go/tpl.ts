@@ -26,8 +26,9 @@ export interface TplContext {
    */
   includeTemplate?(name: string): string | undefined
   /**
-   * Is called before rendering, with the copy of the values that the template gets. The template may change
-   * that copy, for example with `set`. A caller that keeps it lets later templates see the changes.
+   * Makes `values` the values of all templates that run later. A template can change its values, as with
+   * `{{ set .Values "a" 1 }}`. So `tpl` renders with a copy, and passes that copy to this function before it
+   * starts.
    */
   replaceValues?(values: JsonObject): void
 }
@@ -43,9 +44,9 @@ const limits = { steps: 1_000_000, outputCharacters: 1024 ** 2, stringCharacters
 export function tpl(text: string, context: TplContext): string {
   // Most strings have no action, and need no interpreter. Helm removes `<no value>` even from those.
   if (!text.includes('{{')) return removeMissingValuePlaceholders(text)
-  const values = deepCopyGoValue(context.values) as GoMap
-  context.replaceValues?.(values as JsonObject)
-  const dot = buildDot(values, context)
+  const mutableValues = deepCopyGoValue(context.values) as GoMap
+  context.replaceValues?.(mutableValues as JsonObject)
+  const dot = buildDot(mutableValues, context)
   // We do not have the source of the chart's named templates, only their output for `include "name" $`. So an
   // include works only if it passes the whole dot.
   const includeChartTemplate = (name: string, data: GoValue): string => {

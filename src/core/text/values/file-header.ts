@@ -14,7 +14,9 @@ export interface FileHeader {
   readonly zones: number | null
   readonly name: string
   readonly namespace: string
-  /** The ID of the starting point, followed by the IDs of its options: `['ha', 'offline']`. */
+  /**
+   * The ID of the starting point, if there is one, followed by the IDs of its options: `['ha', 'offline']`.
+   */
   readonly origin: readonly string[]
 }
 
@@ -65,7 +67,10 @@ const defaultTitlePrefix = '# For vCluster '
 
 // The two lines of the header are matched separately, because the user may write comments between them.
 
-/** Matches the first line, such as `# Small, vCluster 0.38.0`: the title, the minor `0.38`, and `.0`. */
+/**
+ * Matches the first line. In `# Small, vCluster 0.38.0`, the title is everything before the version, the
+ * minor is `0.38`, and the patch suffix is `.0`.
+ */
 const versionLinePattern =
   /^(?<title>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
 /**
@@ -183,7 +188,7 @@ export function setFileHeader(text: string, header: FileHeader): string {
     : headerText + textWithoutHeader
 }
 
-/** Formats the second line of the header. It leaves out what the title says already. */
+/** Formats the second line of the header. It leaves out what the title in the first line says already. */
 function formatNameLine(header: FileHeader, title: string): string {
   const { name, namespace, platform, zones } = header
   const [startingPointId = ''] = header.origin
@@ -219,6 +224,7 @@ export function setHeaderVersion(text: string, version: string): string {
   if (!header || !fullVersionPattern.test(version)) return text
   const isLegacyHeader = legacyHeaderPattern.test(text)
   if (!isLegacyHeader) return text.replace(versionLinePattern, `$<title>${version}`)
+  // A legacy header has the full version in its `# Chart` line, and only the minor in the title line above.
   const minor = version.split('.', 2).join('.')
   return text
     .replace(legacyHeaderPattern, (headerText) => headerText.replace(header.version, version))

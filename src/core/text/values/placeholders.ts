@@ -58,20 +58,20 @@ const fieldsExpandedByKubernetes = new Set(['env', 'args', 'extraArgs', 'command
  */
 export function hasExternalPlaceholder(value: Json | undefined, path: Path = []): boolean {
   if (typeof value !== 'string' || value.includes('\n')) return false
-  if (externalPlaceholderPattern.test(removeReleaseNameVariable(value, path))) return true
+  if (externalPlaceholderPattern.test(removeNamespaceMappingVariable(value, path))) return true
   return substitutionPattern.test(value) && !path.some((key) => fieldsExpandedByKubernetes.has(key))
 }
 
-/**
- * Checks a key of the map at `mapPath`. `hasExternalPlaceholder` is called without the path, because its
- * exception for `$(NAME)` in fields such as `env` applies only to values, not to keys.
- */
+/** Checks whether a key of the map at `mapPath` contains an external placeholder. */
 function hasPlaceholderInKey(key: string, mapPath: Path): boolean {
-  return hasExternalPlaceholder(removeReleaseNameVariable(key, mapPath))
+  const keyWithoutVariable = removeNamespaceMappingVariable(key, mapPath)
+  // Kubernetes expands `$(NAME)` only in values. In a key it is a placeholder even below `env`, so the check
+  // gets no path.
+  return hasExternalPlaceholder(keyWithoutVariable)
 }
 
 /** vCluster itself replaces `${name}` in the mappings of namespaces, so it is no placeholder there. */
-function removeReleaseNameVariable(text: string, path: Path): string {
+function removeNamespaceMappingVariable(text: string, path: Path): string {
   if (!text.includes('${name}')) return text
   const isInNamespaceMappings = path.join('.').startsWith('sync.toHost.namespaces.mappings.byName')
   return isInNamespaceMappings ? text.replaceAll('${name}', '') : text

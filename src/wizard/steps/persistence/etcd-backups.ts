@@ -178,6 +178,7 @@ export const etcdBackupsSetUp: SetUp = {
  * they can be read.
  */
 function buildJobForStorage({ overrides, cluster }: Config, storage: BackupJob['storage']): string {
+  // A setting is null if it cannot be read. The default then applies, as it does for an empty text.
   const schedule = readLiteralBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
   const keep = readLiteralBackupSetting(overrides, 'keep') || defaultBackupJob.keep
   const isOpenShift = cluster.platform === 'openshift'
@@ -195,20 +196,22 @@ function adaptJobToPlatform(values: JsonObject, platform: Platform | null): Json
 }
 
 /**
- * The wizard saves the job of each answer, and restores it when the user returns to that answer. If the
- * schedule or the number of backups has changed in between, the restored job gets the new value.
+ * The wizard saves the job of each answer, and restores it when the user returns to that answer. For example,
+ * the user switches from Volume to S3, changes the schedule, and switches back: the saved Volume job then
+ * gets the new schedule. The last two parameters are the S3 job before and after that change.
  */
 function carryOverScheduleAndKeepCount(
   savedManifest: string,
-  oldManifest: string,
-  newManifest: string,
+  manifestBeforeChange: string,
+  manifestAfterChange: string,
 ): string {
-  const oldJob = readBackupJobSettings(wrapInValues(oldManifest))
-  const newJob = readBackupJobSettings(wrapInValues(newManifest))
-  if (!newJob) return savedManifest
+  const jobBefore = readBackupJobSettings(wrapInValues(manifestBeforeChange))
+  const jobAfter = readBackupJobSettings(wrapInValues(manifestAfterChange))
+  if (!jobAfter) return savedManifest
   let manifest = savedManifest
   for (const setting of ['schedule', 'keep'] as const) {
-    if (newJob[setting] !== oldJob?.[setting]) manifest = setBackupSetting(manifest, setting, newJob[setting])
+    const hasChanged = jobAfter[setting] !== jobBefore?.[setting]
+    if (hasChanged) manifest = setBackupSetting(manifest, setting, jobAfter[setting])
   }
   return manifest
 }
@@ -244,6 +247,7 @@ function buildJobSettingLens(setting: BackupSettingName): Lens {
   return { ...lens, defaultValue: isNumber ? Number(defaultText) : defaultText }
 }
 
+/** All fields of the job edit the same path, so a name such as `SCHEDULE` tells them apart. */
 function toLensName(setting: BackupSettingName): string {
   return setting.toUpperCase()
 }

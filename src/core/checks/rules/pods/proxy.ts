@@ -102,8 +102,9 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
     variables,
     splitCommaSeparatedList(noProxy?.value ?? ''),
   )
-  const proxyVariable = connections[0]?.proxyVariable
-  if (!proxyVariable) return []
+  const [firstConnection] = connections
+  if (!firstConnection) return []
+  const { proxyVariable } = firstConnection
   const destinations = connections.map(({ destination }) => destination)
   const missingEntries = [...new Set(connections.map(({ missingEntry }) => missingEntry))]
   const edit = noProxy
@@ -138,9 +139,11 @@ function expandValue(
   if (writtenValue === null || placeholderStartPattern.test(writtenValue)) return null
   let expandedValue = ''
   for (const { literalText, referencedName } of splitVariableReferences(writtenValue)) {
-    const referencedValue = referencedName === undefined ? undefined : valuesByName.get(referencedName)
-    if (referencedValue === null) return null
-    expandedValue += referencedValue ?? literalText
+    const refersToEarlierVariable = referencedName !== undefined && valuesByName.has(referencedName)
+    const partText = refersToEarlierVariable ? valuesByName.get(referencedName) : literalText
+    const isPartUnknown = typeof partText !== 'string'
+    if (isPartUnknown) return null
+    expandedValue += partText
     if (expandedValue.length > maxValueLength) return null
   }
   return expandedValue
@@ -153,8 +156,8 @@ function findProxiedConnections(
 ): readonly ProxiedConnection[] {
   const { values, release } = context
   const { platform } = context.cluster
-  // The destinations are checked with the actual release name, whereas new entries may have to refer to that
-  // name through a variable. So the destinations are listed twice, and both lists have the same order.
+  // A destination has the actual release name, as in `shop-etcd`, but its new entry may have to use a
+  // variable, as in `$(VCLUSTER_NAME)-etcd`. So the destinations are listed twice, in the same order.
   const destinations = listEgressDestinations(values, { release, platform })
   const newEntries = listEgressDestinations(values, {
     release: getReleaseForNewEntries(context),
@@ -164,9 +167,12 @@ function findProxiedConnections(
   const connections: ProxiedConnection[] = []
   for (const [index, destination] of destinations.entries()) {
     const missingEntry = newEntries[index] ?? null
-    const canUseProxy = missingEntry === null
-    if (canUseProxy || !lacksNoProxyEntry(context, destination, existingEntries)) continue
-    const proxyVariable = destination.proxyVariable && findProxyVariable(variables, destination.proxyVariable)
+    const needsNoEntry = missingEntry === null
+    if (needsNoEntry || !lacksNoProxyEntry(context, destination, existingEntries)) continue
+    const proxyVariableName = destination.proxyVariable
+    const ignoresProxies = proxyVariableName === null
+    if (ignoresProxies) continue
+    const proxyVariable = findProxyVariable(variables, proxyVariableName)
     if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry })
   }
   return connections
