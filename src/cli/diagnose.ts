@@ -41,6 +41,7 @@ export const diagnoseCommand = defineCommand({
       return 0
     }
     if (extraArguments.length > 0) throw new UsageError('takes one file; values files follow -f')
+    // The field `text` says where the text to diagnose is read from.
     const report = await runDiagnosis({ ...options, text: errorFilePath }, io)
     await io.out(options.output === 'json' ? formatAsJson(report) : formatDiagnosis(report))
     return chooseExitCode(report)
@@ -53,6 +54,8 @@ function formatAsJson(report: DiagnosisReport): string {
 }
 
 function chooseExitCode({ diagnosis }: DiagnosisReport): ExitCode {
+  // If `helm history` shows a deployed revision after the failed one, no cause is known, but nothing needs
+  // repair.
   const isFailureOver = diagnosis.kind === 'unknown' && diagnosis.isResolved
   return diagnosis.kind === 'healthy' || isFailureOver ? 0 : 1
 }

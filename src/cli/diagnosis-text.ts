@@ -115,8 +115,8 @@ function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisRepor
 function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
   const { setting, rule: ruleId, isAssumed: isVirtualClusterAssumed, condition } = cause
   if (!setting) return ''
-  // If the text may be about something other than a virtual cluster, either the condition or the title says
-  // so.
+  // The text may not prove that it is about a virtual cluster. The title then states that assumption, unless
+  // the cause's condition ("Only if this belongs to a virtual cluster: …") already does.
   const shouldStateAssumption = isVirtualClusterAssumed && !condition
   const title = shouldStateAssumption ? 'Setting of a virtual cluster:' : 'Setting:'
   return formatParagraph(title, formatSetting({ setting, ruleId }, report))
@@ -153,7 +153,7 @@ function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
 }
 
 function formatSteps(steps: readonly RepairStep[]): string {
-  const isClusterChanged = steps.some((step) => step.changes)
+  const isClusterChanged = steps.some(({ changes: changesCluster }) => changesCluster)
   const title = isClusterChanged ? 'Steps, only if that confirms the cause:' : 'Steps:'
   return formatParagraph(title, steps.map(formatStep).join(''))
 }

@@ -29,7 +29,7 @@ import { showLogPseudoCommand } from './template-words.ts'
 /** The details of the user's installation that decide how a command is written. */
 export interface DiagnosedInstallation {
   readonly installer: InstallerDetails
-  /** Set if there is no host cluster, and so no installer either. */
+  /** Standalone or Docker, if there is no host cluster. */
   readonly deploymentMode?: DeploymentMode | null
   readonly names: PlaceholderValues
   /** etcd runs within the pods of the control plane, which have no etcdctl. */
@@ -124,8 +124,11 @@ export function getDiagnosedEtcdAccess(installation: DiagnosedInstallation): Etc
   return getDefaultEtcdAccess({ config: { release }, context: kubeContext }, installation.hasEmbeddedEtcd)
 }
 
+/**
+ * Builds the command that shows the log of Standalone or Docker. Only the templates for these two modes ask
+ * for it, so the fallback to Standalone merely satisfies the type.
+ */
 function buildLogCommand({ deploymentMode, names }: DiagnosedInstallation): PrintedCommand {
-  // Without a host cluster, the log is not read with kubectl, but in the way of Standalone or Docker.
   const releaseName = names.VC
   const commandText = formatHostlessLogCommand(deploymentMode ?? 'standalone', releaseName)
   return wrapRawShellText(commandText, { changeScope: 'nothing' })

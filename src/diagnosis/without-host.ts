@@ -55,16 +55,20 @@ export function selectCausesForMode(
   likelyCauses: readonly LikelyCause[],
   { symptom, subject }: ObservedProblem,
 ): readonly LikelyCause[] {
-  const causesWithoutMode = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
-  // If the symptom occurs in only one mode, its causes were written for that mode, and need no adapting.
-  if (deploymentMode === null || symptom.onlyInDeploymentMode) return causesWithoutMode
+  const generalCauses = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
+  if (deploymentMode === null) return generalCauses
+  // If the whole symptom occurs in only one mode, even its general causes were written for that mode.
+  const isSymptomModeSpecific = Boolean(symptom.onlyInDeploymentMode)
+  if (isSymptomModeSpecific) return generalCauses
 
   const situation = { deploymentMode, isAboutWorkloadPod: isNamedPod(subject) }
-  const causesOfMode = likelyCauses.filter((likelyCause) => isLikelyCauseOfMode(likelyCause, deploymentMode))
-  const adaptedCauses = causesWithoutMode
+  const modeSpecificCauses = likelyCauses.filter((likelyCause) =>
+    isLikelyCauseOfMode(likelyCause, deploymentMode),
+  )
+  const adaptedGeneralCauses = generalCauses
     .filter(({ cause }) => isPossibleWithoutHostCluster(cause, situation))
     .map((likelyCause) => ({ ...likelyCause, cause: adaptCause(likelyCause.cause, situation) }))
-  const causes = [...causesOfMode, ...adaptedCauses]
+  const causes = [...modeSpecificCauses, ...adaptedGeneralCauses]
   const shouldAskForLog = causes.length === 0 && !situation.isAboutWorkloadPod
   return shouldAskForLog ? [createFallbackCause(symptom, showLogPseudoCommand)] : causes
 }
@@ -137,6 +141,7 @@ function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
     adaptedCause.outputIfConfirmed = outputIfConfirmed
   }
   if (warningText !== undefined && isApplicable(warningText)) adaptedCause.warningText = warningText
+  // The conditions in a list only count together, so the list is dropped if one of them needs a host cluster.
   if (requiredConditions?.every(isConditionApplicable)) adaptedCause.requiredConditions = requiredConditions
   if (supportingConditions?.every(isConditionApplicable))
     adaptedCause.supportingConditions = supportingConditions

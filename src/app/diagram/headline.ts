@@ -49,9 +49,11 @@ export function isUnableToRun(readiness: Readiness): boolean {
  * @param worstCase says which failures the pods survive in their worst placement
  */
 export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCaseVerdict): DiagramHeadline {
-  const isDownWithoutFailure = worstCase.tone === 'error'
+  // If Helm rejects the values, no pod is ever created, so that comes before any verdict on the pods.
   const isRejectedByHelm = readiness.state === 'refused'
-  if (isDownWithoutFailure && !isRejectedByHelm) return worstCase
+  if (isRejectedByHelm) return readiness
+  const isDownWithoutFailure = worstCase.tone === 'error'
+  if (isDownWithoutFailure) return worstCase
   if (isUnableToRun(readiness)) return readiness
 
   // If the checks report no warning, as when the user has accepted it, the risk is named without a colour.

@@ -50,6 +50,7 @@ export function startUpdatingAddress(signal: AbortSignal): void {
   async function updateUrl(): Promise<void> {
     const { config } = getWizardState()
     const configFragment = await buildCachedFragment(config)
+    // An edit during the wait has scheduled its own update, so this fragment is outdated.
     const hasConfigChanged = config !== getWizardState().config
     if (signal.aborted || isPageUnloading || hasConfigChanged) return
     const hasWritten = writeUrlIfNeeded(configFragment)
@@ -108,14 +109,17 @@ function writeUrlIfNeeded(configFragment: string | null): boolean {
   const currentFragment = location.hash.slice(1)
   // The entry (the stored route and output tab) exists only if this page has written the URL itself.
   const currentEntry = readOwnHistoryEntry()
+  // If the user has just pasted a link into the address bar, it must not be overwritten before it is opened.
   const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
   if (isPastedLinkPending || otherClustersRoutePattern.test(route)) return false
 
   const newFragment = configFragment ?? route
   const newEntry = { view: route, tab: getOutputTab() }
   const isSameEntry = currentEntry?.view === newEntry.view && currentEntry.tab === newEntry.tab
-  // Entering the same URL again clears the history state, which must then be written again.
-  const isUpToDate = currentFragment === newFragment && isSameEntry && history.state !== null
+  // Entering the same URL again clears `history.state`. `currentEntry` then comes from a copy in session
+  // storage, and the state must be written again.
+  const hasHistoryState = history.state !== null
+  const isUpToDate = currentFragment === newFragment && isSameEntry && hasHistoryState
   if (isUpToDate) return false
   replaceUrlFragment(newFragment, newEntry)
   return true

@@ -41,9 +41,10 @@ export function RequestOutputPage(): React.JSX.Element {
   const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
   const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
   const result = recognisedMessage ?? inconclusiveResult
-  const conflict = result?.conflict ?? null
+  const clusterConflictText = result?.conflict ?? null
   const otherSymptoms = result?.also ?? []
   const likelySymptoms = inconclusiveResult?.choices ?? []
+  const isFileForOtherCluster = clusterConflictText !== null
   return (
     <>
       <ResultTitle>{symptomTitle ?? messages.causeUnknownTitle()}</ResultTitle>
@@ -53,12 +54,12 @@ export function RequestOutputPage(): React.JSX.Element {
         {inconclusiveResult?.message && <UnknownMessageQuote message={inconclusiveResult.message} />}
         <BackButton />
       </div>
-      <ClusterConflictNote text={conflict} />
+      <ClusterConflictNote text={clusterConflictText} />
       <NameFields commands={command === null ? [] : [command]} />
       <OutputForm command={command} />
       {inconclusiveResult?.setting && (
         <Panel className={styles['after']}>
-          <FaultySetting setting={inconclusiveResult.setting} isFileForOtherCluster={conflict !== null} />
+          <FaultySetting setting={inconclusiveResult.setting} isFileForOtherCluster={isFileForOtherCluster} />
         </Panel>
       )}
       <div className={styles['after']}>
@@ -80,10 +81,8 @@ function useOutputRequest(): OutputRequest {
     causeIndex,
   } = useDiagnosisState()
   if (inconclusiveResult) {
-    return {
-      explanation: inconclusiveResult.reason ?? messages.noKnownErrorMatches(),
-      command: inconclusiveResult.next,
-    }
+    const { reason: whyNothingIsProven, next: nextCommand } = inconclusiveResult
+    return { explanation: whyNothingIsProven ?? messages.noKnownErrorMatches(), command: nextCommand }
   }
   if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
 
@@ -102,7 +101,8 @@ function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): 
   const { answers: causes, means: meaning, next: rootCauseCommand } = message
   const currentCause = causes[causeIndex]
   if (!currentCause) {
-    // All causes are ruled out, so the check of the last one is offered again.
+    // All causes are ruled out, so the check of the last one is offered again. The list is never empty, but
+    // TypeScript knows that only for the index 0.
     const lastCause = causes.at(-1) ?? causes[0]
     return {
       explanation: messages.commandMayShowCause(),

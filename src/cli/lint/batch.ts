@@ -119,7 +119,8 @@ async function listRedactedFindings(
 ): Promise<Json> {
   const valuesText = request.values
   const { importResult, release } = await importValues(request, chart)
-  const { previous: _, intent: purpose, ...hostCluster } = request.cluster
+  // The running release is passed on in its parsed form, and the purpose in its stored form.
+  const { previous: _unparsedRunningRelease, intent: purpose, ...hostCluster } = request.cluster
   const cluster = {
     ...hostCluster,
     ...toStoredPurpose(purpose),
@@ -162,19 +163,20 @@ async function importValues(
   return { importResult, release: inferReleaseNameFromSelectors(importResult.values, release) }
 }
 
-function parseRunningRelease(previous: Request['cluster']['previous']): RunningReleaseResult {
-  if (!previous) return { ok: true, runningRelease: null }
-  const parseResult = parseValuesInput(previous.values)
+function parseRunningRelease(requestedRunningRelease: Request['cluster']['previous']): RunningReleaseResult {
+  if (!requestedRunningRelease) return { ok: true, runningRelease: null }
+  const parseResult = parseValuesInput(requestedRunningRelease.values)
   if (!parseResult.ok) {
     return { ok: false, error: { kind: 'yaml', message: `cluster.previous.values: ${parseResult.message}` } }
   }
   const { values } = parseResult
+  // The values come from outside, so they get the same limits on size and depth as those in a shared link.
   if (!isWithinLinkSizeLimits(values)) {
     const message = 'cluster.previous.values is too large or too deeply nested.'
     return { ok: false, error: { kind: 'schema', message } }
   }
   // For example, `v0.24.1` gives the version `0.24.1` and the minor `0.24`.
-  const chartVersion = stripVersionPrefix(previous.chart)
+  const chartVersion = stripVersionPrefix(requestedRunningRelease.chart)
   const chartMinor = chartVersion.split('.', 2).join('.')
   if (chartVersion === chartMinor) return { ok: true, runningRelease: { chart: chartMinor, values } }
   return { ok: true, runningRelease: { chart: chartMinor, values, version: chartVersion } }

@@ -8,8 +8,9 @@ import { formatPath, getAtPath } from '../text/values/tree.ts'
 import { findOmittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
 import { findEnvVariableName } from '../text/values/env-variable-name.ts'
 
-// Finds the values that the user still has to fill in before a configuration can be installed. In this file,
-// the effective values are the user's values merged with the chart defaults.
+// Finds the values that the user still has to fill in before a configuration can be installed. If the page
+// stores a configuration in its URL ("the address" in texts for users), it leaves out values that may be
+// secret, and these must be filled in too.
 
 /** A value that only the user knows and has not entered yet, such as the address of the API. */
 export interface ValueToFill {
@@ -56,7 +57,8 @@ function findRequiredValuesToFill(effectiveValues: JsonObject): readonly ValueTo
 function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] {
   const secretsToFill: ValueToFill[] = []
   let isProxyListed = false
-  for (const path of findOmittedSecrets(effectiveValues)) {
+  const secretPlaceholderPaths = findOmittedSecrets(effectiveValues)
+  for (const path of secretPlaceholderPaths) {
     const variableName = findEnvVariableName(effectiveValues, path)
     const isProxyVariable = proxyVariablePattern.test(variableName ?? '')
     if (!isProxyVariable) {
@@ -126,7 +128,8 @@ function findValuesLeftOutOfUrl(fileText: string): readonly ValueToFill[] {
   if (!fileText.includes(leftOutCommentPhrase)) return []
   const fileValues = parseValuesDocumentCached(fileText)?.values
   if (!fileValues) return []
-  return listSettingsMissingFromUrl(fileText, fileValues).map(({ path, isPartial }) => ({
+  const leftOutSettings = listSettingsMissingFromUrl(fileText, fileValues)
+  return leftOutSettings.map(({ path, isPartial }) => ({
     path,
     title: formatPath(path),
     help: isPartial

@@ -54,7 +54,7 @@ const maxShortTextLines = 20_000
  */
 const promisingLogLinePattern = /serviceaccount:|-x-|with chart/
 
-/** Words that can stand in the place of a cluster's name, but are not taken for one. */
+/** Words that the patterns can capture in place of a cluster's name, such as the placeholder `NAME`. */
 const ignoredNames = ['', 'vcluster', 'pod', 'NAME']
 
 /** Matches the label `vcluster.loft.sh/managed-by=dev` of a synced object. */
@@ -145,6 +145,8 @@ function addByNamingConvention(output: ParsedOutput, addCluster: AddCluster): vo
     // Images are better evidence than names, and `findClusterOfObject` has already judged them.
     if (object.images.length > 0 || !controlPlaneKindPattern.test(object.kind)) continue
     const namespace = object.namespace ?? output.findSection(object.lineIndex).command?.namespace
+    // A StatefulSet has exactly the cluster's name. `team-1` in the namespace `vcluster-team-1` must
+    // therefore keep its `-1`, which looks like the suffix of a pod.
     const isNamedLikeNamespace = object.name === namespace?.replace(/^vcluster-/, '')
     // The volume claim `data-dev-0` belongs to the pod `dev-0`.
     const podName = object.name.replace(/^data-/, '')
@@ -217,6 +219,8 @@ function findClusterOfSyncedName(name: string): string | undefined {
  * appended a hash. The cluster name at its end is then incomplete.
  */
 export function isShortenedSyncedName(name: string): boolean {
+  // The name is one character shorter if the cut ends in a separator, which merges with the hyphen before the
+  // hash.
   const isAtLengthLimit = name.length >= 62 && name.length <= 63
   return isAtLengthLimit && /-[0-9a-f]{10}$/.test(name)
 }

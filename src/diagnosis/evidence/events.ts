@@ -7,8 +7,9 @@ export interface EventDetails {
   readonly isWarning: boolean
   readonly reason: string
   /**
-   * The seconds since the event last occurred; NaN if unknown. If the output has a date instead of an age,
-   * this is the date's Unix time with a minus sign. Either way, a later event has a smaller number.
+   * Orders the events in time: the later an event last occurred, the smaller the number. An age such as `3m`
+   * gives 180. A date is counted back from the start of 1970 instead of from now, and so gives a negative
+   * number. NaN means that the output has neither.
    */
   readonly ageSeconds: number
   /** For `kubectl describe`, this includes the columns Age and From in front of the message. */
@@ -41,7 +42,7 @@ export function parseEventLine(line: string): EventDetails | null {
   return {
     isWarning: type === 'Warning',
     reason,
-    ageSeconds: parseAgeSeconds(textFromAgeColumn),
+    ageSeconds: parseRelativeAgeSeconds(textFromAgeColumn),
     message: textFromAgeColumn,
   }
 }
@@ -54,13 +55,13 @@ export function convertRowToEvent(row: PastedObject): PastedEvent {
     object: { kind: involvedKind, name, namespace, kubeContext },
     isWarning: cellsByColumn['TYPE'] === 'Warning',
     reason: cellsByColumn['REASON'] ?? '',
-    ageSeconds: parseAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
+    ageSeconds: parseRelativeAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
     message: cellsByColumn['MESSAGE'] ?? '',
   }
 }
 
-/** Reads the age or date at the start of a text. `3m20s (x4 over 9m)` gives 200. */
-function parseAgeSeconds(text: string): number {
+/** Reads the age or date at the start of a text, for `relativeAgeSeconds`. `3m20s (x4 over 9m)` gives 200. */
+function parseRelativeAgeSeconds(text: string): number {
   if (datePattern.test(text)) return -Date.parse(text) / millisecondsPerSecond
   const { amount, unit = '', extraAmount, extraUnit = '' } = agePattern.exec(text)?.groups ?? {}
   if (amount === undefined) return Number.NaN

@@ -54,8 +54,10 @@ export function findObjectOfLine(
     return { kind: 'release', role: 'other', isInsideVirtualCluster: false }
   const { describedObject, command } = output.findSection(lineIndex)
   const rowObject = output.rowObjectsByLine.get(lineIndex)
+  // This is empty for a line that cannot report a fault, such as a line of configuration.
+  const faultLine = output.faultCandidateLines[lineIndex] ?? ''
   const context = {
-    line: output.faultCandidateLines[lineIndex] ?? '',
+    line: faultLine,
     lineIndex,
     rowObject,
     describedObject,
@@ -68,10 +70,12 @@ export function findObjectOfLine(
   const membership =
     findMembershipFromContext(context, name, clusters) ??
     findMembershipFromMessage(context.line, { name, namespace }, output, clusters)
+  // An Argo CD Application has a namespace of its own, so that of the release which it installs comes first.
+  const releaseNamespace = describedObject?.installedRelease?.namespace
   return {
     name,
     kind: inferKind(context, name),
-    namespace: describedObject?.installedRelease?.namespace ?? namespace ?? membership.cluster?.namespace,
+    namespace: releaseNamespace ?? namespace ?? membership.cluster?.namespace,
     isInsideVirtualCluster: isAboutVirtualClusterContent(context),
     node: rowObject?.node ?? describedObject?.node,
     ...membership,
@@ -121,11 +125,14 @@ function findHostNamespace(
 ): string | undefined {
   const { line, rowObject, describedObject, command } = context
   const isConnectCommand = command?.tool === 'vcluster' && command.verb === 'connect'
+  // If the virtual cluster's API server denies a request, the namespace in its message is a virtual one.
   const isDeniedByVirtualCluster =
     line.includes('User "system:anonymous"') || (isConnectCommand && line.includes('forbidden: User '))
   if (namespaceInMessage !== undefined && !isDeniedByVirtualCluster) return namespaceInMessage
   if (isAboutVirtualClusterContent(context)) return undefined
 
+  // The message in a row may name another object than the row itself, such as the volume claim in the event
+  // of a pod. The described object then says nothing about the namespace.
   const isRowOfAnotherObject = rowObject !== undefined && rowObject.name !== name
   if (isRowOfAnotherObject) return rowObject.namespace ?? command?.namespace
   return rowObject?.namespace ?? describedObject?.namespace ?? command?.namespace
@@ -200,6 +207,8 @@ function findMembershipFromMessage(
 ): ClusterMembership {
   const membership: ClusterMembership =
     name === undefined ? { role: 'unknown' } : findClusterMembership(name, namespace, output, clusters)
+  // CoreDNS is recognised even without its cluster. It is a synced pod, so the tests below could take it for
+  // a workload.
   const isConclusive = membership.cluster !== undefined || membership.role === 'coredns'
   if (isConclusive) return membership
 

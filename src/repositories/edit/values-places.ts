@@ -115,7 +115,7 @@ export function isUnsafeFileName(fileName: string): boolean {
 }
 
 /**
- * Checks whether any setting that is written at the place reaches vCluster. A wrapper chart, which has
+ * Checks whether all settings that could be written at the place reach vCluster. A wrapper chart, which has
  * vCluster as a dependency, passes on only what is below that dependency's key, and `global`. Without a
  * wrapper chart, every place passes on everything.
  */
@@ -124,7 +124,8 @@ export function passesAllSettingsToVcluster(
   place: ValuesPlace,
 ): boolean {
   if (!wrapperChart) return true
-  const dependencyKey = wrapperChart.key.at(-1)
+  const { key: dependencyPath } = wrapperChart
+  const dependencyKey = dependencyPath.at(-1)
   return place.keysAboveValues.at(-1) === dependencyKey
 }
 
@@ -161,6 +162,7 @@ function listPlacesInUnusedValuesFiles(
       (place) => place.file === file && passesAllSettingsToVcluster(cluster, place),
     )
     if (hasValues) continue
+    // Only documents have no indentation; the other blocks are strings inside a document.
     const lastDocument = listYamlBlocks(file).findLast(({ indent }) => indent === 0)
     if (lastDocument) places.push({ file, block: lastDocument, keysAboveValues: getWrapperKeys(cluster) })
   }

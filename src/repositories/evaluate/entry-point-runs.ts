@@ -25,29 +25,33 @@ interface RunContext {
 /** Matches the end of a source ID such as `clusters/prod/sync.yaml:12`. */
 const lineNumberSuffixPattern = /:\d+$/
 
-/** Runs the entry points that no other entry point installs. */
+/**
+ * Runs the entry points that no other entry point installs. For example, if the folder `clusters/prod`
+ * installs the folder `apps`, only `clusters/prod` counts. Only a run shows what an entry point installs, so
+ * this takes several passes.
+ */
 export function runIndependentEntryPoints(repository: Repository): readonly EntryPointRun[] {
   const entryPoints = findEntryPoints(repository)
   const context: RunContext = { repository, runCache: new Map() }
+  // A source is a file, a chart's folder or a single object. Each pass skips the sources in this set, and
+  // adds those that it installs.
   const installedSourceIds = new Set<string>()
 
   // The bootstrap of Flux always counts, so it comes first.
   const bootstrapEntryPoints = entryPoints.filter(({ kind }) => kind === 'flux-bootstrap')
-  const bootstrapRuns = runUninstalledEntryPoints(bootstrapEntryPoints, installedSourceIds, context)
+  const bootstrapRuns = runAndMarkAsInstalled(bootstrapEntryPoints, installedSourceIds, context)
 
-  // A trial pass, on a copy of the set, drops the entry points that an earlier one installs.
-  const trialRuns = runUninstalledEntryPoints(entryPoints, new Set(installedSourceIds), context)
+  // A trial pass drops the entry points that an earlier one installs. Its runs are not final, so it works on
+  // a copy of the set.
+  const trialSourceIds = new Set(installedSourceIds)
+  const trialRuns = runAndMarkAsInstalled(entryPoints, trialSourceIds, context)
   // A backward pass over the rest drops those that a later one installs.
   const candidatesLastFirst = trialRuns.map(({ entryPoint }) => entryPoint).toReversed()
-  const independentRuns = runUninstalledEntryPoints(
-    candidatesLastFirst,
-    installedSourceIds,
-    context,
-  ).toReversed()
+  const independentRuns = runAndMarkAsInstalled(candidatesLastFirst, installedSourceIds, context).toReversed()
 
   // Suppose that A installs B in the trial. The backward pass may drop A, or find it installed with other
   // settings, so that nothing installs B any more. The last pass catches such a B.
-  const leftoverRuns = runUninstalledEntryPoints(entryPoints, installedSourceIds, context)
+  const leftoverRuns = runAndMarkAsInstalled(entryPoints, installedSourceIds, context)
   return [...bootstrapRuns, ...independentRuns, ...leftoverRuns]
 }
 
@@ -55,7 +59,7 @@ export function runIndependentEntryPoints(repository: Repository): readonly Entr
  * Runs the entry points in order, without their sources that are in `installedSourceIds`. It adds to that set
  * what each run installs.
  */
-function runUninstalledEntryPoints(
+function runAndMarkAsInstalled(
   entryPoints: readonly EntryPoint[],
   installedSourceIds: Set<string>,
   context: RunContext,

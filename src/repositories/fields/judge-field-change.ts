@@ -54,10 +54,11 @@ export function judgeFieldChange(
  * `sourceRef`.
  */
 function hasReferencedObject({ objects }: InstallerDefinition, field: InstallerField): boolean {
-  return objects.some(
-    ({ referringField }) =>
-      referringField?.key === field.object.pairingKey && referringField.field === field.dottedPath,
-  )
+  return objects.some(({ referringField }) => {
+    if (!referringField) return false
+    const { key: referringObjectKey, field: referringFieldPath } = referringField
+    return referringObjectKey === field.object.pairingKey && referringFieldPath === field.dottedPath
+  })
 }
 
 /** Checks whether the installer has the object that contains a field. */
@@ -86,6 +87,7 @@ function readFirstText(occurrences: readonly InstallerField[]): string {
 function judgeVersionChange({ version, definition }: InstallerComparison['after']): Verdict | null {
   const allowsAnyVersion = version === null || version === '*'
   if (!allowsAnyVersion) return null
+  // If the field still exists, as with `version: "*"`, the version was changed and not removed.
   const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
   if (hasVersionField) return null
   return createUnknownVerdict(t`Without a version, ${definition.tool} may install any later one.`)
@@ -96,7 +98,8 @@ function judgePolicyChange(
   tool: InstallerDefinition['tool'],
 ): Verdict {
   if (tool === 'Helmfile' && field.dottedPath === 'installed') {
-    // `installed: true` is harmless, and harmless fields have no occurrences.
+    // A field with a harmless value, such as `installed: true`, is not recorded. So if the field occurs after
+    // the change, its value is false.
     const isNowFalse = newOccurrences.length > 0
     return isNowFalse
       ? createEffectVerdict('release-uninstalled')

@@ -8,7 +8,8 @@ import { updateSetUps } from './update-set-ups.ts'
 import { sortNewHostManifests } from '../set-ups/item-order.ts'
 
 // Changes the answer to a question, and saves the settings that the new answer removes, so that switching
-// back restores them. A set-up is a feature that takes several settings, such as a proxy.
+// back restores them. What must be saved is the difference between two configs: `writtenConfig`, which an
+// answer gives by itself, and `userConfig`, which also has the user's own settings.
 
 /** A switch from one answer to another that is about to happen. */
 interface AnswerChange {
@@ -87,6 +88,7 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
 
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
     if (savedAnswer.answer === newAnswer) continue
+    // An older answer is kept as it is, or dropped if it has nothing to restore.
     const shouldRefresh = index < maxSimulatedSavedAnswers
     if (shouldRefresh) {
       answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
@@ -127,16 +129,17 @@ function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config
   let config = writtenConfig
   for (const source of answersToInheritFrom) {
     const inheritedValues = findInheritedValues(source, change)
-    // Passing the same config twice says that no value was just written, so an inherited value replaces no
-    // existing one.
-    config = restoreSavedValues(inheritedValues, { configBefore: config, configAfter: config }, change.charts)
+    // `restoreSavedValues` replaces only values that were written between the two configs. Here there are
+    // none, so an inherited value replaces no existing one.
+    const unchangedConfigs = { configBefore: config, configAfter: config }
+    config = restoreSavedValues(inheritedValues, unchangedConfigs, change.charts)
   }
   return config
 }
 
 /**
- * Simulates going to the new answer by way of `source`, once without and once with its saved values, and
- * returns the difference.
+ * Returns the saved values of `source` that would survive a switch from `source` to the new answer. It
+ * simulates that switch twice, without and with the saved values, and compares the results.
  */
 function findInheritedValues(source: SavedAnswer, change: AnswerChange): SavedValues {
   const { configWithoutValues, configWithValues } = simulateSavedAnswer(source, change)
@@ -150,7 +153,9 @@ function findInheritedValues(source: SavedAnswer, change: AnswerChange): SavedVa
  * saved answer C is rebuilt so that going on from B to C gives the same values as going from A directly to C.
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  if (change.charts.skipsSavedAnswerUpdate) return savedAnswer
+  // `simulateAnswer` sets this flag, so that a simulation starts no further ones.
+  const isInsideSimulation = change.charts.skipsSavedAnswerUpdate
+  if (isInsideSimulation) return savedAnswer
   const { configWithValues } = simulateSavedAnswer(savedAnswer, change)
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig: configWithValues }, change)
 }

@@ -5,8 +5,10 @@ import { applyPatch, isSameJson, type JsonObject, type SavedAnswer, type Config 
 // module. The newest entry comes first, and the entries of one question are adjacent.
 
 /** In the stored form of an answer, the field `choice` has the ID of the question. */
-const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string | undefined): boolean =>
-  savedAnswer.choice === questionId
+const getQuestionId = (savedAnswer: SavedAnswer): string => savedAnswer.choice
+
+const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string): boolean =>
+  getQuestionId(savedAnswer) === questionId
 
 /** Lists the saved answers to a question, the newest first. */
 export function listSavedAnswers(
@@ -38,8 +40,10 @@ export function listNewerSavedAnswers(
   const newerAnswers: SavedAnswer[] = []
   for (const savedAnswer of savedAnswers) {
     if (belongsToQuestion(savedAnswer, questionId)) return newerAnswers
-    const lastListedQuestionId = newerAnswers.at(-1)?.choice
-    const isNewestOfItsQuestion = !belongsToQuestion(savedAnswer, lastListedQuestionId)
+    // The entries of one question are adjacent, and its newest one comes first.
+    const lastListedAnswer = newerAnswers.at(-1)
+    const isNewestOfItsQuestion =
+      !lastListedAnswer || getQuestionId(lastListedAnswer) !== getQuestionId(savedAnswer)
     if (isNewestOfItsQuestion) newerAnswers.push(savedAnswer)
   }
   // The given question has never been changed.
@@ -65,7 +69,8 @@ export function rewriteSavedValues(
   { exceptQuestionId }: { readonly exceptQuestionId?: string } = {},
 ): Config {
   const rewrittenAnswers = config.aside.map((savedAnswer) => {
-    if (belongsToQuestion(savedAnswer, exceptQuestionId) || !hasSavedValues(savedAnswer)) return savedAnswer
+    const isExcepted = getQuestionId(savedAnswer) === exceptQuestionId
+    if (isExcepted || !hasSavedValues(savedAnswer)) return savedAnswer
     const { plain: writtenValues, wanted: userValues } = savedAnswer
     return { ...savedAnswer, plain: rewrite(writtenValues), wanted: rewrite(userValues) }
   })

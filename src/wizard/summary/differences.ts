@@ -22,6 +22,8 @@ export function compareSummaries(before: ConfigSummary, after: ConfigSummary): r
   const settingChanges = listSettingChanges(before, after)
   const canAnswersExplainChanges = answerChanges.length > 0 && !hasPartialSetUp(before, after, settingChanges)
   if (!canAnswersExplainChanges) return [...answerChanges, ...settingChanges]
+
+  // The changed answers stand for the settings that they write, so only the other settings get rows.
   const unexplainedIds = collectIds([...before.unexplainedSettings, ...after.unexplainedSettings])
   const unexplainedChanges = settingChanges.filter((change) =>
     isSettingOrParentListed(change.after, unexplainedIds),
@@ -74,7 +76,10 @@ function toUnsetRow(row: SummaryRow): SummaryRow {
   return { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
 }
 
-/** A summary hides implied rows, which only follow from other rows or from the starting point. */
+/**
+ * Checks whether a row reads differently now. A row that is implied before and after does not count, because
+ * a summary hides implied rows.
+ */
 function isVisibleChange({ before, after }: RowChange): boolean {
   const isHiddenOnBothSides = before.isImplied && after.isImplied
   if (isHiddenOnBothSides) return false
@@ -97,9 +102,10 @@ function listDifferingRows(
 }
 
 /**
- * Checks whether one summary has only part of a set-up (a feature that takes several settings). The set-up's
- * answer then reads "Off" although its remaining settings still apply, so the answers do not tell what has
- * changed. The sign of this is a setting that has kept its value, but is unexplained in only one summary.
+ * Checks whether one summary has only part of a set-up (a feature that takes several settings). For example,
+ * the user deletes one of a set-up's three settings. Its answer then changes to "Off", which is misleading,
+ * because the other two settings still apply. These two reveal the case: they have kept their values, but an
+ * answer explains them in only one of the summaries.
  */
 function hasPartialSetUp(
   before: ConfigSummary,

@@ -70,7 +70,9 @@ export function summariseConfig(
   const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
 
   const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
-  const installationRows = buildInstallationRows({ ...config, start: state.config.start })
+  // These rows describe the real release, but with the starting point that `asNewCluster` has inferred.
+  const inferredStartingPoint = state.config.start
+  const installationRows = buildInstallationRows({ ...config, start: inferredStartingPoint })
   const names = listReleaseNames(config)
   return {
     title: names.join(', '),
@@ -145,12 +147,11 @@ function collectListedGroups(rows: readonly SummaryRow[]): ReadonlySet<string> {
 }
 
 function shouldListEvenIfImplied(
-  { isCode, summaryOptions = {} }: SummaryRow,
+  { isCode: isFormFieldRow, summaryOptions = {} }: SummaryRow,
   listedGroups: ReadonlySet<string>,
 ): boolean {
-  // A row with `isCode` shows a form field instead of an answer. It carries the options of its question, but
-  // those options apply only to the answer.
-  if (isCode) return false
+  // The row of a form field carries the options of its question, but those options apply only to the answer.
+  if (isFormFieldRow) return false
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true
   return group !== undefined && listedGroups.has(group)
@@ -173,6 +174,7 @@ function hasEditedManifest(questionId: string, unexplainedSettings: readonly Set
   // A set-up is a feature that takes several settings. For each setting that holds a list, the set-up has a
   // function that recognises its own items.
   const setUp = setUps.find(({ question }) => question?.questionId === questionId)
+  // The manifest is judged on its own, without the rest of the values.
   const noOtherValues = {}
   for (const [dottedPath, belongsToSetUp] of Object.entries(setUp?.ownsItemByListPath ?? {})) {
     for (const { path, value } of unexplainedSettings) {
@@ -211,14 +213,13 @@ function buildStepRow(
   state: FormState,
 ): SummaryRow {
   const valueText = summariseStep(id, state.view, state.config)
-  const secondaryTexts = stepAnswers.map(
-    ({ summaryOptions }) => summaryOptions?.formatStepNote?.(state) ?? '',
-  )
+  // A question may supply a note for the row of its step, such as `Control plane × 3, etcd × 3`.
+  const stepNotes = stepAnswers.map(({ summaryOptions }) => summaryOptions?.formatStepNote?.(state) ?? '')
   return {
     id: `step/${id}`,
     stepId: id,
     title: translate(title),
     valueText,
-    secondaryText: secondaryTexts.join(''),
+    secondaryText: stepNotes.join(''),
   }
 }

@@ -8,13 +8,16 @@ import { getDottedValue } from '../../../wizard/form/conditions.ts'
 const controlPlaneStatefulSetPath = 'controlPlane.statefulSet'
 const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
+/** A volume claim with this class name gets the default class of the host cluster. */
+const defaultClassName = ''
+
 /** This path is relative to the settings of a StatefulSet. */
 const requiredAntiAffinityPath =
   'scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
 
 /** Returns the number of replicas of the control plane or of deployed etcd, whichever has more. */
 export function findMaxReplicas(effectiveValues: JsonObject): number {
-  return findLargestReplicaCount(effectiveValues, listStatefulSetPaths(effectiveValues))
+  return findLargestReplicaCountAmong(effectiveValues, listStatefulSetPaths(effectiveValues))
 }
 
 /** Returns how many nodes are needed so that replicas with a required anti-affinity can all be scheduled. */
@@ -22,13 +25,10 @@ export function countRequiredNodes(effectiveValues: JsonObject): number {
   const pathsWithAntiAffinity = listStatefulSetPaths(effectiveValues).filter((statefulSetPath) =>
     Array.isArray(getDottedValue(effectiveValues, `${statefulSetPath}.${requiredAntiAffinityPath}`)),
   )
-  return findLargestReplicaCount(effectiveValues, pathsWithAntiAffinity)
+  return findLargestReplicaCountAmong(effectiveValues, pathsWithAntiAffinity)
 }
 
-/**
- * Returns the storage class of the backing store's volume; empty for the default class, null if it needs no
- * volume.
- */
+/** Returns the storage class of the backing store's volume, or null if the store needs no volume. */
 export function findRequiredStorageClass(effectiveValues: JsonObject): string | null {
   const hasEtcd = isStoreEnabled(effectiveValues, 'etcd.deploy')
   const statefulSetPath = hasEtcd ? etcdStatefulSetPath : controlPlaneStatefulSetPath
@@ -38,7 +38,7 @@ export function findRequiredStorageClass(effectiveValues: JsonObject): string | 
     isStoreEnabled(effectiveValues, 'database.external') || isStoreEnabled(effectiveValues, 'etcd.external')
   if (hasExternalStore) return null
   const storageClass = getDottedValue(effectiveValues, `${claimPath}.storageClass`)
-  return typeof storageClass === 'string' ? storageClass : ''
+  return typeof storageClass === 'string' ? storageClass : defaultClassName
 }
 
 function isStoreEnabled(effectiveValues: JsonObject, storePath: string): boolean {
@@ -51,7 +51,10 @@ function listStatefulSetPaths(effectiveValues: JsonObject): readonly string[] {
 }
 
 /** Returns the largest number of replicas among these StatefulSets, and at least 1. */
-function findLargestReplicaCount(effectiveValues: JsonObject, statefulSetPaths: readonly string[]): number {
+function findLargestReplicaCountAmong(
+  effectiveValues: JsonObject,
+  statefulSetPaths: readonly string[],
+): number {
   const replicaCounts = statefulSetPaths.map((statefulSetPath) =>
     Number(getDottedValue(effectiveValues, `${statefulSetPath}.highAvailability.replicas`)),
   )

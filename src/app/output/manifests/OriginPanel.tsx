@@ -29,8 +29,8 @@ import {
 import { describeObjectPurpose } from './object-descriptions.ts'
 import styles from './OriginPanel.module.css'
 
-// The panel below the manifests that says where the selected line comes from. It names the line's origins,
-// which are the settings that decide it, or else the template of the chart.
+// The panel below the manifests that says where the selected line comes from. It names the line's origins, or
+// else the template of the chart. An origin (a `SettingTrace`) is a setting that decides the line.
 
 /** Matches the keys that add nothing to a title: a list index such as `0`, and `enabled`. */
 const uninformativeKeyPattern = /^(?:\d+|enabled)$/
@@ -60,15 +60,14 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const { line, requestedSettingPath, finding } = props
   const [selection, setSelection] = useState({ line, originIndex: 0 })
   const origins = listOriginsToShow(props)
-  // When the user moves to another line, its first origin is shown.
+  // The button counts the index up, and it wraps around here. On another line, the first origin is shown.
   const isSelectionForThisLine = selection.line === line
   const originIndex = isSelectionForThisLine ? selection.originIndex % origins.length : 0
   const origin = origins[originIndex]
   if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // `NextLineRunButton` jumps between the lines that one setting decides. The first origin may be only a part
-  // of the requested setting, such as one of its keys, but the button then covers the whole requested
-  // setting.
+  // The user may have asked for the lines of `resources`, while the first origin is only
+  // `resources.limits.cpu`. `NextLineRunButton` then still jumps between all lines of `resources`.
   const isRequestedOrigin = originIndex === 0 && requestedSettingPath !== undefined
   const settingPathForJumps = isRequestedOrigin ? requestedSettingPath : origin.settingPath
   return (

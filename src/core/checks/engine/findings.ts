@@ -55,6 +55,7 @@ function buildRuleContext(input: RuleInput): RuleContext {
   return {
     ...literalInput,
     values,
+    // The schema is checked against the values as they were given, before the adjustments above.
     schemaRejections: input.schemaRejections ?? validateValues(input.catalog, input.values),
     chartMinor: parseMinorNumber(input.catalog.minor) ?? 0,
     runningCluster: buildRunningClusterValues(input),
@@ -168,9 +169,9 @@ function verifyFixes(
   const judgedFindings = findings.map((finding) => judgeFixesByEdits(finding, context, placeholderPaths))
   // A file in the format before chart 0.20 must be converted as a whole. No chart could read a mix of old and
   // current settings.
+  const wasConvertedFromLegacyFormat = Boolean(context.convertedFromDistro)
   const hasLegacyFormat =
-    Boolean(context.convertedFromDistro) ||
-    judgedFindings.some(({ rule }) => rule === legacyValuesFormatRule.id)
+    wasConvertedFromLegacyFormat || judgedFindings.some(({ rule }) => rule === legacyValuesFormatRule.id)
   if (hasLegacyFormat) return judgedFindings.map(requireConfirmationForAllFixes)
   const adaptedFindings = adaptFixesToRunningCluster(judgedFindings, context)
   return downgradeHarmfulFixes(adaptedFindings, context)

@@ -40,8 +40,6 @@ const unspecifiedClassName = ''
 const gkePremiumClassName = 'premium-rwo'
 /** The default class of AKS is called `default`. */
 const aksDefaultClassName = 'default'
-/** The usual class for Hyperdisk is named after its disk type. */
-const hyperdiskType = hyperdiskTypeAndClassName
 /** EKS Auto Mode names its nodes after their instances, such as `i-0123456789abcdef0`. */
 const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
 
@@ -63,12 +61,13 @@ const scorePoints = {
 }
 
 /**
- * Returns the name of the best class on the host cluster, other than the class that is to be replaced. If the
- * classes were not read, returns the platform's usual fast class. Returns null if there is none.
+ * Returns the name of the best class on the host cluster. If the classes were not read, returns the
+ * platform's usual fast class. Returns null if there is none.
+ * @param replacedClassName a class that must not be recommended; empty if no named class is being replaced
  */
 export function recommendStorageClass(
   knownHost: StatedAndReadHostFacts,
-  replacedClassName = '',
+  replacedClassName = unspecifiedClassName,
 ): string | null {
   const { host, cluster } = knownHost
   if (!host?.storageClasses) return guessFastClass(knownHost)
@@ -109,8 +108,9 @@ function scoreClass(
   const kindRank = storageKindsBestFirst.length - storageKindsBestFirst.indexOf(storageKind)
   let score = scorePoints.perKindRank * kindRank
   // A class with a similar name usually has the same purpose.
+  const replacesNamedClass = replacedClassName !== unspecifiedClassName
   const hasSimilarName =
-    replacedClassName !== '' && (replacedClassName.startsWith(name) || name.startsWith(replacedClassName))
+    replacesNamedClass && (replacedClassName.startsWith(name) || name.startsWith(replacedClassName))
   if (hasSimilarName) score += scorePoints.similarName
   if (name === getPlatformFacts(platform).fastStorageClass) score += scorePoints.platformFastClass
   else if (name === gkePremiumClassName) score += scorePoints.gkePremiumClass
@@ -148,7 +148,8 @@ export function findHostStorageClass(
 
 /** Checks whether the default storage class is known to work on the nodes of the host cluster. */
 export function hasUsableDefaultClass({ cluster, host }: StatedAndReadHostFacts): boolean {
-  // If the classes were not read, we trust the default class on all platforms but EKS and GKE.
+  // If the classes were not read, we trust the default class, with two exceptions: EKS may lack the CSI
+  // driver for it, and some machine types of GKE cannot attach its disks.
   if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
   const defaultClass = findHostStorageClass(unspecifiedClassName, host)
   if (defaultClass === null || !isStorageClassUsable(defaultClass, host)) return false
@@ -227,7 +228,7 @@ export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts)
 
 function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
   if (isPersistentDiskType(diskType)) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
-  return diskType === hyperdiskType && googleMachineTypePatterns.noHyperdisk.test(machineType)
+  return diskType === hyperdiskTypeAndClassName && googleMachineTypePatterns.noHyperdisk.test(machineType)
 }
 
 /** Checks for a type of Google's Persistent Disk, such as `pd-ssd`, as opposed to Hyperdisk. */
@@ -245,6 +246,7 @@ export function getGoogleDiskType(storageClass: HostStorageClass): string {
   const wereParametersRead = diskType !== undefined
   // The driver creates `pd-standard` disks if the parameters of the class name no type.
   if (wereParametersRead) return diskType ?? 'pd-standard'
+  // Both GKE and OpenShift use Google's driver, each with its own class names: `premium-rwo` and `ssd-csi`.
   return guessDiskType(name, 'gke') ?? guessDiskType(name, 'openshift') ?? ''
 }
 

@@ -3,7 +3,7 @@ import type { HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement } from './check.ts'
 
 // Evaluates node selectors and node affinity against the nodes of the host cluster. Only a few labels of a
-// node are known, so the result of a check is true, false, or null if the facts do not tell.
+// node are known, so the result of a check may be unknown.
 
 /** The well-known node labels, and the field of `HostNode` that holds each value. */
 const nodeFieldsByLabel: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zone'>> = {
@@ -17,13 +17,16 @@ const nodeFieldsByLabel: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zo
   'failure-domain.beta.kubernetes.io/zone': 'zone',
 }
 
+/** The value of a node's label, or null if the node does not have the label. */
+type LabelValue = string | null
+
+/** Whether a node meets a requirement, or null if the host facts do not tell. */
+type MatchOrUnknown = boolean | null
+
 const integerPattern = /^[+-]?\d+$/
 
-/**
- * Returns the value of a label: null if the node does not have the label, and undefined if the host facts do
- * not tell.
- */
-export function readNodeLabel(node: HostNode, key: string): string | null | undefined {
+/** Returns the value of a label, or undefined if the host facts do not cover that label. */
+export function readNodeLabel(node: HostNode, key: string): LabelValue | undefined {
   const fieldName = Object.hasOwn(nodeFieldsByLabel, key) ? nodeFieldsByLabel[key] : undefined
   if (fieldName === undefined) return undefined
   const value = node[fieldName]
@@ -33,8 +36,8 @@ export function readNodeLabel(node: HostNode, key: string): string | null | unde
   return isAksNodeWithoutZone ? undefined : value
 }
 
-/** Checks whether a node meets all requirements for its labels. Returns null if that is not known. */
-export function checkNodeLabels(node: HostNode, requirements: readonly LabelRequirement[]): boolean | null {
+/** Checks whether a node meets all requirements for its labels. */
+export function checkNodeLabels(node: HostNode, requirements: readonly LabelRequirement[]): MatchOrUnknown {
   const results = requirements.map((requirement) => {
     if (isInvalidComparison(requirement)) return false
     const value = readNodeLabel(node, requirement.key)
@@ -42,7 +45,8 @@ export function checkNodeLabels(node: HostNode, requirements: readonly LabelRequ
     return isValueKnown ? checkLabelValue(value, requirement) : null
   })
   if (results.includes(false)) return false
-  return results.includes(null) ? null : true
+  const isAnyResultUnknown = results.includes(null)
+  return isAnyResultUnknown ? null : true
 }
 
 /** Checks for a `Gt` or `Lt` whose value is not an integer. Such a requirement matches no node. */
@@ -51,23 +55,22 @@ function isInvalidComparison({ operator, values }: LabelRequirement): boolean {
   return isComparison && !integerPattern.test(values[0] ?? '')
 }
 
-/**
- * Applies the operator of a requirement to the value of a label, which is null if the node lacks the label.
- */
-function checkLabelValue(value: string | null, { operator, values }: LabelRequirement): boolean | null {
+/** Applies the operator of a requirement to the value of a label. */
+function checkLabelValue(value: LabelValue, { operator, values }: LabelRequirement): MatchOrUnknown {
+  const hasLabel = value !== null
   switch (operator) {
     case 'Exists':
-      return value !== null
+      return hasLabel
     case 'DoesNotExist':
-      return value === null
+      return !hasLabel
     case 'In':
-      return value !== null && values.includes(value)
+      return hasLabel && values.includes(value)
     case 'NotIn':
-      return value === null || !values.includes(value)
+      return !hasLabel || !values.includes(value)
     case 'Gt':
-      return value !== null && Number(value) > Number(values[0])
+      return hasLabel && Number(value) > Number(values[0])
     case 'Lt':
-      return value !== null && Number(value) < Number(values[0])
+      return hasLabel && Number(value) < Number(values[0])
     default:
       return null
   }

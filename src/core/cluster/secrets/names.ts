@@ -31,17 +31,22 @@ const secretIdPattern = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secr
 /** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
 const referenceNamePattern =
   /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
-/** `secretKey` or `SECRET_KEY`. */
+/** `secretKey` or `SECRET_KEY`, in any spelling. Such a name suggests a secret. */
 const secretKeyPattern = /secret[-_]?key$/i
-/** External Secrets and charts also use `secretKey` and `…SecretKey` for the name of an entry in a Secret. */
-const secretEntryFieldPattern = /[sS]ecretKey$/
+/**
+ * Only the spellings `secretKey` and `…SecretKey` are ambiguous: External Secrets and charts also use them
+ * for the name of an entry in a Secret.
+ */
+const camelCaseSecretKeyPattern = /[sS]ecretKey$/
 /** Names whose value is as often a file path or the name of a Secret's entry as the secret itself. */
 const keyOrFilePattern = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
 /** `DB_PASSWORD`, `passphrase` or `rootpw`. */
 const passwordNamePattern = /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i
 /** Names whose value is a login such as `root:abc`, for etcdctl and curl: `ETCDCTL_USER`, `proxy-user`. */
 const loginNamePattern = /(?:etcdctl|etcd|proxy)[-_]user$/i
+/** `auth` or `basicAuth`, whose value may be just a method such as `basic`. */
 const authSuffixPattern = /auth$/i
+/** The `proxy_pass` of nginx, whose value is a URL and not a password. */
 const nginxProxyPassPattern = /^proxy.pass$/i
 /** `routing_key`, `erlangCookie` or `salt`. */
 const generatedKeySuffixPattern = /(?:[-_.]key|cookie|seed|pepper|salt)$/i
@@ -95,7 +100,9 @@ const lowerCaseNamePattern = /^[a-z._-]+$/
 /** `okta:admins@corp.example`. */
 const rbacSubjectPattern = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
 const digitsPattern = /^\d+$/
-const absolutePathPattern = /^[.~]?(?:\/[\w.-]+)+$/
+/** `/etc/TLS/tls.key`, `./key.pem` or `~/.ssh/id_rsa`. Unlike `isFilePath`, this allows capitals. */
+const anyCasePathPattern = /^[.~]?(?:\/[\w.-]+)+$/
+/** A path that starts like `/etc/`, or ends like `.pem`. */
 const usualFolderOrExtensionPattern =
   /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/
 
@@ -125,7 +132,7 @@ function hasHarmlessMeaning(name: string, value: string): boolean {
   // `PWD` is also the working directory.
   if (name === 'PWD') return isFilePath(value)
   if (nginxProxyPassPattern.test(name)) return value.includes('://')
-  if (secretEntryFieldPattern.test(name)) return looksLikeSecretEntryName(value)
+  if (camelCaseSecretKeyPattern.test(name)) return looksLikeSecretEntryName(value)
   // A duration is a lifetime, as in `token: 24h`, unless it is a password. A bare number may be a secret.
   const isDuration = isSmallNumberOrDuration(value) && !digitsPattern.test(value)
   return isDuration && !doesNameSuggestPassword(name)
@@ -136,14 +143,17 @@ function hasHarmlessMeaning(name: string, value: string): boolean {
  * than a reference to one. Ignores a domain before a `/`.
  */
 export function doesNameSuggestSecret(name: string): boolean {
+  // An annotation such as `checksum/secret` holds only a hash of the secret.
   if (name.startsWith('checksum/')) return false
   const localName = name.slice(name.lastIndexOf('/') + 1).slice(-maxExaminedNameLength)
-  const isKeyOrSecretId =
+  // These names come first, because the patterns below would miss them. For example, `accessKeyId` has the
+  // harmless suffix `id`.
+  const isKnownSecretName =
     secretIdPattern.test(localName) ||
     keyOrFilePattern.test(localName) ||
     secretKeyPattern.test(localName) ||
     keyVariablePattern.test(localName)
-  if (isKeyOrSecretId) return true
+  if (isKnownSecretName) return true
   if (referenceNamePattern.test(localName)) return false
   if (secretSuffixPattern.test(localName) || camelSecretSuffixPattern.test(localName)) return true
   return secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName)
@@ -216,7 +226,7 @@ export const isSmallNumberOrDuration = (text: string): boolean =>
 
 /** A password may begin with a slash too, so only the usual folders and extensions count. */
 function looksLikeMountedFile(text: string): boolean {
-  return absolutePathPattern.test(text) && usualFolderOrExtensionPattern.test(text)
+  return anyCasePathPattern.test(text) && usualFolderOrExtensionPattern.test(text)
 }
 
 function looksLikeDockerLogin(text: string): boolean {

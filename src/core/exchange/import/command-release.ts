@@ -36,7 +36,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 }
 
 export interface CommandRelease extends FoundRelease {
-  /** The contents in the script from which the command takes values. */
+  /** The texts that the script writes into the command's values files. */
   readonly usedFileContents: readonly InlineFileContent[]
   /** The failure to report if all of the command's values are in files outside the text. */
   readonly externalValuesFailure: ImportFailure | null
@@ -108,6 +108,8 @@ function mergeCommandFiles(
   const layers: ValuesLayerSource[] = [{ values }]
   const usedWrites: InlineFileContent[] = []
   const notes: ImportNote[] = []
+  // A guide may show the values in a code block without a file name. If the command has only one values file,
+  // `findWritesToFile` can take that block for the file.
   const isOnlyValuesFile = command.valuesFileNames.length === 1
   for (const fileName of resolveValuesFileNames(command)) {
     const writes = findWritesToFile(fileName, command, script, isOnlyValuesFile)
@@ -142,6 +144,7 @@ function resolveValuesFileNames(command: FoundCommand): readonly string[] {
 
 /** Returns the content of a file that `--set-file` names, or null if the script does not write it. */
 function findSetFileText(fileName: string, command: FoundCommand, script: ScriptContext): string | null {
+  // A file for `--set-file` is not a values file, so an unnamed block of values never stands for it.
   const isOnlyValuesFile = false
   const writes = findWritesToFile(fileName, command, script, isOnlyValuesFile)
   return writes.length === 0 ? null : joinWritesIntoText(writes)

@@ -55,6 +55,8 @@ export function planChartUpgrades(
   // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
+    // `file` is what the commands apply. `addedFileName` is set if the plan adds a file for this upgrade's
+    // values.
     const { file = getNewStateFile(input), addedFileName } = files.perUpgrade[index] ?? {}
     const laterReleases = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
@@ -85,11 +87,11 @@ export function planChartUpgrades(
 export function planKubernetesStages(
   input: PlanInput,
   startRelease: RenderedRelease,
-  stages: readonly KubernetesMinorUpgrade[],
+  minorUpgrades: readonly KubernetesMinorUpgrade[],
   fileName: string,
 ): readonly PlannedUpgrade[] {
   const upgrades: PlannedUpgrade[] = []
-  for (const { kubeMinor, edit } of stages) {
+  for (const { kubeMinor, edit } of minorUpgrades) {
     const from = upgrades.at(-1)?.to ?? startRelease
     const to = renderWithOverrides(input, from, applyEditToValues(from.overrides, edit))
     const upgrade = analyseUpgrade(from, to)
@@ -122,7 +124,8 @@ function listEffectNotes({ effects }: Upgrade): readonly string[] {
 }
 
 function needsNote({ name, severity }: ChangeEffect): boolean {
-  if (routineEffects.has(name) || getEffectGroup(name) === 'refused') return false
+  const isRefusal = getEffectGroup(name) === 'refused'
+  if (routineEffects.has(name) || isRefusal) return false
   return severity !== 'info' || etcdVersionEffects.has(name)
 }
 

@@ -113,6 +113,8 @@ function describeAlertCoverage(renderedAlerts: ReadonlySet<unknown>): readonly R
   if (missingAlerts.length > 0) {
     blocks.push(runbookBlock.text(t`Not available with these settings: ${missingAlerts.join(', ')}.`))
   }
+  // The current PrometheusRule defines both of these alerts whenever there is etcd. If the one for the size
+  // is missing, the rule in the values is outdated or was edited.
   const isEtcdWatched = renderedAlerts.has('VClusterEtcdQuorumLost')
   const isEtcdSizeWatched = renderedAlerts.has('VClusterEtcdSizeUnknown')
   if (isEtcdWatched && !isEtcdSizeWatched) {

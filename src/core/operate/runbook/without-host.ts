@@ -50,9 +50,10 @@ export function buildHostlessRunbookSections(cluster: HostlessCluster): readonly
 
 /** Returns one section for each step of the installation; none if the virtual cluster exists already. */
 function buildInstallSections({ config, catalog, machines }: HostlessCluster): readonly RunbookSection[] {
-  const installMethod = findHostlessInstaller(installerSupportById[machines.deploymentMode])
-  if (config.release.isUpgrade || !installMethod) return []
-  const steps = buildHostlessInstallSteps(installMethod, config, catalog, valuesFile)
+  // The lookup gives null only for an installer that needs a host cluster, so never for these two modes.
+  const hostlessInstaller = findHostlessInstaller(installerSupportById[machines.deploymentMode])
+  if (config.release.isUpgrade || !hostlessInstaller) return []
+  const steps = buildHostlessInstallSteps(hostlessInstaller, config, catalog, valuesFile)
   return steps.map(({ id, title, commands, result, note }) => {
     const commandBlock = runbookBlock.command(commands, formatStepNote(result, note))
     if (id !== 'install') return { id, title, blocks: [commandBlock] }
@@ -154,9 +155,10 @@ function buildChangeSettingsSection({ config, catalog, machines }: HostlessClust
 }
 
 function buildHostlessUpgradeSection({ config, machines }: HostlessCluster): RunbookSection {
-  const installMethod = findHostlessInstaller(installerSupportById[machines.deploymentMode])
+  // As in `buildInstallSections`, the lookup always succeeds for these two modes.
+  const hostlessInstaller = findHostlessInstaller(installerSupportById[machines.deploymentMode])
   const versionPlaceholder = 'VERSION'
-  const upgradeCommand = installMethod?.buildUpgradeCommand(
+  const upgradeCommand = hostlessInstaller?.buildUpgradeCommand(
     config.release.name,
     versionPlaceholder,
     valuesFile,

@@ -173,7 +173,7 @@ export function buildChartServiceAccount(
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: {
-      name: isTruthyInGo(name) ? (toGoStringOrNull(name) ?? '') : emulateUnquotedValue(defaultName),
+      name: isTruthyInGo(name) ? toGoString(name) : emulateUnquotedValue(defaultName),
       namespace: emulateUnquotedValue(context.release.namespace),
       labels: {
         ...buildRbacLabels(context),

@@ -251,7 +251,9 @@ function reportSingleReplicaAndMember({ topology, runningCluster }: RuleContext)
     title: t`No failover`,
     message: t`The API stops if the only control-plane pod or the only etcd member fails.`,
   }
-  const canScaleBoth = runningCluster === null && !hasSingleDataVolume(topology)
+  // Adding members to a running etcd takes more than a change of values, so only a new cluster gets the fix.
+  const isNewCluster = runningCluster === null
+  const canScaleBoth = isNewCluster && !hasSingleDataVolume(topology)
   if (!canScaleBoth) return finding
   const scaleBothFix = fix.toConfirm(
     t`Survive one failed node`,
@@ -285,8 +287,8 @@ function isRoleDisabled(values: JsonObject): boolean {
 }
 
 /**
- * Checks whether the control plane keeps its data on one specific volume, which several replicas cannot
- * share.
+ * Checks whether the setting `dataVolume` gives the control plane one specific volume, which several replicas
+ * cannot share.
  */
 function hasSingleDataVolume(topology: RuleContext['topology']): boolean {
   return topology.dataVolumeKind === 'volume'

@@ -6,7 +6,8 @@ import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 
 // This rule reports several control-plane replicas on SQLite, the default store, whose file they cannot
-// share.
+// share. A special case is an "undeclared" external store: `backingStore` selects SQLite, but a data source
+// or a k3s flag points to an external store.
 
 /** Later charts exit at startup if there are several replicas and `backingStore` selects SQLite. */
 const lastMinorWithoutReplicaCheck = 20
@@ -37,6 +38,7 @@ export const sqliteReplicasRule: Rule = {
     const { topology, chartMinor, deploymentMode } = context
     const { declaredStore, controlPlaneReplicas } = topology
     if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
+    // Chart 0.20 does not look at `backingStore` at startup, so its replicas can use the undeclared store.
     const canShareExternalStore =
       hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck
     if (canShareExternalStore) return []
@@ -74,10 +76,7 @@ export const sqliteReplicasRule: Rule = {
   },
 }
 
-/**
- * Checks whether a data source or a k3s flag points to an external store, although `backingStore` selects
- * SQLite. `topology.store` is the store that is really used, and `declaredStore` is what `backingStore` says.
- */
+/** `topology.store` is the store that is really used, whereas `declaredStore` is what `backingStore` says. */
 function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
   return topology.store !== 'sqlite'
 }
@@ -120,23 +119,25 @@ function describeSqliteReplicas(context: RuleContext): string {
 /** Offers three fixes, the most likely one as the main fix: deployed etcd, embedded etcd, or one replica. */
 function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' | 'alternatives'> {
   const { topology, runningCluster, values } = context
-  const disableStoreEdits = topology.enabledStores.map((store) => editValue.unset(storeEnabledPaths[store]))
+  // The declared store is SQLite here, so the only store that can be enabled is SQLite itself.
+  const unsetExplicitSqliteEdits = topology.enabledStores.map((store) =>
+    editValue.unset(storeEnabledPaths[store]),
+  )
   const deployedEtcdFix = fix.toConfirm(
     chooseDeployedEtcdFixTitle(context),
-    ...disableStoreEdits,
+    ...unsetExplicitSqliteEdits,
     editValue.set(valuePaths.deployedEtcdEnabled, true),
     editValue.set(valuePaths.etcdReplicas, 3),
     editValue.set(valuePaths.controlPlaneReplicas, 3),
   )
   const embeddedEtcdFix = fix.toConfirm(
     t`Use embedded etcd with 3 replicas`,
-    ...disableStoreEdits,
+    ...unsetExplicitSqliteEdits,
     editValue.set(valuePaths.embeddedEtcdEnabled, true),
     editValue.set(valuePaths.controlPlaneReplicas, 3),
   )
   const oneReplicaFix = fix.toConfirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
 
-  // The declared store is SQLite here, so an enabled store means that the user has enabled SQLite explicitly.
   const isSqliteExplicit = topology.enabledStores.length > 0
   const shouldKeepSqlite = runningCluster !== null || isSqliteExplicit
   if (shouldKeepSqlite) return { fix: oneReplicaFix, alternatives: [embeddedEtcdFix, deployedEtcdFix] }

@@ -100,10 +100,10 @@ function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): rea
   const tolerations = read.objectList(workload.podSpec, ['tolerations'])
   if (isTolerated(systemPoolTaint, tolerations)) return []
 
-  // CoreDNS also gets the node selector of the tenants' pods.
-  const causePath =
-    findConfiningSettingPath(context.values, workload.schedulingPath, requiresSystemPool) ??
-    tenantNodeSelectorPath
+  const ownSettingPath = findConfiningSettingPath(context.values, workload.schedulingPath, requiresSystemPool)
+  // If no setting of its own confines the workload, it is CoreDNS, which also gets the node selector of the
+  // tenants' pods.
+  const causePath = ownSettingPath ?? tenantNodeSelectorPath
   let finding: RawFinding = {
     paths: [causePath],
     message: t`With EKS Auto Mode, the ${workload.podsDisplayName} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
@@ -140,6 +140,7 @@ function checkCorednsComputeClass({ values }: RuleContext): readonly RawFinding[
   }
   // The report that this rule is based on is not about the predefined classes.
   if (predefinedClassPattern.test(className)) finding = { ...finding, severity: 'info' }
+  // Removing the label from the tenants' selector would move all their pods too, so that is not offered.
   if (isSelectedForTenants) return [finding]
   return [{ ...finding, fix: fix.toConfirm(t`Remove it`, editValue.unset(labelPath)) }]
 }

@@ -81,6 +81,8 @@ export const legacyValuesFormatRule: Rule = {
 
 function checkLegacySettings({ overrides, catalog, schemaRejections }: RuleContext): readonly RawFinding[] {
   const isWholeFileLegacy = !hasCurrentFormatSetting(overrides, catalog)
+  // The advice to convert suits only a file that is old as a whole. In a current file, an old nested key is
+  // left to the rule for unknown keys.
   const candidatePaths = isWholeFileLegacy
     ? [...legacyTopLevelPaths, ...legacyNestedPaths]
     : legacyTopLevelPaths
@@ -93,10 +95,10 @@ function checkLegacySettings({ overrides, catalog, schemaRejections }: RuleConte
     : t`Settings in the format before 0.20: ${settingNames}. Replace them with current ones.`
   const findingPaths = dottedPaths.map(splitDottedPath)
 
-  // Converting the file resolves all schema errors, so this finding covers them too. A single old key may
-  // just be a mistake in a current file.
+  // A single old key may just be a mistake in a current file.
   const needsConversion = isWholeFileLegacy && dottedPaths.length > 1
   if (needsConversion) {
+    // Converting the file resolves all schema errors, so this finding covers their paths too.
     for (const { path = [] } of schemaRejections) {
       if (path.length > 0) findingPaths.push(path)
     }

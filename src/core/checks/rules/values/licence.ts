@@ -168,6 +168,7 @@ function listUnlicensedFeatures(context: RuleContext): readonly FeatureInUse[] {
   })
 }
 
+/** Returns one finding for all the settings that enable the same feature. */
 function reportUnlicensedFeature(
   context: RuleContext,
   featureUses: readonly FeatureInUse[],
@@ -184,9 +185,10 @@ function reportUnlicensedFeature(
   const willCertainlyFail = statedLicence === 'none' && feature.needsProImage
   if (willCertainlyFail) finding = { ...finding, severity: 'error' }
 
-  // Only a new virtual cluster is offered another architecture, and not one that uses the certified FIPS
-  // build.
-  if (context.runningCluster || usesFips(context.values)) return [finding]
+  // The free alternative is another architecture, so it is offered only for a new virtual cluster. A user who
+  // has chosen the certified FIPS build is not offered it either.
+  const canChangeArchitecture = !context.runningCluster && !usesFips(context.values)
+  if (!canChangeArchitecture) return [finding]
   const freeAlternativeFix = buildFreeAlternativeFix(context, feature)
   return freeAlternativeFix ? [{ ...finding, fix: freeAlternativeFix }] : [finding]
 }
@@ -194,7 +196,8 @@ function reportUnlicensedFeature(
 function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): string {
   const requirement = t`${translate(feature.name)}: a vCluster Platform licence is required (${feature.tier}).`
   const advice = describeFreeAlternative(context, feature)
-  return advice === '' ? requirement : `${requirement} ${advice}`
+  const hasFreeAlternative = advice !== ''
+  return hasFreeAlternative ? `${requirement} ${advice}` : requirement
 }
 
 /** Names an alternative that needs no licence and works for this installation; empty if there is none. */
@@ -209,11 +212,15 @@ function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): s
   return featuresReplacedByCommand.has(feature.name) ? adaptCommandAdvice(context, advice) : advice
 }
 
-/** Adapts the advice to stop or remove the control plane to the way it is installed. */
+/**
+ * Adapts the advice to stop or remove the control plane to its installer. The result is empty if no such
+ * command exists.
+ */
 function adaptCommandAdvice({ cluster, deploymentMode }: RuleContext, advice: string): string {
   // The vCluster CLI neither pauses nor deletes a Standalone machine.
   if (deploymentMode === 'standalone') return ''
-  const installerId = cluster.previous?.installer?.tool ?? cluster.tool
+  const runningInstallerId = cluster.previous?.installer?.tool
+  const installerId = runningInstallerId ?? cluster.tool
   if (!installerId) return advice
   const installer = installerTraitsById[installerId]
   if (!installer.isGitOps) return advice

@@ -24,7 +24,7 @@ export function findOfflineChartRepositoryUrl({ overrides }: Pick<Config, 'overr
 }
 
 /**
- * Returns the chart with the URL of the user's registry in its field `folder`. The URL is null for the public
+ * Adds the URL of the user's registry to a chart. The URL is null if the chart comes from the public
  * repository.
  */
 export function toChartWithRepositoryUrl(
@@ -32,7 +32,8 @@ export function toChartWithRepositoryUrl(
   chartOrVersion: ChartVersionOrDetails,
 ): ChartDetails {
   const chart = typeof chartOrVersion === 'string' ? { chartVersion: chartOrVersion } : chartOrVersion
-  return { ...chart, folder: findOfflineChartRepositoryUrl(config) }
+  const ociRepositoryUrl = findOfflineChartRepositoryUrl(config)
+  return { ...chart, folder: ociRepositoryUrl }
 }
 
 /**
