@@ -44,13 +44,18 @@ import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-cha
 export interface ReleaseInput extends HelmSetOptionValues {
   readonly file?: readonly PathOrText[] | undefined
   readonly chart?: string | undefined
-  /** Selects the virtual cluster if the files contain several. Defaults to `name`. */
+  /**
+   * The `--release` option, which selects the virtual cluster if the files contain several. Defaults to
+   * `name`.
+   */
   readonly release?: string | undefined
-  /** The result of evaluating the whole repository. If set, it is used instead of importing the files. */
+  /**
+   * The release as the evaluation of the whole repository gives it. If it is set, the files are not imported.
+   */
   readonly releaseFromRepository?: ImportedRelease | undefined
   /**
-   * The file as imported with the rest of its folder. Supplies the name, version and installer that other
-   * files give it.
+   * The release as the import of the file's whole folder gives it. The file is still imported by itself, and
+   * takes only the name, version and installer from here.
    */
   readonly releaseFromFolder?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
@@ -136,34 +141,51 @@ export async function loadRelease(
     chartOption,
   )
 
-  const { importResult: resultBeforeSetOptions, referencedFiles } = await importFiles(
-    io,
-    input,
-    vclusterFiles,
-    chartOption,
-  )
-  const wrapperValues = mergeValuesInOrder(wrapperValuesByFile)
-  const vclusterPath = userChart?.valuesPrefix ?? []
-  const { imported: importResult, wrapperValues: wrapperValuesAfterSetOptions } = resultBeforeSetOptions.ok
-    ? await applyHelmSetOptions(io, input, { imported: resultBeforeSetOptions, vclusterPath, wrapperValues })
-    : { imported: resultBeforeSetOptions, wrapperValues }
+  const importedFiles = await importFiles(io, input, vclusterFiles, chartOption)
+  const { importResult, wrapperValues } = await applySetOptionsIfImported(io, input, {
+    importResult: importedFiles.importResult,
+    vclusterPath: userChart?.valuesPrefix ?? [],
+    wrapperValues: mergeValuesInOrder(wrapperValuesByFile),
+  })
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
   const chart = chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult))
-  const versionFromComment = reportVersionFromComment(io, vclusterFiles, importResult)
+  const versionFromComment = reportHeaderVersion(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
     restoreWholeFile: restoreFirstFile,
-    referencedFiles,
+    referencedFiles: importedFiles.referencedFiles,
     importResult,
     rewriteValuesInFile: createFileRewriter(
       vclusterFiles[0] ?? emptyValuesFile,
       buildImportOptions(input, chartOption),
     ),
-    chart: userChart ? userChart.withWrapperValues(wrapperValuesAfterSetOptions) : chart,
+    chart: userChart ? userChart.withWrapperValues(wrapperValues) : chart,
     versionFromComment,
     ...resolveNames(input, importResult, defaultNames),
   }
+}
+
+/**
+ * Applies options such as `--set` to the values of vCluster and of a wrapper chart, unless the import has
+ * failed.
+ */
+async function applySetOptionsIfImported(
+  io: ReadingIo,
+  input: ReleaseInput,
+  {
+    importResult,
+    vclusterPath,
+    wrapperValues,
+  }: {
+    readonly importResult: ImportResult
+    readonly vclusterPath: readonly string[]
+    readonly wrapperValues: JsonObject
+  },
+): Promise<{ readonly importResult: ImportResult; readonly wrapperValues: JsonObject }> {
+  if (!importResult.ok) return { importResult, wrapperValues }
+  const result = await applyHelmSetOptions(io, input, { imported: importResult, vclusterPath, wrapperValues })
+  return { importResult: result.imported, wrapperValues: result.wrapperValues }
 }
 
 /** Returns the release name and namespace, each only if the options or the files give it. */
@@ -213,8 +235,10 @@ async function importFiles(
   chartOption: ChartOption,
 ): Promise<ImportedFiles> {
   const hasChartOption = chartOption !== null
-  const filesToImport =
-    hasChartOption || isFromFolderScan(input) ? files : await addDependencyVersions(io, files)
+  // The values file of a wrapper chart gets its vCluster version from the dependencies of that chart, unless
+  // `--chart` or the scan of a folder supplies the version.
+  const isVersionSupplied = hasChartOption || isFromFolderScan(input)
+  const filesToImport = isVersionSupplied ? files : await addDependencyVersions(io, files)
   const importResult =
     input.releaseFromRepository ??
     applyFolderIdentity(
@@ -223,12 +247,15 @@ async function importFiles(
     )
   if (!importResult.ok) return { importResult, referencedFiles: [] }
 
-  const shouldIgnoreVersionComment = hasChartOption || input.ignoresHeader
-  const release = shouldIgnoreVersionComment ? dropHeaderVersion(importResult) : importResult
-  const usedValuesSources = release.usedObjects
+  const shouldIgnoreHeaderVersion = hasChartOption || input.ignoresHeader
+  const importedRelease = shouldIgnoreHeaderVersion ? dropHeaderVersion(importResult) : importResult
+  const usedValuesSources = importedRelease.usedObjects
   const referencedFiles = [...listSourceFiles(usedValuesSources, input.valuesSources ?? [])]
   // Positions of settings must also be found in the referenced files.
-  return { importResult: await locateValuesAlsoInReferencedFiles(release, referencedFiles), referencedFiles }
+  return {
+    importResult: await locateValuesAlsoInReferencedFiles(importedRelease, referencedFiles),
+    referencedFiles,
+  }
 }
 
 function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): ImportOptions {
@@ -272,10 +299,9 @@ async function chooseChart(
 }
 
 /**
- * If a comment at the top of a file has decided the chart version, this prints a note and returns that
- * version.
+ * If the header comment of a file has decided the chart version, this prints a note and returns that version.
  */
-function reportVersionFromComment(
+function reportHeaderVersion(
   io: ReadingIo,
   files: readonly NamedText[],
   importResult: ImportResult,
@@ -291,8 +317,8 @@ function resolveNames(
   defaultNames: ReleaseNames,
 ): Pick<LoadedRelease, 'release' | 'defaultedFields'> {
   const namesInFiles = importResult.ok ? importResult.release : {}
-  // `helm template` has a fixed default name, whatever the values. Other commands default to the name that
-  // selectors in the values use.
+  // A command that imitates `helm template` passes `helmTemplateDefaults`, and keeps those names whatever the
+  // values say. Other commands default to the name that selectors in the values use.
   const imitatesHelmTemplate = defaultNames === helmTemplateDefaults
   const fallbackNames =
     importResult.ok && !imitatesHelmTemplate
@@ -313,8 +339,8 @@ function createFileRewriter(
   { name, text }: NamedText,
   importOptions: ImportOptions,
 ): LoadedRelease['rewriteValuesInFile'] {
-  return async (release, values) => {
-    const replacement = await writeValuesBackOrExtract(text, release, values, importOptions)
+  return async (importedRelease, values) => {
+    const replacement = await writeValuesBackOrExtract(text, importedRelease, values, importOptions)
     // If the place of the values was not found, the result is a new values file and not an edit of this one.
     const isEditOfFile = replacement.isWholeFile
     const changedFile = { name, before: text, after: replacement.text }

@@ -97,6 +97,7 @@ function describeEffects({ planInput, plan }: ClusterPlan): string {
   const hasNothingToDo = plan.steps.length === 0
   if (hasNothingToDo) return t`No changes to the running cluster`
   const sentences = new Set<string>()
+  // A plan that has steps, but no upgrade among them, has found no way to apply the change.
   const isUpgradeImpossible = plan.upgrades.length === 0
   if (isUpgradeImpossible) sentences.add(t`This virtual cluster cannot be changed in this way.`)
   for (const effect of listChangeEffects(planInput.runningRelease, planInput.newRelease)) {

@@ -15,7 +15,7 @@ import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 // diagnoses it. A recognised message has several possible causes, which are shown one by one. To narrow them
 // down, the user can add the output of further commands.
 
-/** A recognised message, with its causes. */
+/** A recognised message. Its possible causes are in the inherited field `answers`. */
 export interface ExplainedMessage extends DiagnosedMessage {
   readonly kind: 'found'
   /** Further symptoms in the same text. */
@@ -67,10 +67,13 @@ interface DiagnosisState extends ResultState {
 
 type StateUpdate = Partial<DiagnosisState>
 
-/** Resolves with null if a newer diagnosis has replaced it, or if it was cancelled. */
+/** Resolves with the update to show, or with null if the task was cancelled or replaced by a newer one. */
 type DiagnosisTask = () => Promise<StateUpdate | null>
 
 const maxFileBytes = 20 * 1024 * 1024
+
+/** The update of a task that has finished, but leaves the shown result as it is. */
+const keepShownResult: StateUpdate = {}
 
 const emptyResultState: ResultState = {
   typedOutput: '',
@@ -94,11 +97,12 @@ export const useDiagnosisState = create<DiagnosisState>()(() => ({
 
 const { getState, setState } = useDiagnosisState
 
-/** The diagnosis in progress. It starts again if a name changes meanwhile. */
+/** The diagnosis in progress. It is kept so that `refreshDiagnosis` can run it again with changed names. */
 let pendingTask: DiagnosisTask | null = null
 
 /** Diagnoses a text, and shows the result. */
 export function startDiagnosis(text: string): void {
+  // A blank text has nothing to diagnose, so it only replaces the content of the text field.
   if (text.trim() === '') return setTypedDiagnosisText(text)
   const startUpdate: StateUpdate = { isDiagnosing: true, inputError: null }
   setState(getState().stage === 'ask' ? { ...startUpdate, text } : startUpdate)
@@ -110,6 +114,7 @@ export function startDiagnosis(text: string): void {
 
 /** Adds the output of another command to the text, and diagnoses both together. */
 export function addDiagnosisOutput(output: string): void {
+  // A blank output has nothing to diagnose, so it only replaces the content of the text field.
   if (output.trim() === '') return setTypedDiagnosisText(output)
   setState({ isDiagnosing: true, inputError: null })
   void runTask(() => diagnoseWithOutput(output))
@@ -185,8 +190,9 @@ function addText(text: string): void {
 async function runTask(task: DiagnosisTask): Promise<void> {
   pendingTask = task
   const update = await task()
-  // Whatever replaced or cancelled this task has already set `pendingTask`.
-  if (!update) return
+  // After a replacement, `pendingTask` belongs to the newer task, and must not be cleared.
+  const wasCancelledOrReplaced = update === null
+  if (wasCancelledOrReplaced) return
   pendingTask = null
   setState({ ...update, isDiagnosing: false })
 }
@@ -201,7 +207,8 @@ async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
   const combinedText = text.trim() === '' ? output : `${text}\n${output}`
   const combinedResult = await diagnose(combinedText, { symptomId })
   if (!combinedResult) return null
-  if (combinedResult.kind === 'too-long' && text !== '') return { inputError: 'too-long-together' }
+  const isTooLongTogether = combinedResult.kind === 'too-long' && text !== ''
+  if (isTooLongTogether) return { inputError: 'too-long-together' }
 
   const combinedUpdate: StateUpdate = {
     ...buildResultUpdate(combinedResult, combinedText),
@@ -212,7 +219,29 @@ async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
   if (stage === 'answer')
     return { ...combinedUpdate, causeIndex: findSameCauseIndex(combinedResult, shownMessage, causeIndex) }
 
-  // The page asked for more, but the old message still wins. The output alone may contain a new one.
+  return diagnoseOutputAlone({ output, combinedText, shownMessage, symptomId, causeIndex })
+}
+
+/** An output that the user has added, with the state of the page at that time. */
+interface AddedOutput {
+  readonly output: string
+  readonly combinedText: string
+  readonly shownMessage: ExplainedMessage
+  readonly symptomId: string | null
+  readonly causeIndex: number
+}
+
+/**
+ * Looks for a new message in the added output, which the shown message outranks in the combined text. If
+ * there is none, the page moves on to the next cause of the shown message.
+ */
+async function diagnoseOutputAlone({
+  output,
+  combinedText,
+  shownMessage,
+  symptomId,
+  causeIndex,
+}: AddedOutput): Promise<StateUpdate | null> {
   const outputResult = await diagnose(output, { symptomId })
   if (!outputResult) return null
   const hasNewMessage = outputResult.kind === 'found' && !hasSameFirstCause(outputResult, shownMessage)
@@ -227,7 +256,7 @@ async function refreshMessage(
 ): Promise<StateUpdate | null> {
   const result = await diagnose(text, { symptomId })
   if (!result) return null
-  if (result.kind !== 'found') return {}
+  if (result.kind !== 'found') return keepShownResult
   const { causeIndex } = getState()
   const isCauseShown = causeIndex < oldMessage.answers.length
   return {
@@ -242,7 +271,7 @@ async function refreshInconclusiveResult(
 ): Promise<StateUpdate | null> {
   const result = await diagnose(text, { symptomId })
   if (!result) return null
-  return result.kind === 'unknown' ? { inconclusiveResult: result } : {}
+  return result.kind === 'unknown' ? { inconclusiveResult: result } : keepShownResult
 }
 
 /** Asks the worker for a diagnosis. Null if a newer text has replaced this one. */
@@ -276,9 +305,10 @@ function toResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
 function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText = text): StateUpdate {
   const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
+    const needsMoreOutput = result.next !== null
     return {
       ...resetState,
-      stage: result.next === null ? 'answer' : 'more',
+      stage: needsMoreOutput ? 'more' : 'answer',
       recognisedMessage: result,
       recognisedText,
     }
@@ -291,7 +321,8 @@ function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { recognisedMessage: message, resultCount } = getState()
   const causes = message?.answers ?? []
-  const canShowCause = causes[causeIndex] !== undefined && message?.next === null
+  const needsMoreOutput = message?.next !== null
+  const canShowCause = causes[causeIndex] !== undefined && !needsMoreOutput
   return {
     stage: canShowCause ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),

@@ -38,7 +38,7 @@ export interface LintVerdict {
   readonly hostCheckResults: readonly AnsweredCheck[]
 }
 
-/** The two sources that can accept findings: the team's file, and comments in the values files. */
+/** The values files with the other files of their folder, and the content of the team's file. */
 export interface TeamAndValuesFiles extends ValuesAndFolderFiles {
   readonly team: TeamConfig | null
 }
@@ -112,8 +112,8 @@ function buildConfig(importedRelease: ImportedRelease, configWithoutValues: Conf
     release: { ...release, isUpgrade: release.isUpgrade || isProbablyInstalled(importedRelease) },
     cluster: addInstaller(cluster, importedRelease),
     overrides: importedRelease.values,
-    // The page asks about unknown facts of the host cluster. Here nobody can be asked, so all answers are
-    // "not sure".
+    // The page asks about unknown facts of the host cluster, and stores the answers in `confirmedChecks`.
+    // Here nobody can be asked, so all answers are "not sure".
     confirmedChecks: notSureAnswersToAllQuestions,
   }
 }
@@ -155,6 +155,7 @@ function buildRuleEnvironment(
   importedRelease: ImportedRelease,
   teamAndFiles: TeamAndValuesFiles,
 ): DeriveOptions {
+  const teamPolicy = createTeamCheck(importedRelease, teamAndFiles)
   return {
     ...createCliEnvironment(),
     ...collectFixSafetyContext(importedRelease, teamAndFiles),
@@ -163,7 +164,7 @@ function buildRuleEnvironment(
     valuesFileText: importedRelease.valuesFileText,
     hasVclusterPlatform: importedRelease.kind === 'platform',
     convertedFromDistro: importedRelease.convertedFromDistro,
-    team: createTeamCheck(importedRelease, teamAndFiles),
+    team: teamPolicy,
   }
 }
 
@@ -224,12 +225,17 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
     const isOnlyInformation = remark.kind === 'note'
     if (isOnlyInformation) continue
     const finding = toFileFinding(remark)
-    findings.push(finding.severity === 'error' ? { ...finding, fix: resaveFix } : finding)
+    // The import has succeeded, so an error can only be a syntax defect that the import has repaired.
+    const isRepairedBySaving = finding.severity === 'error'
+    findings.push(isRepairedBySaving ? { ...finding, fix: resaveFix } : finding)
   }
   return findings
 }
 
-/** Converts a remark about an unreadable file or an ignored key to a finding. */
+/**
+ * Converts a remark to a finding. The remark is about unreadable text, or else about a key that Helm ignores
+ * because it appears twice.
+ */
 function toFileFinding(remark: FileRemark & { readonly column?: number }): Finding {
   const { kind, message, line = 1, column = 1, file, path } = remark
   const rule = kind === 'unreadable' ? fileRules.unreadableFile : fileRules.duplicateKey

@@ -81,6 +81,7 @@ export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditOb
   const { cluster, change } = request
   if (replacesVariable(change)) return 'indirect'
   const currentPlace = findPlaceOfSetting(cluster, change.path)
+  // A new setting has no old value whose form in the file could stand in the way.
   const isNewSetting = change.before === undefined
   if (isNewSetting) return chooseKeyEdit(request, currentPlace)
 
@@ -92,8 +93,8 @@ export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditOb
 }
 
 /**
- * Chooses the place in which to set a YAML key. If possible, a value is replaced in `currentPlace`, where it
- * is set now.
+ * Chooses the place in which to set a YAML key. The first attempt replaces the value in `currentPlace`, where
+ * it is set now, if that is safe. In all other cases, `pickNewPlace` decides.
  */
 function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): FileEdit | EditObstacle {
   const { cluster, change, chartDefaults, sharing, failedAttemptCount } = request
@@ -111,7 +112,8 @@ function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): 
     const hasUnsafeCandidate = candidatePlaces.length > safePlaces.length
     return hasUnsafeCandidate ? 'shared' : 'indirect'
   }
-  // The current place still sets the value, so a removal is written as an override with the chart default.
+  // A key cannot be removed through another place, because the old value stays in `currentPlace`. So a
+  // removal is written as an override with the chart default.
   const isRemoval = after === undefined
   const value = isRemoval ? (getAtPath(chartDefaults, path) ?? null) : after
   return { ...newPlace, path, value }
@@ -128,11 +130,13 @@ function pickNewPlace(
   { sharing, failedAttemptCount }: EditRequest,
 ): ValuesPlace | undefined {
   const unsharedPlaces = rankedPlaces.filter((place) => sharing.listClustersUsingPlace(place).length === 1)
-  if (failedAttemptCount > 0) {
+  const isRetry = failedAttemptCount > 0
+  if (isRetry) {
     const earlierRetryCount = failedAttemptCount - 1
     return unsharedPlaces[earlierRetryCount]
   }
-  return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
+  const overridesExistingSetting = currentPlace !== null
+  return overridesExistingSetting ? unsharedPlaces[0] : rankedPlaces[0]
 }
 
 const readValueInPlace = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>

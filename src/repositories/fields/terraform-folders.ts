@@ -76,22 +76,22 @@ function getProviderName(provider: TracedMap): string {
   return alias === '' ? 'helm' : `helm.${alias}`
 }
 
-/**
- * Reads the variables and locals of a folder.
- * @param anyCodeFile one file is enough, because `collectVariablesAndLocals` also reads the files next to it
- */
+/** Reads the variables and locals of a folder. */
 function readVariables(
   files: readonly NamedFile[],
   anyCodeFile: NamedFile | undefined,
 ): TerraformVariableMap {
-  const wrappedFiles = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
+  // `collectVariablesAndLocals` starts at one code file, and reads all files next to it. It expects the other
+  // files in the form of objects, as the importer passes them.
+  const filesAsObjects = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
   const variables = new Map(
-    collectVariablesAndLocals(anyCodeFile?.text ?? '', anyCodeFile?.name, wrappedFiles),
+    collectVariablesAndLocals(anyCodeFile?.text ?? '', anyCodeFile?.name, filesAsObjects),
   )
   for (const { text } of files.filter(needsVarFileFlag)) {
     for (const { name, value } of listTerraformDefinitions(text)) {
-      // We do not know which file `-var-file` selects. The variable therefore holds all of its possible
-      // values, as nested pairs, and changes if any of them does.
+      // We do not know which file `-var-file` selects. The variables serve to detect changes between two
+      // versions of the folder, so an edit in any such file must change the variable. It therefore holds all
+      // possible values, as in `[[defaultValue, devValue], prodValue]`.
       const earlierValues = variables.get(name) ?? null
       variables.set(name, [earlierValues, value])
     }

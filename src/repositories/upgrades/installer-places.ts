@@ -83,13 +83,13 @@ function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
 }
 
 /**
- * Removes the comment of a line, unless it is the one in which our generated files state their chart version.
+ * Removes the comment of a line. Our generated files state their chart version in a comment, so of that
+ * comment, only the prefix with the `#` is removed and the version stays.
  */
 function stripComment(line: string): string {
-  // Without its prefix, which includes the `#`, the version comment is no longer taken for a comment.
-  const lineWithVersionAsCode = line.replace(chartVersionCommentPrefix, '')
-  const [code = ''] = lineWithVersionAsCode.split(commentStartPattern, 1)
-  return code
+  const lineWithoutVersionPrefix = line.replace(chartVersionCommentPrefix, '')
+  const [textBeforeComment = ''] = lineWithoutVersionPrefix.split(commentStartPattern, 1)
+  return textBeforeComment
 }
 
 /**
@@ -114,11 +114,13 @@ export function traceValues(
 
 /**
  * Returns a function that finds a value in the installer's own file: in its embedded YAML if there is any, or
- * else in its options.
+ * else in options such as `--set`. With neither, the function finds nothing.
  */
-function createInlineValueLocator({ valuesOrigin: embeddedYaml, locateNonYamlValue }: Installation): Locator {
-  if (!embeddedYaml && locateNonYamlValue) return locateNonYamlValue
-  return createImportedValuesLocator(embeddedYaml, { usesLegacyNames: false })
+function createInlineValueLocator({ valuesOrigin, locateNonYamlValue }: Installation): Locator {
+  const hasEmbeddedYaml = Boolean(valuesOrigin)
+  if (!hasEmbeddedYaml && locateNonYamlValue) return locateNonYamlValue
+  // The paths are looked up as they are, without a translation to the names of charts before 0.20.
+  return createImportedValuesLocator(valuesOrigin, { usesLegacyNames: false })
 }
 
 /**
@@ -140,7 +142,8 @@ function traceEntries(map: JsonObject, path: Path, findValueLine: ValueLineFinde
 function traceValue(value: Json, path: Path, findValueLine: ValueLineFinder): TracedValue {
   const location = findValueLine(value, path)
   if (isObject(value)) return { kind: 'map', location, entries: traceEntries(value, path, findValueLine) }
-  if (!Array.isArray(value)) return traceJson(value, location)
+  const isScalar = !Array.isArray(value)
+  if (isScalar) return traceJson(value, location)
   const items = asList(value).map((item, index) => traceValue(item, [...path, String(index)], findValueLine))
   return { kind: 'list', location, items }
 }

@@ -45,6 +45,9 @@ const questionIds = {
 
 const maxNamedFields = 3
 
+/** The answers with which the questions of features say that the feature is off. */
+const offAnswers: ReadonlySet<string> = new Set(['off', 'none', ''])
+
 /** Describes in one sentence what else an answer has changed; empty if there is nothing to say. */
 export function describeSideEffects(event: AnswerEvent): string {
   const clauses = [
@@ -104,8 +107,12 @@ function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
   const volumesText = describeVolumes(currentState)
   if (volumesText === null) return [...replicaClauses, t`no volume is created any more`]
   if (hasEtcdStatefulSet) return [...replicaClauses, t`etcd now has ${volumesText}`]
-  if (shouldMentionReplicas) return [t`the control plane now has ${replicasText} and ${volumesText}`]
-  return [t`the control plane now has ${volumesText}`]
+
+  // The volumes belong to the control plane, so one clause covers both its replicas and its volumes.
+  const controlPlaneClause = shouldMentionReplicas
+    ? t`the control plane now has ${replicasText} and ${volumesText}`
+    : t`the control plane now has ${volumesText}`
+  return [controlPlaneClause]
 }
 
 function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
@@ -142,9 +149,10 @@ function describeDisabledFeatures({ questionId, stateBefore, stateAfter }: Answe
   for (const feature of listDependentFeatures()) {
     if (feature.questionId === questionId) continue
     const newAnswer = feature.read(stateAfter)
-    // Null means that the values match no answer, which does not count as off.
-    const isOff = newAnswer === 'off' || newAnswer === 'none' || newAnswer === ''
-    if (isOff && newAnswer !== feature.read(stateBefore)) titles.push(`“${translate(feature.title)}”`)
+    const matchesNoAnswer = newAnswer === null
+    if (matchesNoAnswer) continue
+    const wasTurnedOff = offAnswers.has(newAnswer) && newAnswer !== feature.read(stateBefore)
+    if (wasTurnedOff) titles.push(`“${translate(feature.title)}”`)
   }
   return titles.length > 0 ? t`this answer turned off ${titles.join(', ')}` : null
 }
@@ -179,14 +187,12 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
   return t`your entry changed in ${nameList}`
 }
 
-/**
- * Checks whether a changed setting needs no mention as an overwritten field. A setting of the data volume
- * only moves with the data, and `describeReplicasAndVolumes` already reports the replicas after a new backing
- * store.
- */
+/** Checks whether `describeReplicasAndVolumes` already accounts for a changed setting. */
 function isCoveredByOtherClause(questionId: string, path: Path): boolean {
+  // A setting of the data volume is not lost: it moves with the data between the control plane and etcd.
   if (isDataClaimSetting(path)) return true
-  return questionId === questionIds.backingStore && path.join('.') === getReplicasPath('controlPlane')
+  const isReplicaCount = path.join('.') === getReplicasPath('controlPlane')
+  return isReplicaCount && questionId === questionIds.backingStore
 }
 
 /**

@@ -49,16 +49,19 @@ function followPrecondition(setUp: SetUp, oldState: FormState, newState: FormSta
 /** Removes the settings of a set-up from the overrides, and stores them for `resumeSetUp`. */
 function suspendSetUp(setUp: SetUp, config: Config): Config {
   const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
-  // Applying the changes from the remaining to the full overrides to an empty map gives just the removed
-  // settings.
-  const removedValues = mergeValuesThreeWay({
-    current: {},
-    base: remainingOverrides,
-    incoming: config.overrides,
-  })
+  const removedValues = extractRemovedValues(config.overrides, remainingOverrides)
   if (isSameJson(removedValues, {})) return clearSuspendedValues(setUp, config)
   const suspendedConfig = applyPatch(config, { overrides: remainingOverrides })
   return storeSuspendedValues(setUp, suspendedConfig, removedValues)
+}
+
+/**
+ * Returns the part of `allValues` that `remainingValues` lacks: `{ a: 1, b: 2 }` and `{ a: 1 }` give
+ * `{ b: 2 }`.
+ */
+function extractRemovedValues(allValues: JsonObject, remainingValues: JsonObject): JsonObject {
+  // The merge applies the difference between `base` and `incoming` to `current`.
+  return mergeValuesThreeWay({ current: {}, base: remainingValues, incoming: allValues })
 }
 
 /** Adds the stored settings of a set-up to the overrides. Settings that exist now win over them. */
@@ -70,8 +73,8 @@ function resumeSetUp(setUp: SetUp, config: Config): Config {
 }
 
 /**
- * Returns the ID under which the settings of a suspended set-up are stored. They share the list in which the
- * config saves the values of replaced answers, so the ID stands in for that of a question.
+ * The config has a store for the values of earlier answers, by question ID. A suspended set-up keeps its
+ * settings in the same store, under the made-up question ID that this function returns.
  */
 function getStorageId(setUp: SetUp): string {
   return `requires.${setUp.question?.questionId}`
@@ -79,7 +82,8 @@ function getStorageId(setUp: SetUp): string {
 
 function storeSuspendedValues(setUp: SetUp, config: Config, values: JsonObject): Config {
   const storageId = getStorageId(setUp)
-  // The field names are those of a stored answer: `choice` is its question. Only `wanted` is read back here.
+  // The store needs the shape of a saved answer, with the question ID in `choice` and the values in `wanted`.
+  // The fields `answer` and `plain` only complete that shape, and are not read back here.
   const savedAnswer = { choice: storageId, answer: 'met', plain: {}, wanted: values }
   return withSavedAnswers(config, storageId, [savedAnswer])
 }

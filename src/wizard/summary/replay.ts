@@ -16,14 +16,17 @@ import { formatSettingValue, withComponentPrefix } from './settings.ts'
 // ready-made configuration that the user began with), and gives the same answers. The summary then lists each
 // answer that changed something, and separately the settings that are still different.
 
-/** Returns the changed config, or the same object if there is nothing to do. */
-type ConfigChange = (replayState: FormState) => Config
+/**
+ * Repeats one input of the user in the state of the replay, and returns the resulting config. If that state
+ * already has the input, the result is `replayState.config` itself, so `===` tells whether anything changed.
+ */
+type ReplayChange = (replayState: FormState) => Config
 
 /** An answer or field value of the user, with the changes that reproduce it. */
 interface ReplayAction {
   /** Null if another row already shows the value. */
   readonly row: SummaryRow | null
-  readonly changes: readonly ConfigChange[]
+  readonly changes: readonly ReplayChange[]
 }
 
 type Question = (typeof questions)[number]
@@ -55,7 +58,8 @@ export function replayAnswers(
   for (const { row, changes } of actions) {
     const nextState = applyChanges(replayState, changes, charts)
     const hasChangedNothing = nextState === replayState
-    if (row) rows.push({ ...row, isImplied: hasChangedNothing || isShownInStepRow(row) })
+    // The summary hides an implied row, which only repeats the starting point or another row.
+    if (row) rows.push({ ...row, isImplied: hasChangedNothing || isRepeatOfStepRow(row) })
     replayState = nextState
   }
   return { result: replayState, rows }
@@ -71,7 +75,7 @@ function resetToStartingPoint(config: Config): Config {
 /** Returns the same object if none of the changes has anything to do. */
 function applyChanges(
   initialState: FormState,
-  changes: readonly ConfigChange[],
+  changes: readonly ReplayChange[],
   charts: LoadedCharts,
 ): FormState {
   let state = initialState
@@ -84,10 +88,12 @@ function applyChanges(
 
 /**
  * In the summary, each wizard step starts with a "step row" that sums it up. That row can include the answer
- * to a question, but not the value of a field (a row with `isCode`).
+ * to a question, but not the value of a field.
  */
-function isShownInStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
-  return summaryOptions?.isShownInStepRow === true && !isCode
+function isRepeatOfStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
+  // Only the rows of fields show their value as code.
+  const isFieldRow = isCode === true
+  return summaryOptions?.isShownInStepRow === true && !isFieldRow
 }
 
 function listAnswerActions(userState: FormState, charts: LoadedCharts): readonly ReplayAction[] {
@@ -120,21 +126,23 @@ function listAnswerChanges(
   question: Question,
   userState: FormState,
   charts: LoadedCharts,
-): readonly ConfigChange[] {
+): readonly ReplayChange[] {
   const { read: readAnswer, summary: summaryOptions, textInputs = [] } = question
   const answer = readAnswer(userState)
-  const repeatAnswer: ConfigChange = (replayState) => {
+  const repeatAnswer: ReplayChange = (replayState) => {
     if (answer === null || readAnswer(replayState) === answer) return replayState.config
     return writeAnswer(replayState.config, question, answer, charts)
   }
-  const repeatStepRowNumbers: ConfigChange = (replayState) =>
-    applyEditsToConfig(replayState, summaryOptions?.listEditsShownInStepRow?.(userState) ?? [])
+  const repeatStepRowNumbers: ReplayChange = (replayState) => {
+    const numberEdits = summaryOptions?.listEditsShownInStepRow?.(userState) ?? []
+    return applyEditsToConfig(replayState, numberEdits)
+  }
   const visibleTextInputs = textInputs.filter(({ when }) => isConditionMet(when, userState))
   const textChanges = visibleTextInputs.map((textInput) => buildTextChange(textInput, userState))
   return [repeatAnswer, repeatStepRowNumbers, ...textChanges]
 }
 
-function buildTextChange(textInput: QuestionTextInput, userState: FormState): ConfigChange {
+function buildTextChange(textInput: QuestionTextInput, userState: FormState): ReplayChange {
   return (replayState) => {
     const text = textInput.read(userState)
     if (text === null || textInput.read(replayState) === text) return replayState.config
@@ -164,7 +172,7 @@ function buildLensAction(
   const isVisible = conditions.every((condition) => isConditionMet(condition, userState))
   if (!isVisible) return null
 
-  const repeatFieldValue: ConfigChange = (replayState) => {
+  const repeatFieldValue: ReplayChange = (replayState) => {
     const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
     if (isSameJson(replayedValue, fieldValue)) return replayState.config
     return applyEditsToConfig(replayState, buildLensEdits(field, replayState, fieldValue))

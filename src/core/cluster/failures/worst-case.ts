@@ -94,12 +94,12 @@ function chooseHeadline(
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
-  // A single replica is not expected to survive, so that is no warning.
   const workloads = packedWorkloads.map(({ workload }) => workload)
   const hasSingleControlPlane = workloads.some(
     ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 1,
   )
   const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
+  // Nobody expects a single control-plane replica to survive, so that alone is no warning.
   if (hasSingleControlPlane && !hasCrowdedPods)
     return { tone: 'plain', title: describeSingleReplica(workloads) }
 
@@ -113,11 +113,12 @@ function chooseHeadline(
     return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
   }
 
-  const isApiAtRisk = packedWorkloads.some(({ workload, packing }) => {
-    if (workload.component === 'coredns') return false
-    // A single control plane never tolerates a failure, so only crowded pods are worth a warning then.
-    return hasSingleControlPlane ? packing.crowdedPodOrdinals.length > 0 : packing.toleratedNodeFailures === 0
-  })
+  // With a single control-plane replica, the warning is about the crowded pods, so its title names their
+  // component. Otherwise it names the component that tolerates no failure.
+  const apiWorkloads = packedWorkloads.filter(({ workload }) => workload.component !== 'coredns')
+  const isApiAtRisk = hasSingleControlPlane
+    ? apiWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
+    : apiWorkloads.some(({ packing }) => packing.toleratedNodeFailures === 0)
   const title = isApiAtRisk ? t`The API may not survive a failed node` : t`DNS may not survive a failed node`
   return { tone: 'warning', title }
 }
@@ -158,22 +159,33 @@ export function packWorkloadTightly(
   const neededPodCount = countPodsNeededToServe(workload)
   const sparePodCount = podNodes.length - neededPodCount
 
-  let toleratedFailures = 0
-  let lostPodCount = 0
-  for (const podOrdinals of podOrdinalsPerNode) {
-    lostPodCount += podOrdinals.length
-    if (lostPodCount <= sparePodCount) toleratedFailures++
-  }
-  const crowdedOrdinalsPerNode = podOrdinalsPerNode.filter(
-    (podOrdinals) => podOrdinals.length > 1 && podOrdinals.length > sparePodCount,
-  )
+  const crowdedOrdinalsPerNode = podOrdinalsPerNode.filter((podOrdinals) => {
+    const isNodeShared = podOrdinals.length > 1
+    const doesFailureLeaveTooFewPods = podOrdinals.length > sparePodCount
+    return isNodeShared && doesFailureLeaveTooFewPods
+  })
   return {
     runningPodCount: podNodes.length,
     maxPodsOnOneNode: podOrdinalsPerNode[0]?.length ?? 0,
     hasTooFewPods: sparePodCount < 0,
-    toleratedNodeFailures: toleratedFailures,
+    toleratedNodeFailures: countToleratedFailures(podOrdinalsPerNode, sparePodCount),
     crowdedPodOrdinals: crowdedOrdinalsPerNode.flat(),
   }
+}
+
+/** Counts how many nodes may fail, in the given order, before more than the spare pods are lost. */
+function countToleratedFailures(
+  podOrdinalsPerNode: readonly (readonly number[])[],
+  sparePodCount: number,
+): number {
+  let failedNodeCount = 0
+  let lostPodCount = 0
+  for (const podOrdinals of podOrdinalsPerNode) {
+    lostPodCount += podOrdinals.length
+    if (lostPodCount > sparePodCount) break
+    failedNodeCount++
+  }
+  return failedNodeCount
 }
 
 /**

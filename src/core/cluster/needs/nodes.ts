@@ -40,16 +40,20 @@ export function listNodeLabelChecks(
   workloads: readonly Workload[],
   platform: Platform | null,
 ): readonly HostCheck[] {
-  // Workloads can share nodes, so among the checks for the same labels, only the one for the most nodes is
-  // kept.
+  // Workloads can share nodes. If one workload needs 3 nodes with a label and another needs 1 node with the
+  // same label, only the check for 3 nodes is kept.
   const checksByLabels = new Map<string, HostCheck>()
   for (const check of workloads.flatMap((workload) => listWorkloadNodeChecks(workload, platform))) {
     const labelsJson = JSON.stringify(check.requiredObject.labels)
-    const nodeCount = check.requiredObject.count ?? 1
-    const largestNodeCount = checksByLabels.get(labelsJson)?.requiredObject.count ?? 1
-    if (nodeCount >= largestNodeCount) checksByLabels.set(labelsJson, check)
+    const keptCheck = checksByLabels.get(labelsJson)
+    const isKeptCheckStricter = keptCheck && getRequiredCount(keptCheck) > getRequiredCount(check)
+    if (!isKeptCheckStricter) checksByLabels.set(labelsJson, check)
   }
   return [...checksByLabels.values()]
+}
+
+function getRequiredCount({ requiredObject }: HostCheck): number {
+  return requiredObject.count ?? 1
 }
 
 /**
@@ -138,13 +142,16 @@ function countNeededZones(rule: PlacementRule, replicaCount: number): number {
   if (!isRequiredZoneRule) return 1
   const isAntiAffinity = rule.kind === 'apart'
   if (isAntiAffinity) return replicaCount
-  // With fewer zones than minDomains, a spread constraint allows maxSkew pods per zone.
-  return Math.min(rule.minDomains, Math.ceil(replicaCount / rule.skew))
+  // A spread constraint is met with `minDomains` zones. With fewer zones, it allows only `maxSkew` pods per
+  // zone, which can be enough: 4 replicas with a skew of 2 fit into 2 zones, even if `minDomains` is 3.
+  const zoneCountAtMaxSkew = Math.ceil(replicaCount / rule.skew)
+  return Math.min(rule.minDomains, zoneCountAtMaxSkew)
 }
 
 /**
- * Lists the topology keys of the required spread constraints and pod affinities. A node without such a label
- * gets no pods with a spread constraint or affinity, and anti-affinity has no effect there.
+ * Lists the node labels that the required spread constraints, pod affinities and anti-affinities use as their
+ * topology key. The nodes need these labels: a spread constraint or affinity places no pod on a node without
+ * the label, and an anti-affinity does not keep pods apart on such a node.
  * Source: kubernetes pkg/scheduler/framework/plugins, podtopologyspread and interpodaffinity.
  */
 function listRequiredTopologyKeys(podSpec: JsonObject): readonly string[] {
@@ -178,7 +185,10 @@ function buildNodeCountCheck(alternatives: readonly LabelAlternative[], nodeCoun
   }
 }
 
-/** The host facts contain no objects of the kind `NodeAffinity`, so only the user can confirm this check. */
+/**
+ * Builds the check for a node affinity that is too large for us to evaluate. Only the user can confirm it, so
+ * it requires the made-up kind `NodeAffinity`, which the host facts never contain.
+ */
 function buildLargeAffinityCheck(): HostCheck {
   return {
     id: 'node-affinity',

@@ -23,11 +23,14 @@ const userAndGroupIdPattern = /^\d+:\d+$/
 /**
  * Finds the secrets in an argument such as `--password=abc`, and in a login such as `root:abc` that follows
  * `--user`. The values of other separate flags, as in `['--password', 'abc']`, are left to the caller.
- * @param keyOrFlagName the flag in the item before the argument, if there is one, or else the key of the list
+ * @param precedingName what introduces the argument: `user` for the second item of `['--user', 'root:abc']`,
+ *   and the key `args` for the item of `args: ['--password=abc']`
  */
-export function findArgumentSecrets(keyOrFlagName: string, argument: string): readonly SecretSpan[] {
-  if (keyOrFlagName === 'user') return findLoginSecrets(argument)
-  if (!argumentListKeyPattern.test(keyOrFlagName)) return []
+export function findArgumentSecrets(precedingName: string, argument: string): readonly SecretSpan[] {
+  const followsUserFlag = precedingName === 'user'
+  if (followsUserFlag) return findLoginSecrets(argument)
+  const isInArgumentList = argumentListKeyPattern.test(precedingName)
+  if (!isInArgumentList) return []
   const prefixMatch = flagPrefixPattern.exec(argument)
   if (!prefixMatch) return []
   const { flag = '' } = prefixMatch.groups ?? {}

@@ -114,11 +114,12 @@ export interface DataVolumes {
 export function getDataVolumeFacts({ controlPlane, etcd }: ClusterComponents): DataVolumes {
   const workload = etcd ?? controlPlane
   const location = findDataLocation(workload)
-  const hasClaimPerPod = location.kind === 'claims'
-  const claim = workload.claimTemplates.find(
-    (template) =>
-      hasClaimPerPod && read.scalarAsString(template, ['metadata', 'name']) === location.templateName,
-  )
+  const claim =
+    location.kind === 'claims'
+      ? workload.claimTemplates.find(
+          (template) => read.scalarAsString(template, ['metadata', 'name']) === location.templateName,
+        )
+      : undefined
   return {
     location,
     count: workload.replicas,

@@ -30,7 +30,10 @@ import type { SubchartValues } from './subchart-values.ts'
 export interface RepairedInput {
   /** The text in which the release was found. Each line has the same number as in the pasted text. */
   readonly text: string
-  /** The text without the lines that the repair has blanked. `helmYamlProblems` are not repaired in it. */
+  /**
+   * The text without the lines that the repair has blanked. If there are `helmYamlProblems`, it still needs
+   * `repairYamlForSaving`.
+   */
   readonly textToSave: string
   /** The traces of copy and paste that were removed, such as line numbers. */
   readonly pasteProblems: readonly PasteProblem[]
@@ -98,8 +101,9 @@ function buildValuesFileText({ input, vcluster, overrides }: ImportContext): str
   if (originalYaml === null) return null
   // Helm prints `null` for a release without values, which is no basis for a file.
   if (originalYaml.trim() === 'null') return null
-  // The overrides are the very same object unless the values were converted or reduced.
-  const wereValuesRewritten = release.includesChartDefaults || release.values !== overrides.values
+  // The import passes the object with the values on as it is, unless it has converted or reduced the values.
+  const wereValuesReplaced = release.values !== overrides.values
+  const wereValuesRewritten = release.includesChartDefaults || wereValuesReplaced
   if (wereValuesRewritten) return null
 
   const patchedYaml = patchValuesText(originalYaml, overrides.values)
@@ -130,7 +134,7 @@ function buildChartAndNameFields(
     targetMinor: overrides.targetMinor,
     compatibleMinors: listCompatibleMinors(overrides.values, knownSettings),
     release: nameAndNamespace,
-    // This is the version of the chart that the text installs, even if that is a wrapper chart.
+    // If the text installs a wrapper chart, `chart` is that wrapper, and this is not the version of vCluster.
     exactChartVersion: parseExactChartVersion(chart.version),
     ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
   }
@@ -140,12 +144,13 @@ function buildInstallerFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'installer' | 'hasUnknownInputs' | 'definition' | 'wrapperKey' | 'file'> {
   const { release, subchart } = context.vcluster
+  const installerFileText = installerFileKinds.has(release.kind) ? context.input.text : null
   return {
     installer: release.installer ?? null,
     ...(canOtherProgramChangeValues(release) && { hasUnknownInputs: true }),
     definition: release.definition,
     ...(subchart && { wrapperKey: subchart.path[0] }),
-    file: installerFileKinds.has(release.kind) ? context.input.text : null,
+    file: installerFileText,
   }
 }
 
@@ -167,16 +172,17 @@ function buildPositionFields(
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
   const { release } = context.vcluster
   const usesLegacyNames = context.overrides.convertedFromDistro !== null
-  // Converted values are not in the text as they are, although the locator can still find them by their old
+  // Values that were converted from a chart before 0.20 are not written in the text, so they have no origin
+  // or spelling there. The locator still gets the original YAML, in which it finds settings by their old
   // names.
-  const valuesOrigin = usesLegacyNames ? null : release.valuesOrigin
+  const originOfImportedValues = usesLegacyNames ? null : release.valuesOrigin
   return {
-    valuesOrigin,
+    valuesOrigin: originOfImportedValues,
     locateValue: createImportedValuesLocator(release.valuesOrigin, {
       usesLegacyNames,
       nonYamlLocator: release.locateNonYamlValue,
     }),
-    findSpelling: createSpellingLookup(valuesOrigin),
+    findSpelling: createSpellingLookup(originOfImportedValues),
   }
 }
 
@@ -185,9 +191,11 @@ function buildValuesFileFields({
   vcluster,
 }: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
   if (!vcluster.release.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
-  // The values file of a wrapper chart cannot be passed to the vCluster chart.
+  // The values file of a wrapper chart cannot be passed to the vCluster chart, so it does not count as a
+  // values file in the result. Its syntax defects are still reported.
+  const isForWrapperChart = vcluster.subchart !== null
   return {
-    isValuesFile: !vcluster.subchart,
+    isValuesFile: !isForWrapperChart,
     syntaxDefects: [...input.pasteProblems, ...input.helmYamlProblems],
   }
 }

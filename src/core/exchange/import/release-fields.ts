@@ -14,8 +14,8 @@ import type { ValueLayers } from './value-layers.ts'
 // Many tools describe a Helm release as a map with similar fields: `values`, `valuesFiles`, `set` and so on.
 // This file reads the values from such a release map, whichever tool it belongs to.
 
-/** Either the path of values in the release map, or the values themselves if no single path leads to them. */
-type ValuesSource = ValueLayers['mainValuesSource']
+/** The path of inline values in the release map, or the values themselves if no single path leads to them. */
+type PathOrValues = ValueLayers['mainValuesSource']
 
 /** All that the fields of a release map say about its values. */
 interface ReleaseValues {
@@ -37,7 +37,7 @@ interface ReleaseValues {
 
 /** The content of one inline values field. */
 interface InlineField {
-  readonly source: ValuesSource
+  readonly source: PathOrValues
   readonly notes: readonly ImportNote[]
   /** Only set if the field is a list. */
   readonly listItems?: readonly ValuesLayerSource[]
@@ -91,7 +91,7 @@ const reuseFlagPattern = /reuse/i
 /** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
 const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
 
-const emptyValuesSource: ValuesSource = { decodedValues: {} }
+const noValues: PathOrValues = { decodedValues: {} }
 
 /**
  * Reads all values of a release map, with notes about the fields that cannot be read. Later sources override
@@ -126,22 +126,24 @@ export function readReleaseFields(
   for (const { source } of earlierFields) {
     baseValues = mergeValues(baseValues, resolveValuesSource(releaseMap, source))
   }
+  // A field that we cannot read, such as `valuesFiles`, leaves only a note.
+  const hasUnreadValuesFields = notes.length > 0
   return {
     layers: {
       baseValues,
-      mainValuesSource: mainField?.source ?? emptyValuesSource,
+      mainValuesSource: mainField?.source ?? noValues,
       overridingValues: readTemplateValuesField(releaseMap),
       setOptions: sortSetOptions(setOptions),
     },
     notes,
     valuesSourceObjects: valuesFrom.usedObjects,
     valuesListItems: earlierFields.length === 0 ? (mainField?.listItems ?? null) : null,
-    hasValuesFields: inlineFields.length > 0 || setOptions.length > 0 || notes.length > 0,
+    hasValuesFields: inlineFields.length > 0 || setOptions.length > 0 || hasUnreadValuesFields,
   }
 }
 
 /** Returns the values that a source contains, or those to which its path leads in the release map. */
-export function resolveValuesSource(releaseMap: JsonObject, source: ValuesSource): JsonObject {
+export function resolveValuesSource(releaseMap: JsonObject, source: PathOrValues): JsonObject {
   return 'decodedValues' in source
     ? source.decodedValues
     : parseInlineValues(getAtPath(releaseMap, source.path))
@@ -153,14 +155,17 @@ function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField
   const isFilledInByOtherTool =
     typeof content === 'string' && !content.includes('\n') && hasExternalPlaceholder(content)
   if (isFilledInByOtherTool)
-    return { source: emptyValuesSource, notes: [buildValuesElsewhereNote(content, [fieldName])] }
+    return { source: noValues, notes: [buildValuesElsewhereNote(content, [fieldName])] }
   return { source: { path: [fieldName] }, notes: [] }
 }
 
-/** Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. */
+/**
+ * Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. The result
+ * lists all items, including the file names. Its `source` covers only the items that contain values.
+ */
 function readValuesList(items: readonly Json[], fieldName: string): InlineField {
   const listItems: ValuesLayerSource[] = []
-  const inlineItems: { readonly path: Path; readonly values: JsonObject }[] = []
+  const itemsWithValues: { readonly path: Path; readonly values: JsonObject }[] = []
   const notes: ImportNote[] = []
   for (const [index, item] of items.entries()) {
     const path = [fieldName, String(index)]
@@ -173,13 +178,16 @@ function readValuesList(items: readonly Json[], fieldName: string): InlineField 
     }
     const values = parseInlineValues(item)
     listItems.push({ values })
-    if (isObject(item) || typeof item === 'string') inlineItems.push({ path, values })
+    if (isObject(item) || typeof item === 'string') itemsWithValues.push({ path, values })
   }
 
   // The path of a sole inline item is kept, so that its values can be located in the text.
-  const soleItem = inlineItems.length === 1 ? inlineItems[0] : undefined
+  const soleItem = itemsWithValues.length === 1 ? itemsWithValues[0] : undefined
   if (soleItem) return { source: { path: soleItem.path }, notes, listItems }
-  const mergedValues = inlineItems.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {})
+  const mergedValues = itemsWithValues.reduce<JsonObject>(
+    (merged, { values }) => mergeValues(merged, values),
+    {},
+  )
   return { source: { decodedValues: mergedValues }, notes, listItems }
 }
 
@@ -219,6 +227,8 @@ function listUnknownFieldNotes(releaseMap: JsonObject): readonly ImportNote[] {
   for (const [fieldName, content] of Object.entries(releaseMap)) {
     const isUnset = content === false || content === null || content === ''
     if (isUnset || knownFieldNames.has(fieldName) || !valuesLikeNamePattern.test(fieldName)) continue
+    // A flag contains no values itself. It matters only if it makes Helm reuse old values, as
+    // `reuseValues: true` does.
     const isEnabledFlag = content === true
     if (!isEnabledFlag) {
       notes.push(createMissingValuesNote(t`This field is not read. It may change the values.`, [fieldName]))

@@ -7,9 +7,12 @@
  */
 export interface IndentedBlock {
   readonly indent: number
-  /** The index of the line just above the block. */
+  /** The index of the line just above the block; 0 for the block of the whole script. */
   readonly lineBefore: number
-  /** The index of the line just below the block; Infinity until the scan has reached that line. */
+  /**
+   * The index of the line just below the block. The scan fills it in when it reaches that line, which is
+   * after it has yielded the block's lines. Until then, and at the end of the script, it is Infinity.
+   */
   lineAfter: number
 }
 
@@ -32,7 +35,7 @@ export interface ScriptLine {
 interface VariableMap {
   readonly keyBlock: IndentedBlock
   readonly keyIndent: number
-  /** Unknown until the first entry is seen. */
+  /** The indentation of the entries, which the first entry sets. A deeper line continues an entry's value. */
   entryIndent?: number
 }
 
@@ -56,13 +59,9 @@ export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
     if (content === '' || content.startsWith('#')) continue
 
     const indent = line.search(/\S/)
-    updateOpenBlocks(openBlocks, index, indent)
+    closeAndOpenBlocks(openBlocks, index, indent)
     const block = openBlocks.at(-1) ?? rootBlock
-    if (variableMap) {
-      const hasMapEnded = indent <= variableMap.keyIndent
-      if (hasMapEnded) variableMap = null
-      else variableMap.entryIndent ??= indent
-    }
+    variableMap = continueVariableMap(variableMap, indent)
     yield {
       index,
       content,
@@ -70,15 +69,23 @@ export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
       block: variableMap?.keyBlock ?? block,
       isVariableMapEntry: variableMap?.entryIndent === indent,
     }
+    // The line `env:` is not part of its own map, so a new map applies only from the next line on.
     variableMap = parseVariableMapKey(content, indent, block) ?? variableMap
   }
+}
+
+/** Returns the map of variables if a line with this indentation is still inside it, and otherwise null. */
+function continueVariableMap(variableMap: VariableMap | null, indent: number): VariableMap | null {
+  if (!variableMap || indent <= variableMap.keyIndent) return null
+  variableMap.entryIndent ??= indent
+  return variableMap
 }
 
 /**
  * Closes the blocks that are indented more than a line, and opens a block if the line is indented more than
  * the remaining ones.
  */
-function updateOpenBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
+function closeAndOpenBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
   let innermostBlock = openBlocks.at(-1)
   while (innermostBlock && innermostBlock.indent > indent) {
     innermostBlock.lineAfter = lineIndex

@@ -63,14 +63,16 @@ const maxTodoComments = 10
  */
 export function buildValuesFileText(config: Config, catalog: Catalog, minimalOverrides: JsonObject): string {
   const { text, start: startingPoint, release, cluster } = config
-  const newText = text === '' ? generateText(catalog, minimalOverrides) : updateText(config, catalog.defaults)
+  const hasText = text !== ''
+  const newText = hasText ? updateText(config, catalog.defaults) : generateText(catalog, minimalOverrides)
   const header = readFileHeader(text)
-  const isStartingPointFile = text !== '' && text === startingPoint.text
+  const isStartingPointFile = hasText && text === startingPoint.text
   if (!header && !isStartingPointFile) return newText
   const { chartVersion: version } = getCatalogToInstall(config, catalog)
   // The `origin` in the header lists the IDs of the starting point and its options. A running release keeps
   // the origin that its header already has.
-  const origin = cluster.previous && header ? header.origin : listStartingPointIds(startingPoint)
+  const isReleaseRunning = Boolean(cluster.previous)
+  const origin = isReleaseRunning && header ? header.origin : listStartingPointIds(startingPoint)
   return setFileHeader(newText, { ...cluster, ...release, version, origin })
 }
 
@@ -161,8 +163,10 @@ function chooseTodoAction(
   { valuesBefore, valuesAfter }: ValuesEdit,
   overrides: JsonObject,
 ): TodoAction {
-  if (lacksEnvironmentVariable(valuesBefore, path)) {
-    return lacksEnvironmentVariable(valuesAfter, path) ? 'keep' : 'remove'
+  // A setting with a placeholder, such as the backup job with BUCKET, is already in the file. Its comment
+  // therefore never turns into a key, and is removed once the placeholder is filled in.
+  if (hasUnfilledPlaceholder(valuesBefore, path)) {
+    return hasUnfilledPlaceholder(valuesAfter, path) ? 'keep' : 'remove'
   }
   const isFilledIn = (getAtPath(overrides, path) ?? '') !== ''
   if (isFilledIn) return 'fill'
@@ -177,14 +181,17 @@ function lacksValue(values: JsonObject, path: Path): boolean {
   return findMissingUserInputs(values).some((missingInput) => isSamePath(missingInput.path, path))
 }
 
-/** Checks whether the user must still enter one of the environment variables in the setting at `path`. */
-function lacksEnvironmentVariable(values: JsonObject, path: Path): boolean {
+/**
+ * Checks whether the setting at `path` contains a placeholder, such as BUCKET, that the user must still fill
+ * in.
+ */
+function hasUnfilledPlaceholder(values: JsonObject, path: Path): boolean {
   return findMissingUserInputs(values).some(
     (missingInput) => missingInput.isPlaceholderInSetting && isSamePath(getSettingPath(missingInput), path),
   )
 }
 
-/** For a missing environment variable, the path ends with the variable, so its setting is the parent. */
+/** The path of a placeholder ends with the placeholder's name, so its setting is the parent. */
 function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
   return isPlaceholderInSetting ? path.slice(0, -1) : path
 }
@@ -234,9 +241,9 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
   const replacements: TextReplacement[] = []
   for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
     const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
-    const newText = newTextsByCommentId.get(getCommentId(path, commentLine))
-    const isUnchanged = newText === undefined
-    if (isUnchanged) continue
+    const commentId = getCommentId(path, commentLine)
+    if (!newTextsByCommentId.has(commentId)) continue
+    const newText = newTextsByCommentId.get(commentId) ?? null
     const isObsolete = newText === null
     if (isObsolete) {
       replacements.push(createLineRemoval(document, comment))

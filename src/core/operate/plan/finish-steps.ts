@@ -16,7 +16,8 @@ export const addGuardsAndRemoveRepeats = (
  * cluster, so they get none.
  */
 function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
-  if (input.runningRelease.deploymentMode) return steps
+  const hasHostCluster = !input.runningRelease.deploymentMode
+  if (!hasHostCluster) return steps
   const commandTarget = { config: { release: getReleaseForCommands(input) } }
   return steps.map((step) => ({ ...step, blocks: addWrongClusterGuards(commandTarget, step.blocks) }))
 }
@@ -24,7 +25,12 @@ function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly P
 /** Shows each paragraph, warning and note below a command only the first time that it occurs in the plan. */
 function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
   const shownTexts = new Set<string>()
-  return steps.map((step) => copyStepForOutput(step, removeRepeatsInStep(step, shownTexts)))
+  const shortenedSteps: PlanStep[] = []
+  for (const step of steps) {
+    const blocks = removeRepeatsAndRecordTexts(step, shownTexts)
+    shortenedSteps.push(copyStepForOutput(step, blocks))
+  }
+  return shortenedSteps
 }
 
 /** Copies only the fields of `PlanStep`. Some steps have further fields that must not reach the output. */
@@ -39,27 +45,25 @@ function copyStepForOutput(
 }
 
 /** Returns the blocks of a step without the texts in `shownTexts`, and adds its new texts to that set. */
-function removeRepeatsInStep(step: PlanStep, shownTexts: Set<string>): readonly RunbookBlock[] {
-  // The user follows at most one of these two steps. So they keep all paragraphs, and nothing in them counts
-  // as shown.
+function removeRepeatsAndRecordTexts(step: PlanStep, shownTexts: Set<string>): readonly RunbookBlock[] {
+  // The user follows at most one of the two recovery steps, so neither may rely on a text of the other. A
+  // recovery step therefore adds nothing to `shownTexts`, and loses only command notes from ordinary steps.
   const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
   if (isRecoveryStep) return step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
 
-  // A step that corrects the values keeps its paragraphs, because they give the reason.
+  // A step that corrects the values keeps its paragraphs and warnings, because they give the reason.
   const isCorrectionStep = step.edits !== undefined
   const blocks: RunbookBlock[] = []
   for (const block of step.blocks) {
     if (block.kind === 'command') {
       blocks.push(removeShownCommandNote(block, shownTexts))
       if (block.note !== undefined) shownTexts.add(block.note)
-      continue
+    } else {
+      const removableText = isCorrectionStep ? null : findRemovableText(block)
+      const isRepeat = removableText !== null && shownTexts.has(removableText)
+      if (!isRepeat) blocks.push(block)
+      if (removableText !== null) shownTexts.add(removableText)
     }
-    const removableText = isCorrectionStep ? null : findRemovableText(block)
-    if (removableText !== null) {
-      if (shownTexts.has(removableText)) continue
-      shownTexts.add(removableText)
-    }
-    blocks.push(block)
   }
   return blocks
 }

@@ -210,6 +210,8 @@ function readCollection(reader: EventReader, event: CollectionEvent): YamlNode {
 
   const node = createNode(event.type === EVENT_MAPPING ? 'map' : 'list', event.start, end)
   addAnchorAndTag(node, event, source)
+  // The bare value ends with that of the last child. An empty last value has the offset -1, so the start of
+  // that child counts instead.
   node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
   node.isFlow = isFlow
   node.children = children
@@ -232,7 +234,7 @@ function readChildren(
     if (!isSupported) areAllSupported = false
     minOffset = child.value.end
   }
-  takeEvent(reader)
+  takeEvent(reader) // This skips the EVENT_POP that closes the collection.
   return { children, areAllSupported }
 }
 
@@ -310,7 +312,8 @@ function readFlowItem(reader: EventReader, minOffset: number): ChildResult {
 }
 
 function createItem(start: number, afterIndicatorOffset: number, value: YamlNode): YamlChild {
-  // A list item has no colon. `hasColon` is true all the same, because an edit would otherwise add one.
+  // An edit inserts a colon before the value of a child whose `hasColon` is false, as for the key in `{a}`. A
+  // list item needs no colon, so it is marked as having one.
   return {
     key: '',
     keyAsWritten: '',

@@ -39,9 +39,9 @@ import { scaleToSurviveFailures } from './scale-replicas.ts'
 // backing store, the replicas, their anti-affinity and the disruption budgets.
 
 /**
- * The form shows three cards, `none`, `one` and `two`, for the number of nodes that may fail. The card `none`
- * stands for two answers: `none` without SQLite, and this answer with SQLite. That way, a user who goes from
- * SQLite to `one` and back gets SQLite again.
+ * There are four answers: `sqlite`, `none`, `one` and `two`. With `sqlite` and `none`, no node may fail, and
+ * the form shows the same card for both. They are separate answers so that a user who goes from SQLite to
+ * `one` and back gets SQLite again.
  */
 const noneWithSqliteAnswer = 'sqlite'
 
@@ -98,8 +98,9 @@ export function describeReplicas({ effectiveValues }: DerivedView, { chart }: Co
 /** Describes how many nodes may fail if the pods are placed in the worst way. */
 export function describeAvailability({ config, view }: ConfigWithView): string {
   const { nodeShortage } = view
-  if (nodeShortage?.neededNodeCount)
-    return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
+  // If more nodes alone would not help, `neededNodeCount` is null.
+  const needsMoreNodes = nodeShortage && nodeShortage.neededNodeCount !== null
+  if (needsMoreNodes) return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
   const installation = buildInstallationModel(config, view)
   // The pods cannot be modelled while the chart is not rendered.
   if (!installation) return describeReplicas(view, config)
@@ -118,7 +119,7 @@ function describeOutage(installation: InstallationModel): string {
   return isApiDown ? t`The API is down` : t`DNS is down`
 }
 
-/** Returns 1 for `one`, 2 for `two`, and 0 for any other answer. */
+/** Returns 1 for `one`, 2 for `two`, and 0 for `none` and `sqlite`. */
 function toFailureCount(answer: string): number {
   // The answers are ordered so that the index of each is its number of failures.
   const answerIndex = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
@@ -128,8 +129,9 @@ function toFailureCount(answer: string): number {
 /** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
 function chooseStore(currentStore: string, answer: string): string {
   if (answer === noneWithSqliteAnswer) return 'sqlite'
-  const isAnswerWithoutSqlite = toleratedFailuresAnswers.some((candidate) => candidate === answer)
-  return currentStore === 'sqlite' && isAnswerWithoutSqlite ? 'deployed-etcd' : currentStore
+  if (currentStore !== 'sqlite') return currentStore
+  const isKnownAnswer = toleratedFailuresAnswers.some((candidate) => candidate === answer)
+  return isKnownAnswer ? 'deployed-etcd' : currentStore
 }
 
 /**

@@ -88,7 +88,7 @@ function wouldFitWithoutSelector({ host }: RuleContext, workload: WorkloadWithPa
  */
 export function runsOnHost({ values }: RuleContext, { name }: WorkloadWithPaths): boolean {
   if (name !== 'CoreDNS') return true
-  // With private nodes, `getDnsLocation` returns `none`, because the host cluster has no CoreDNS pods.
+  // The location `pods` means that CoreDNS has pods of its own on the host cluster.
   return getDnsLocation(values) === 'pods'
 }
 
@@ -118,10 +118,12 @@ export function listFittingZones(
   for (const { zone } of fit.fitting) {
     const wasZoneRead = zone !== undefined
     if (!wasZoneRead) return null
-    if (zone !== null) {
+    const isInZone = zone !== null
+    if (isInZone) {
       zones.add(zone)
     } else if (context.host?.platform === 'aks') {
-      // AKS labels a node without a zone as being in the zone `0`.
+      // AKS gives a node without a zone the zone label `0`. The host facts store that as null, but the
+      // scheduler counts it as a zone.
       zones.add('0')
     }
   }
@@ -147,10 +149,7 @@ export function buildExampleNodePerZone(...zones: readonly string[]): readonly H
   return zones.map((zone, index) => buildExampleNode({ name: `worker-${index + 1}`, zone }))
 }
 
-/**
- * Builds a worker node: it can run the control plane of a virtual cluster (`runsControlPlane`), and is not a
- * control-plane node of the host cluster (`isControlPlane`).
- */
+/** Builds a worker node that takes ordinary pods, such as those of a virtual cluster. */
 function buildExampleNode(fields: Partial<HostNode> = {}): HostNode {
   return {
     name: 'worker-1',

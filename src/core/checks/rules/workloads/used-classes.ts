@@ -19,7 +19,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 /** The storage class that a volume claim gets. */
 interface EffectiveStorageClass {
   /**
-   * The setting that names the class. If it is empty, `className` holds the default class, if that is known.
+   * The path of the claim's setting, and the name of the class that the claim gets. If the values name no
+   * class, `className` is the name of the default class, or empty if the default is not known.
    */
   readonly claimClass: StorageClassSetting
   readonly kind: StorageKind | null
@@ -54,14 +55,14 @@ function resolveClass(
   setting: StorageClassSetting,
   assumedDefaultName: string,
 ): EffectiveStorageClass {
-  // For an empty name, this finds the default class of the host cluster.
+  // If the values name no class, this finds the default class of the host cluster.
   const hostClass = findHostStorageClass(setting.className, host)
-  let className = setting.className
-  if (hostClass) className = hostClass.name
-  else if (className === '') className = assumedDefaultName
+  const expectedClassName = setting.className === '' ? assumedDefaultName : setting.className
+  const className = hostClass ? hostClass.name : expectedClassName
+  const isClassNameKnown = className !== ''
 
-  const kindOnHost = hostClass?.disk
-  const guessFromName = className === '' ? null : classifyStorageClass(className, cluster.platform)
+  const kindOnHost: StorageKind | null | undefined = hostClass?.disk
+  const guessFromName = isClassNameKnown ? classifyStorageClass(className, cluster.platform) : null
   const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'
   return {
     claimClass: { ...setting, className },
@@ -101,8 +102,8 @@ export function formatUseOrCreateClassAdvice(context: RuleContext, currentClass:
   const recommendedClass = recommendStorageClass(context, currentClass)
   if (recommendedClass !== null) return `${t`Use ${recommendedClass}`}.`
 
-  // EKS Auto Mode needs a class for its own driver. Unless the user has chosen EKS as the platform, the
-  // driver is detected only if the host cluster's list of CSI drivers is known.
+  // EKS Auto Mode needs a class for its own driver. We look for that driver if the platform is EKS, or if the
+  // CSI drivers of the host cluster are known.
   const canDetectEbsDriver = cluster.platform === 'eks' || Boolean(host?.csiDrivers)
   const driver = canDetectEbsDriver ? detectEbsDriver(host) : null
   if (driver === cloudDiskDrivers.ebsAutoMode) return `${t`Create a storage class for the driver ${driver}`}.`

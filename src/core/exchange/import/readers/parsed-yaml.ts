@@ -13,12 +13,12 @@ import { chooseRelease } from '../choose-release.ts'
 // objects and plain values.
 
 /**
- * The parsed documents of a text, sorted into Kubernetes objects and other maps, and their first syntax
- * error.
+ * The maps in the YAML documents of a text, sorted into Kubernetes objects and plain maps, and the first
+ * syntax error.
  */
 type DocumentContents = ReturnType<typeof readDocuments>
 
-/** The parsed documents of a text, and the releases in them. */
+/** The content of a YAML text, and the releases in it. */
 export interface ParsedYaml extends DocumentContents {
   /** Whether all documents are readable and none is a Kubernetes object. */
   readonly canBeValuesFile: boolean
@@ -43,6 +43,10 @@ const readDocumentsCached = memoizeRecent(
   },
 )
 
+/**
+ * Finds the releases in a YAML text, and selects the one for vCluster.
+ * @param documents the YAML documents into which `text` was split
+ */
 export function parseYamlReleases(
   text: string,
   documents: readonly SourceDocument[],
@@ -51,14 +55,14 @@ export function parseYamlReleases(
 ): ParsedYaml {
   const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
-  const plainDocuments = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
-  const plainValuesRelease = mergeVclusterMapsIntoRelease(text, plainDocuments, knownSettings)
+  const possibleValues = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
+  const plainValuesRelease = mergeVclusterMapsIntoRelease(text, possibleValues, knownSettings)
 
   const readableReleases = releasesInObjects.filter((result) => result.ok)
-  const candidates = omitUsedTemplates(readableReleases, options)
+  const candidates = omitUsedTemplates(readableReleases, { requestedTitle: options.release })
   if (plainValuesRelease) candidates.push(plainValuesRelease)
   const selectedRelease = candidates.length > 0 ? chooseRelease(candidates, knownSettings, options) : null
-  const arePlainValuesSelected = selectedRelease === plainValuesRelease
+  const arePlainValuesSelected = plainValuesRelease !== null && selectedRelease === plainValuesRelease
   return {
     ...contents,
     releasesInObjects,
@@ -72,8 +76,10 @@ export function parseYamlReleases(
  * Leaves out each template of vCluster Platform from which another release takes its values, because it is
  * part of that release. A template stays if the user has asked for it by its title.
  */
-function omitUsedTemplates(releases: readonly FoundRelease[], options: ImportOptions): FoundRelease[] {
-  const requestedTitle = options.release
+function omitUsedTemplates(
+  releases: readonly FoundRelease[],
+  { requestedTitle }: { readonly requestedTitle: ImportOptions['release'] },
+): FoundRelease[] {
   const valuesSources = releases.flatMap((release) => release.valuesSourceObjects ?? [])
   const valuesSourceTitles = new Set(valuesSources.map(formatObjectTitle))
   return releases.filter(({ kind, title }) => {
