@@ -66,12 +66,15 @@ export async function startSession(): Promise<() => void> {
   await initialiseStore(start)
 
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
+  // After a reload, the state that the tab saved may have work that its draft lacks.
   const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
   startSavingDrafts({ tabId, isNewerThanDraft, signal: sessionEnd.signal })
 
   if (start.linkToShow !== null) await openLinkAtCurrentView(start.linkToShow)
-  else if (start.source === 'draft-of-link') announceDraftOfLink()
-  else if (!start.userConfig) offerDrafts()
+  else if (start.source === 'draft-of-link') {
+    markLinkAsWrittenByThisTab()
+    notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
+  } else if (!start.userConfig) offerDrafts()
 
   await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
@@ -84,7 +87,7 @@ export async function startSession(): Promise<() => void> {
  * Chooses the configuration and the link to start with. A link that this tab wrote into the URL contains only
  * a part of the configuration, so it is used only if the tab state and the draft are gone.
  */
-async function chooseSessionStart(draftId: string): Promise<SessionStart> {
+async function chooseSessionStart(previousTabId: string): Promise<SessionStart> {
   const tabState = readTabState()
   rewriteLegacyLink()
   const externalLink = findExternalLink()
@@ -98,8 +101,14 @@ async function chooseSessionStart(draftId: string): Promise<SessionStart> {
   if (shouldRestoreTab) return restoreTabState(tabState, tabConfig, fragment)
   if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
 
-  const tabDraftConfig = externalLink === null ? await loadDraftConfig(draftId) : null
+  // The draft of a tab is stored under the ID of that tab.
+  const tabDraftConfig = externalLink === null ? await loadDraftConfig(previousTabId) : null
   if (tabDraftConfig) return { userConfig: tabDraftConfig, linkToShow: null }
+  return chooseStartFromFragment(fragment)
+}
+
+/** Chooses the start if the tab has saved nothing: the draft of the link in the URL, or else that link. */
+async function chooseStartFromFragment(fragment: string): Promise<SessionStart> {
   if (!isLinkFragment(fragment)) return { userConfig: null, linkToShow: null }
 
   const linkDraftConfig = await loadDraftOfLink(fragment)
@@ -177,12 +186,8 @@ async function openLinkAtCurrentView(link: string): Promise<void> {
   if (isViewName) replaceUrlFragment(fragment, { view: fragment, tab: 'values' })
 }
 
-/**
- * Records the link in the URL as written by this tab, and tells the user that its draft was opened instead.
- */
-function announceDraftOfLink(): void {
+function markLinkAsWrittenByThisTab(): void {
   replaceUrlFragment(readFragment(), readOwnHistoryEntry() ?? { view: '', tab: 'values' })
-  notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
 }
 
 /** Tells the user in a new tab that there are drafts of other tabs or earlier visits. */

@@ -11,7 +11,7 @@ export interface FileRemark {
   readonly kind:
     | 'unreadable' // Helm cannot read the file.
     | 'ignored' // Helm ignores a key, such as the first of two equal ones.
-    | 'note' // The remark is only for information.
+    | 'note' // The remark is only for information. A note of the import becomes this kind, unless it is about an ignored key.
   readonly message: string
   /** The path of the ignored key. */
   readonly path?: Path
@@ -41,24 +41,30 @@ function isWorthReporting({ kind, isAboutLegacyKey }: ImportNote): boolean {
   return kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true
 }
 
-function toRemark(note: ImportNote, importedRelease: ImportedRelease): FileRemark {
-  const { line, path, file } = note
-  const message = needsPathPrefix(note, importedRelease)
-    ? `${formatPath(path)}: ${note.message}`
-    : note.message
-  // Only a note about a key that Helm ignores has a line.
-  const isAboutIgnoredKey = line !== undefined
-  const remark: FileRemark = isAboutIgnoredKey
-    ? { kind: 'ignored', line, path, message }
+function toRemark(importNote: ImportNote, importedRelease: ImportedRelease): FileRemark {
+  const { path, file } = importNote
+  const message = needsPathPrefix(importNote, importedRelease)
+    ? `${formatPath(path)}: ${importNote.message}`
+    : importNote.message
+  const remark: FileRemark = isAboutIgnoredKey(importNote)
+    ? { kind: 'ignored', line: importNote.line, path, message }
     : { kind: 'note', message }
   return file === undefined ? remark : { ...remark, file }
 }
 
-/** The messages about the values format from before chart 0.20 do not name their setting. */
-function needsPathPrefix(note: ImportNote, { convertedFromDistro }: ImportedRelease): boolean {
+/** Only a note about a key that Helm ignores has a line. */
+function isAboutIgnoredKey(importNote: ImportNote): importNote is ImportNote & { readonly line: number } {
+  return importNote.line !== undefined
+}
+
+/**
+ * Checks whether the path must be put before the message of a note. That is so for notes about the values
+ * format from before chart 0.20, whose messages do not name their setting.
+ */
+function needsPathPrefix(importNote: ImportNote, { convertedFromDistro }: ImportedRelease): boolean {
   // The file has the current format, except for this key.
-  if (note.isAboutLegacyKey) return true
+  if (importNote.isAboutLegacyKey) return true
   const isWholeFileConverted = convertedFromDistro !== null
-  const isAboutChangedSetting = note.kind === 'changed' && note.line === undefined && note.path.length > 0
-  return isWholeFileConverted && isAboutChangedSetting
+  const isAboutChangedSetting = importNote.kind === 'changed' && importNote.path.length > 0
+  return isWholeFileConverted && isAboutChangedSetting && !isAboutIgnoredKey(importNote)
 }

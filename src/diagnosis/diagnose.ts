@@ -47,7 +47,9 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
     }
   }
   const diagnosis = explainMainFault({ input, parsedOutput: parseOutputWithClusters(input), referenceData })
-  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
+  const isInconclusive = diagnosis.kind === 'unknown'
+  const describesClusterState = diagnosis.kind === 'cause' || isInconclusive
+  if (!describesClusterState) return diagnosis
   const stateSentences = [...diagnosis.state, ...explainPolicyTimeouts(input)]
   return { ...diagnosis, state: stateSentences }
 }
@@ -116,9 +118,9 @@ function rankProblems(
   parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
   const stateProblems = [...findStateProblems(symptomMatches, parsedOutput)]
-  const missingPod = findMissingControlPlane(parsedOutput)
-  if (missingPod && !mayExplainMissingPod(unknownFailure, missingPod, parsedOutput)) {
-    stateProblems.push(missingPod)
+  const missingPodProblem = findMissingControlPlane(parsedOutput)
+  if (missingPodProblem && !mayExplainMissingPod(unknownFailure, missingPodProblem, parsedOutput)) {
+    stateProblems.push(missingPodProblem)
   }
   const problems = findProblems(symptomMatches, stateProblems, parsedOutput)
   return prependRejectedConfig(problems, unknownFailure, parsedOutput)
@@ -130,10 +132,12 @@ function rankProblems(
  */
 function mayExplainMissingPod(
   unknownFailure: UnknownFailure | null,
-  missingPod: ObservedProblem,
+  missingPodProblem: ObservedProblem,
   { evidence }: OutputWithClusters,
 ): boolean {
-  if (unknownFailure === null || unknownFailure.lineIndex === missingPod.lineIndex) return false
+  if (unknownFailure === null) return false
+  // The line that shows that the pod is missing cannot also be the reason for it.
+  if (unknownFailure.lineIndex === missingPodProblem.lineIndex) return false
   // The table row of an object shows only a state. An event or a line outside a table is a message.
   const rowObject = evidence.rowObjectsByLine.get(unknownFailure.lineIndex)
   return rowObject === undefined || rowObject.kind === 'event'
@@ -141,19 +145,19 @@ function mayExplainMissingPod(
 
 /**
  * Adds a problem at the front if the control plane has rejected its settings. The control plane checks its
- * settings before it starts, so no later problem can be the cause.
+ * settings before it connects to its backing store, so no problem from that point on can be the cause.
  */
 function prependRejectedConfig(
   problems: readonly ObservedProblem[],
   unknownFailure: UnknownFailure | null,
   parsedOutput: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  if (unknownFailure?.vclusterMessage?.origin !== 'start-check') return problems
-  // Problems that rank before `store-or-dependency-failure` happen even before the
-  // settings are checked.
+  const isConfigRejected = unknownFailure?.vclusterMessage?.origin === 'start-check'
+  if (!isConfigRejected) return problems
   const [firstProblem] = problems
-  if (firstProblem && isRankedBefore(firstProblem.symptom.rankedAs, 'store-or-dependency-failure'))
-    return problems
+  const failsBeforeSettingsCheck =
+    firstProblem !== undefined && isRankedBefore(firstProblem.symptom.rankedAs, 'store-or-dependency-failure')
+  if (failsBeforeSettingsCheck) return problems
   return [createProblemAtLine('config-refused', unknownFailure.lineIndex, parsedOutput), ...problems]
 }
 
@@ -189,6 +193,8 @@ function diagnoseProblem(
   parsedInput: ParsedDiagnosisInput,
 ): KnownCauseDiagnosis | InconclusiveDiagnosis {
   const { parsedOutput } = parsedInput
+  // A symptom that occurs only with Standalone, for example, proves that mode, whatever the rest of the text
+  // suggests.
   const deploymentMode = mainProblem.symptom.onlyInDeploymentMode ?? parsedOutput.deploymentMode
   const explanation = explainProblem(mainProblem, {
     ...parsedInput,

@@ -28,7 +28,7 @@ const maxUnfoldedReadOnlyLines = 2
 const maxTitleNoteLength = 60
 
 /** The IDs of the steps that change the user's files start like this. */
-const editFilesStepPrefix = 'edit-files'
+const changeFilesStepPrefix = 'edit-files'
 
 /** Matches the colon at the end of `Back up etcd:`, or a full stop there. */
 const finalPunctuationPattern = /[:.]$/
@@ -64,15 +64,16 @@ function FoldedSteps({ title, steps }: FoldedStepsProps): React.JSX.Element | nu
 
 function toCommandStep(step: PlanStep): CommandStep {
   const commands = step.blocks.filter((block) => block.kind === 'command')
-  // If the step that edits the user's files has a command, that command applies a patch file.
-  const isPatchStep = step.id.startsWith(editFilesStepPrefix) && commands.length > 0
+  // If the step that changes the user's files has a command, that command applies a patch file.
+  const isPatchStep = step.id.startsWith(changeFilesStepPrefix) && commands.length > 0
   const titleNote = isPatchStep ? undefined : findTitleNote(commands)
   const parts = listStepParts(step, { isNoteBesideTitle: titleNote !== undefined })
   const noteElement = titleNote && <p>{titleNote}</p>
-  const editedPath = step.edits?.[0]?.path
+  const valueCorrections = step.edits
+  const correctedPath = valueCorrections?.[0]?.path
   return {
-    title: editedPath ? `${step.title}: ${findSettingTitle(editedPath)}` : step.title,
-    parts: step.edits ? [...parts, messages.laterStepsDependOnEdit()] : parts,
+    title: correctedPath ? `${step.title}: ${findSettingTitle(correctedPath)}` : step.title,
+    parts: valueCorrections ? [...parts, messages.laterStepsDependOnEdit()] : parts,
     aside: isPatchStep ? <DownloadFilesLink /> : noteElement,
   }
 }
@@ -92,15 +93,21 @@ function findTitleNote(commands: readonly RunbookCommandBlock[]): string | undef
   return note !== undefined && note.length <= maxTitleNoteLength ? note : undefined
 }
 
+/**
+ * Converts the blocks of a step. A sentence that introduces a folded script moves into the title of that
+ * script.
+ */
 function listStepParts(
   step: PlanStep,
   { isNoteBesideTitle }: { readonly isNoteBesideTitle: boolean },
 ): StepParts {
+  const isCorrectingValues = step.edits !== undefined
   return step.blocks.flatMap((block, index): StepParts => {
     if (block.kind === 'warning') return [{ warning: block.text }]
     if (block.kind === 'table') return [block]
-    // A step with edits lists settings to change. The user changes them in the form, so the list is left out.
-    if (block.kind === 'list') return step.edits ? [] : block.items
+    // A step that corrects values lists the settings. The user changes them in the form, so the list is left
+    // out.
+    if (block.kind === 'list') return isCorrectingValues ? [] : block.items
     if (block.kind === 'text') {
       const nextBlock = step.blocks[index + 1]
       const isUsedAsScriptTitle = findTitleFromIntro(block, nextBlock) !== undefined

@@ -37,25 +37,33 @@ function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
     // "Backups".
     return [...pathLocations, ...pathLocations.flatMap(listRelatedQuestionLocations)]
   }
+  return listSettingLocations(result, pathLocations)
+}
 
-  // For a section with an `enabled` switch, `editedPath` is that switch. For any other result, it equals
-  // `path`.
-  const switchLocations = findFormLocations(result.editedPath)
-  // A result that is listed under a step leads only to the switch, unless a field edits the whole section.
-  const isListedUnderStep = result.stepTitle !== null
-  const firstFieldId = pathLocations[0]?.anchor
-  const hasFieldForWholeSection = firstFieldId === result.pathText
-  if (isListedUnderStep && !hasFieldForWholeSection) return switchLocations
+/**
+ * Lists the fields for a setting or section. A section such as `sync.toHost.ingresses` is edited through its
+ * `enabled` switch. For any other setting, the switch is the setting itself.
+ */
+function listSettingLocations(
+  { editedPath: switchPath, pathText: dottedSectionPath, stepTitle }: SearchEntry,
+  sectionLocations: readonly FormLocation[],
+): readonly FormLocation[] {
+  const switchLocations = findFormLocations(switchPath)
+  const firstFieldId = sectionLocations[0]?.anchor
+  const hasFieldForWholeSection = firstFieldId === dottedSectionPath
   // A field for the whole section can do more than the switch, so it comes first.
-  return [...pathLocations, ...switchLocations]
+  if (hasFieldForWholeSection) return [...sectionLocations, ...switchLocations]
+  // A result that names the step which edits its switch leads to that switch, and to no other field.
+  const isListedUnderStep = stepTitle !== null
+  return isListedUnderStep ? switchLocations : [...sectionLocations, ...switchLocations]
 }
 
 /**
  * If the result is a field that edits only a part of a setting, such as one flag in a list of arguments, this
- * returns that field. Such a result has the ID of the field's element in place of a path.
+ * returns that field.
  */
-export function findLensField(result: SearchEntry): FieldEntry | undefined {
-  return lensFieldsByElementId.get(result.pathText)?.entry
+export function findLensField({ pathText: pathOrElementId }: SearchEntry): FieldEntry | undefined {
+  return lensFieldsByElementId.get(pathOrElementId)?.entry
 }
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */

@@ -133,12 +133,13 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
   const viewId = useAvailableViewId(requestedViewId)
   const outputLayout = useOutputPaneLayout()
   useGlobalShortcuts()
-  const isOutputRequested = viewId === 'output'
+  const isOutputViewSelected = viewId === 'output'
+  // The view "What if" takes the place of the output, so the output cannot be maximised there.
   const isOutputMaximised = outputLayout.mode === 'maximised' && viewId !== 'what-if'
-  // The output hides the form on a narrow screen if it is requested, and on a wide screen if it is maximised.
-  const canOutputHideForm = isOutputRequested || isOutputMaximised
-  const isNarrowScreen = useIsNarrowScreen({ isEnabled: canOutputHideForm })
-  const isOnlyOutputVisible = isNarrowScreen ? isOutputRequested : isOutputMaximised
+  // Watching the screen width costs phones a second render, so it is watched only if the form may be hidden.
+  const doesWidthMatter = isOutputViewSelected || isOutputMaximised
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: doesWidthMatter })
+  const isOnlyOutputVisible = isNarrowScreen ? isOutputViewSelected : isOutputMaximised
   return (
     <OnExportContext value={warnIfExportOmitsInputs}>
       <div
@@ -150,7 +151,7 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
         <StepList currentViewId={viewId} />
         <main className={styles['form']} id={isOnlyOutputVisible ? undefined : 'main'} tabIndex={-1}>
           <LazyPart key={viewId} loadingFallback={viewId === 'settings' && busyPlaceholder}>
-            <FormColumn viewId={isOutputRequested ? lastStepId : viewId} lastStepId={lastStepId} />
+            <FormColumn viewId={isOutputViewSelected ? lastStepId : viewId} lastStepId={lastStepId} />
           </LazyPart>
         </main>
         <OutputColumn layout={outputLayout} isMainRegion={isOnlyOutputVisible} />

@@ -72,14 +72,14 @@ export function assessReadiness(view: DerivedView, config: Config, invalidFieldC
   const blockingSummary =
     summariseRejection(view, config, errorFindings) ??
     summariseErrors(view, errorFindings) ??
-    summariseIncompleteCheck(view) ??
+    summariseUnknownOutcome(view) ??
     summariseNodeShortage(view)
   const summary =
     blockingSummary ??
     summariseMissingInput(missingValueCount, invalidFieldCount) ??
     summariseWarnings(view, warningCount) ??
     summariseUnlicensedFeatures(view) ??
-    summariseHostRequirements(view, config)
+    summariseHostChecks(view, config)
   return {
     shortTitle: summary.title,
     detail: null,
@@ -109,10 +109,10 @@ export function listActionableFindings({
  */
 export function isPurelyInformational(
   { rule, severity }: Finding,
-  hostRequirements: DerivedView['manualHostChecks'],
+  manualHostChecks: DerivedView['manualHostChecks'],
 ): boolean {
   if (severity !== 'info') return false
-  return informationalRuleIds.has(rule) || hostRequirements.some((requirement) => requirement.ruleId === rule)
+  return informationalRuleIds.has(rule) || manualHostChecks.some((hostCheck) => hostCheck.ruleId === rule)
 }
 
 function summariseRejection(
@@ -150,12 +150,16 @@ function summariseErrors(
   return { ...brokenSummary, title: t`It will not start`, shortTitle: t`Will not start` }
 }
 
-function summariseIncompleteCheck({ manifests, runningChanges }: DerivedView): ReadinessSummary | null {
+/** Reports that we cannot tell yet what the installation would do, which blocks it. */
+function summariseUnknownOutcome({ manifests, runningChanges }: DerivedView): ReadinessSummary | null {
   // The chart has not rejected the values, so it renders something as soon as its templates are loaded.
   const isLoading = manifests.length === 0
   if (isLoading) return { state: 'loading', tone: 'plain', title: t`Checking…` }
-  if (runningChanges?.hasMissingValues)
+  // A URL may have left out some of the running or new values. Unlike a value that the user must fill in,
+  // this hides what the change would do to the running virtual cluster.
+  if (runningChanges?.hasMissingValues) {
     return { state: 'unfilled', tone: 'warning', title: t`Effect unknown` }
+  }
   return null
 }
 
@@ -214,23 +218,24 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
  * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm the
  * requirements that this output cannot show, such as a Secret.
  */
-function summariseHostRequirements(view: DerivedView, config: Config): ReadinessSummary {
+function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
   const runsOnHostCluster = resolveHostlessMode(config) === null
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 
-  const requirementResults = view.hostCheckResults
-  const unmetCount = requirementResults.filter(({ isMet }) => isMet === false).length
+  const hostCheckResults = view.hostCheckResults
+  const unmetCount = hostCheckResults.filter(({ isMet }) => isMet === false).length
   if (unmetCount > 0) {
     const title =
       unmetCount === 1 ? t`1 host requirement not met` : t`${unmetCount} host requirements not met`
     return { state: 'unchecked', tone: 'warning', title }
   }
-  const hasUnconfirmedRequirement = requirementResults.some(
-    ({ id, isMet }) => isMet === null && !config.confirmedChecks.includes(id),
-  )
+  const hasUnconfirmedCheck = hostCheckResults.some(({ id, isMet }) => {
+    const needsConfirmation = isMet === null
+    return needsConfirmation && !config.confirmedChecks.includes(id)
+  })
   const hasUnansweredQuestions = view.openQuestions.length > 0
-  if (hasUnansweredQuestions || hasUnconfirmedRequirement) return uncheckedSummary
+  if (hasUnansweredQuestions || hasUnconfirmedCheck) return uncheckedSummary
   return { state: 'ready', tone: 'ok', title: t`Ready` }
 }

@@ -32,9 +32,12 @@ export function addEscalatedSymptoms(
   return [...matches, ...escalatedMatches]
 }
 
-/** Returns the longest time during which a symptom was repeated. Lines without a time add nothing. */
+/**
+ * Returns the longest time during which a symptom was repeated. Lines without a time add nothing, and neither
+ * does a series whose first line has no time.
+ */
 function measureLongestSeriesSeconds({ lineIndices }: SymptomMatch, lines: readonly string[]): number {
-  let seriesStartMs = Number.NaN
+  let seriesStartMs = 0
   let longestMs = 0
   let previousLineIndex: number | undefined
   for (const lineIndex of lineIndices.toSorted((a, b) => a - b)) {
@@ -42,8 +45,8 @@ function measureLongestSeriesSeconds({ lineIndices }: SymptomMatch, lines: reado
     const isNewSeries =
       previousLineIndex === undefined || lineIndex - previousLineIndex > maxLineDistanceInSeries
     if (isNewSeries) seriesStartMs = timeMs
-    const durationMs = timeMs - seriesStartMs
-    if (durationMs > longestMs) longestMs = durationMs
+    const areBothTimesKnown = !Number.isNaN(timeMs) && !Number.isNaN(seriesStartMs)
+    if (areBothTimesKnown) longestMs = Math.max(longestMs, timeMs - seriesStartMs)
     previousLineIndex = lineIndex
   }
   return longestMs / millisecondsPerSecond
@@ -73,7 +76,7 @@ export function keepRelevantMatches(
     }
     const lineIndices = listUnexplainedLines(match)
     const isRelevant =
-      lineIndices.length > 0 && !isFollowedByResolvedPattern(match, lines) && !isTooRare(match, lines.length)
+      lineIndices.length > 0 && !hasWholeFaultEnded(match, lines) && !isTooRare(match, lines.length)
     if (isRelevant) relevantMatches.push({ ...match, lineIndices })
   }
   return relevantMatches
@@ -121,10 +124,8 @@ export function isResolvedByLaterLine(
   )
 }
 
-function isFollowedByResolvedPattern(
-  { symptom, lastLineIndex }: SymptomMatch,
-  lines: readonly string[],
-): boolean {
+/** Checks whether a line after the last line of a symptom shows that the fault is over, in any section. */
+function hasWholeFaultEnded({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
   const { resolvedPattern } = symptom
   if (!resolvedPattern) return false
   return lines.some((line, lineIndex) => lineIndex > lastLineIndex && resolvedPattern.test(line))

@@ -137,36 +137,39 @@ function mergeItem(
   const incoming = joinItems(dottedPath, incomingItems.filter(hasKey))
   if (isSameJson(base, incoming)) return currentItems
 
-  const canOverwrite = valuesMerge.mayOverwrite({ ...listChange, before: base, after: incoming }, itemKey)
+  const itemChange = { ...listChange, before: base, after: incoming }
+  const incomingWinsConflict = valuesMerge.mayOverwrite(itemChange, itemKey)
   const incomingItem = incomingItems.find(hasKey)
   const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
   const combinedManifest =
-    owningSetUp && combineManifestChanges(owningSetUp, { current, base, incoming }, { canOverwrite })
+    owningSetUp &&
+    combineManifestChanges(owningSetUp, { current, base, incoming }, { canOverwrite: incomingWinsConflict })
   if (combinedManifest) {
     return replaceItems(currentItems, itemKey, splitSettingIntoItems(dottedPath, combinedManifest))
   }
 
   const hasConflict = !isSameJson(current, base)
-  if (hasConflict && !canOverwrite) return currentItems
+  if (hasConflict && !incomingWinsConflict) return currentItems
   if (!incomingItem) return currentItems.filter((item) => !hasKey(item))
   return insertIncomingItem(currentItems, incomingItem, listMerge)
 }
 
 /**
- * Replaces the current items that have the key of `incomingItem`. If there are none, inserts `incomingItem`
- * before the items that follow it in the incoming list, and before the items of later set-ups.
+ * Replaces the current items that have the key of `incomingItem` by all incoming items with that key, of
+ * which a repeated flag has several. If the key is new, its items are inserted before the items that follow
+ * them in the incoming list, and before the items of later set-ups.
  */
 function insertIncomingItem(
   currentItems: readonly KeyedItem[],
   incomingItem: KeyedItem,
   { valuesMerge, dottedPath, incomingItems }: ListMerge,
 ): readonly KeyedItem[] {
-  const followingKeys = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
+  const keysFromItemOnwards = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
   const belongsToLaterSetUp = (item: KeyedItem): boolean =>
     getListItemRank(dottedPath, item, valuesMerge.current) >
     getListItemRank(dottedPath, incomingItem, valuesMerge.incoming)
   const mustFollow = (item: KeyedItem): boolean =>
-    followingKeys.includes(item.key) || belongsToLaterSetUp(item)
+    keysFromItemOnwards.includes(item.key) || belongsToLaterSetUp(item)
   const itemsWithKey = incomingItems.filter(({ key }) => key === incomingItem.key)
   return replaceItems(currentItems, incomingItem.key, itemsWithKey, mustFollow)
 }
@@ -176,18 +179,17 @@ function insertIncomingItem(
  * as a new backup schedule, over to the incoming manifest. Returns undefined if the item is not such a
  * manifest, or if some current changes would be lost.
  *
- * With `canOverwrite`, losing changes is accepted. In that case the wizard has just written the current
- * manifest, so the changes come from a newer release of the wizard and not from the user.
+ * If the incoming version wins conflicts anyway, the manifests are combined even if some changes are lost.
  */
 function combineManifestChanges(
   { mergeManifestChange }: SetUp,
   { current, base, incoming }: Versions<Json | undefined>,
-  { canOverwrite }: { readonly canOverwrite: boolean },
+  { canOverwrite: incomingWinsConflict }: { readonly canOverwrite: boolean },
 ): string | undefined {
   const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
   if (!mergeManifestChange || !areManifests || current === base) return undefined
   const applyCurrentChanges = (manifest: string): string => mergeManifestChange(manifest, base, current)
   // The set-up understands all changes if applying them to the base gives exactly the current manifest.
-  const canCombine = canOverwrite || applyCurrentChanges(base) === current
+  const canCombine = incomingWinsConflict || applyCurrentChanges(base) === current
   return canCombine ? applyCurrentChanges(incoming) : undefined
 }

@@ -22,9 +22,10 @@ export function needsPreview({ kind, patch }: Fix, config: Config): boolean {
   // In a running virtual cluster, even one changed field may restart pods, so it always gets a preview.
   const isClusterRunning = config.cluster.previous !== null
   if (isClusterRunning) return true
-  const isDescribedByTitle =
-    isSingleFieldChange(changes) && !isRemovingFeature(patch, config) && fixedConfig.chart === config.chart
-  return !isDescribedByTitle
+  const isSwitchingChart = fixedConfig.chart !== config.chart
+  if (isSwitchingChart || isRemovingFeature(patch, config)) return true
+  // The title of the fix is enough to describe the change of one form field.
+  return !isSingleFieldChange(changes)
 }
 
 /** Checks whether `after` still contains `before`, perhaps with more keys, items or lines. */
@@ -43,14 +44,16 @@ function isValuePreserved(before: Json | undefined, after: Json | undefined): bo
 }
 
 /**
- * Checks whether one form field could have made all these changes. A field can write the same key of several
- * components, such as `replicas`. A switch cannot, so two changed booleans count as two fields.
+ * Checks whether one form field could have made all these changes. One field can change the same key of
+ * several components in the same way, such as `replicas` of etcd and of the control plane from 1 to 3.
  */
 function isSingleFieldChange([firstChange, ...otherChanges]: readonly PathChange[]): boolean {
   return otherChanges.every(({ path, before, after }) => {
+    // A switch edits only one setting, so a second changed boolean belongs to a second field.
     const isSwitch = typeof before === 'boolean'
+    if (isSwitch) return false
     const hasSameKey = path.at(-1) === firstChange?.path.at(-1)
-    if (isSwitch || !hasSameKey) return false
+    if (!hasSameKey) return false
     return isSameJson(before, firstChange?.before) && isSameJson(after, firstChange?.after)
   })
 }

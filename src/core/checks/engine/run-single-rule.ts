@@ -15,6 +15,14 @@ import type { Finding, RawFinding, Rule, RuleContext } from './rule.ts'
 type SeverityFields = Pick<Finding, 'severity' | 'dependsOnPurpose'>
 type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'skipIfAmbiguous' | 'teamName'>
 
+/** What is computed once for a rule, to choose the severity of each of its findings. */
+interface SeverityBasis {
+  readonly ruleSeverity: Severity
+  readonly isPurposeAssumed: boolean
+  /** The severities that the findings would have for development. It is only set if the purpose matters. */
+  readonly developmentSeveritiesByPaths?: ReadonlyMap<string, Severity>
+}
+
 /** Returns the oldest and newest chart minor that a rule applies to, such as 24 for chart 0.24. */
 const getChartMinorRange = memoizePerObject(({ versions }: Rule) => ({
   oldestMinor: parseMinorNumber(versions?.from) ?? 0,
@@ -29,12 +37,12 @@ export function runSingleRule(rule: Rule, context: RuleContext): readonly Findin
   if (rawFindings.length === 0) return []
 
   const ruleFields = copyRuleFields(rule)
-  const chooseSeverity = createSeverityChooser(rule, context)
+  const severityBasis = buildSeverityBasis(rule, context)
   return prefixComponentNames(rawFindings).map((rawFinding, index) => {
     const mayOfferFixes = index < maxFixesPerRule
     const findingFields = mayOfferFixes ? rawFinding : omitFixes(rawFinding)
     const title = rawFinding.title ?? ruleFields.title
-    return { ...findingFields, ...ruleFields, title, ...chooseSeverity(rawFinding) }
+    return { ...findingFields, ...ruleFields, title, ...chooseSeverity(rawFinding, severityBasis) }
   })
 }
 
@@ -51,28 +59,37 @@ function copyRuleFields({ id, title, why, docs, skipIfAmbiguous, teamName }: Rul
   return fields
 }
 
-/**
- * Creates the function that chooses the severity of each finding. A rule may warn only because the cluster is
- * not for development, which matters in two cases:
- * - If we merely assumed the purpose, the finding gets the severity that it has for development. A file must
- *   not fail because of something that the user never stated.
- * - If the user can change the purpose in the web page, the finding is flagged with `dependsOnPurpose`.
- */
-function createSeverityChooser(rule: Rule, context: RuleContext): (finding: RawFinding) => SeverityFields {
+function buildSeverityBasis(rule: Rule, context: RuleContext): SeverityBasis {
   const ruleSeverity = resolveSeverity(rule, context)
   const isPurposeAssumed = context.assumedInputs?.includes('purpose') === true
   const mayDependOnPurpose =
     ruleSeverity === 'warning' && (isPurposeAssumed || canSwitchToDevelopment(rule, context))
-  if (!mayDependOnPurpose) return (finding) => ({ severity: finding.severity ?? ruleSeverity })
-
-  const getDevelopmentSeverity = runRuleForDevelopment(rule, context)
-  if (isPurposeAssumed) return (finding) => ({ severity: getDevelopmentSeverity(finding) })
-
-  return (finding) => {
-    const severity = finding.severity ?? ruleSeverity
-    const dependsOnPurpose = severity === 'warning' && getDevelopmentSeverity(finding) === 'info'
-    return dependsOnPurpose ? { severity, dependsOnPurpose: true } : { severity }
+  if (!mayDependOnPurpose) return { ruleSeverity, isPurposeAssumed }
+  return {
+    ruleSeverity,
+    isPurposeAssumed,
+    developmentSeveritiesByPaths: computeDevelopmentSeverities(rule, context),
   }
+}
+
+/**
+ * Chooses the severity of a finding. A rule may warn only because the cluster is not for development, which
+ * matters in two cases:
+ * - If we merely assumed the purpose, the finding gets the severity that it has for development. A file must
+ *   not fail because of something that the user never stated.
+ * - If the user can change the purpose in the web page, the finding is flagged with `dependsOnPurpose`.
+ */
+function chooseSeverity(
+  finding: RawFinding,
+  { ruleSeverity, isPurposeAssumed, developmentSeveritiesByPaths }: SeverityBasis,
+): SeverityFields {
+  const severity = finding.severity ?? ruleSeverity
+  if (!developmentSeveritiesByPaths) return { severity }
+  // A finding that the rule does not report for development at all counts as `info`.
+  const developmentSeverity = developmentSeveritiesByPaths.get(JSON.stringify(finding.paths)) ?? 'info'
+  if (isPurposeAssumed) return { severity: developmentSeverity }
+  const dependsOnPurpose = severity === 'warning' && developmentSeverity === 'info'
+  return dependsOnPurpose ? { severity, dependsOnPurpose: true } : { severity }
 }
 
 /**
@@ -85,11 +102,8 @@ function canSwitchToDevelopment(rule: Rule, context: RuleContext): boolean {
   return context.isInWebPage === true && purpose !== 'development' && !isTeamRule
 }
 
-/**
- * Runs a rule as if the purpose were development, and returns a function that looks up the severity that a
- * finding has then. It is `info` if the rule does not report the finding's paths at all.
- */
-function runRuleForDevelopment(rule: Rule, context: RuleContext): (finding: RawFinding) => Severity {
+/** Runs a rule as if the purpose were development, and returns the severity of each finding by its paths. */
+function computeDevelopmentSeverities(rule: Rule, context: RuleContext): ReadonlyMap<string, Severity> {
   const developmentContext: RuleContext = {
     ...context,
     cluster: { ...context.cluster, intent: 'development' },
@@ -99,7 +113,7 @@ function runRuleForDevelopment(rule: Rule, context: RuleContext): (finding: RawF
   for (const finding of rule.check(developmentContext)) {
     severitiesByPaths.set(JSON.stringify(finding.paths), finding.severity ?? ruleSeverity)
   }
-  return (finding) => severitiesByPaths.get(JSON.stringify(finding.paths)) ?? 'info'
+  return severitiesByPaths
 }
 
 function resolveSeverity({ severity }: Rule, context: RuleContext): Severity {

@@ -19,10 +19,10 @@ import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts
 /** A claim without a class name gets the default class. */
 const unsetClassName = ''
 
-/**
- * The name of a CSI driver, or null if it is unknown whether EKS runs in Auto Mode, which has its own driver.
- */
-type DiskDriver = string | null
+/** Stands in place of a driver if we do not know whether EKS runs in Auto Mode, which has its own driver. */
+const eitherEbsDriver = null
+
+type DiskDriver = string | typeof eitherEbsDriver
 
 /** Lists the checks for the storage classes of the claims among `objects`, and on EKS for the disk driver. */
 export function listStorageChecks(
@@ -33,7 +33,8 @@ export function listStorageChecks(
   if (classNames.length === 0) return []
   const { platform } = cluster
   const isEks = platform === 'eks'
-  // Outside EKS, the driver only appears in the manifest for a Hyperdisk class, which is Google's.
+  // The help offers a manifest with the driver for two kinds of class: gp3 on EKS, and Google's Hyperdisk. So
+  // outside EKS, only Google's driver can be needed.
   const driver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
   const checks = isEks ? [buildEbsDriverCheck(driver)] : []
   // If the host facts list the classes, a check is no work for the user, so every class gets one.
@@ -61,8 +62,10 @@ function isClassKnownFromPlatform(
   { platform, kubeVersion }: StatedAndReadHostFacts['cluster'],
 ): boolean {
   if (className === unsetClassName) {
-    // New clusters on EKS never have a default class, which a rule reports.
-    return platform === 'eks' || Boolean(getPlatformFacts(platform).defaultStorageClass)
+    // New clusters on EKS never have a default class. A rule reports that, so there is nothing to look up.
+    const isKnownToLackDefaultClass = platform === 'eks'
+    const isKnownToHaveDefaultClass = Boolean(getPlatformFacts(platform).defaultStorageClass)
+    return isKnownToLackDefaultClass || isKnownToHaveDefaultClass
   }
   const needsMinimumKubeVersion = Object.hasOwn(firstKubernetesVersions.withStorageClass, className)
   if (needsMinimumKubeVersion && kubeVersion === null) return false
@@ -80,7 +83,7 @@ function buildEbsDriverCheck(driver: DiskDriver): HostCheck {
     kind: 'commands',
     text: formatEbsAddOnScript(),
   }
-  const mayUseAutoMode = driver === null
+  const mayUseAutoMode = driver === eitherEbsDriver
   if (!mayUseAutoMode) return { ...addOnCheck, title: t`The EBS CSI driver is installed`, ruleId, help }
   return {
     ...addOnCheck,
@@ -139,10 +142,14 @@ function buildStorageClassCheck(className: string, platform: Platform | null, dr
   // Google's Hyperdisk class has the same name as its disk type.
   if (diskType !== 'gp3' && diskType !== hyperdiskTypeAndClassName) return check
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const provisioner = driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
-  const manifest = formatClassManifest(className, diskType, provisioner)
+  const mayUseAutoMode = driver === eitherEbsDriver
+  const addOnWithAutoModeComment = `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
+  const manifest = formatClassManifest(
+    className,
+    diskType,
+    mayUseAutoMode ? addOnWithAutoModeComment : driver,
+  )
   const help = { label: t`Copy its manifest`, kind: 'manifest', text: manifest } as const
-  const mayUseAutoMode = driver === null
   if (!mayUseAutoMode) return { ...check, help }
   const autoModeHelp = {
     label: t`Copy it for Auto Mode`,
@@ -151,12 +158,12 @@ function buildStorageClassCheck(className: string, platform: Platform | null, dr
   return { ...check, help: { ...help, otherHostVariant: autoModeHelp } }
 }
 
-function formatClassManifest(className: string, diskType: string, provisioner: string): string {
+function formatClassManifest(className: string, diskType: string, provisionerYaml: string): string {
   return `apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
   name: ${className}
-provisioner: ${provisioner}
+provisioner: ${provisionerYaml}
 parameters:
   type: ${diskType}${diskType === 'gp3' ? '\n  encrypted: "true"' : ''}
 volumeBindingMode: WaitForFirstConsumer

@@ -17,7 +17,8 @@ export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
   /**
-   * The file or variable that standard input comes from. It is empty or null if the text does not name one.
+   * The file or variable that standard input comes from. It is null if the text names no source, and empty if
+   * a pipe has no command before it.
    */
   readonly stdinSource: string | null
   readonly firstLineIndex: number
@@ -91,7 +92,7 @@ const standardInputName = '-'
  */
 export function findShellCommands(
   originalText: string,
-  getVariableLookupForLine: (lineIndex: number) => ShellVariableLookup,
+  getVariableFinderForLine: (lineIndex: number) => ShellVariableLookup,
   { isHashAlwaysComment }: { readonly isHashAlwaysComment: boolean },
 ): readonly ShellCommand[] {
   const shellText = createShellText(originalText)
@@ -105,7 +106,7 @@ export function findShellCommands(
     if (!call) continue
     const rawArguments = readArguments(shellText.text, call)
     previousCommandEnd = rawArguments.end
-    const command = buildCommand(shellText, call, rawArguments, getVariableLookupForLine(call.lineIndex))
+    const command = buildCommand(shellText, call, rawArguments, getVariableFinderForLine(call.lineIndex))
     allCommands.push(command)
     if (!call.prefix.isAfterLeadingHash) commandsWithoutHash.push(command)
   }
@@ -150,6 +151,7 @@ function parseProgramCall(
 function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): RawWords {
   if (prefix.enclosingQuote === null) return readShellWords(text, argumentsOffset)
   const argumentsInString = readShellWords(readRestOfString(text, argumentsOffset, prefix.enclosingQuote), 0)
+  // Options after a missing backslash are reported only for commands outside a string.
   return { ...argumentsInString, end: argumentsOffset + argumentsInString.end, missingBackslashOffset: null }
 }
 

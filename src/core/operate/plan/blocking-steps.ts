@@ -39,18 +39,19 @@ const buildImpossibleChangeStep = ({ name }: ChangeEffect): PlanStep => ({
 
 /**
  * Returns the steps that explain why the virtual cluster cannot be upgraded to `newRelease`.
- * @param unavoidableEffects the harmful effects that no change of the values removes
+ * @param unavoidableEffects the harmful effects that the plan cannot remove by correcting the values itself
  */
 export function buildImpossibleUpgradeSteps(
   newRelease: RenderedRelease,
   unavoidableEffects: readonly ChangeEffect[],
-  errors: readonly Finding[],
+  errorFindings: readonly Finding[],
 ): readonly PlanStep[] {
-  // If the chart merely refuses the values, the user can still change them, as the step `fix-running` says.
-  const fatalEffects = unavoidableEffects.filter(({ name }) => name !== 'chart-refuses')
-  if (fatalEffects.length > 0) return fatalEffects.map(buildImpossibleChangeStep)
-  const problems = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errors
-  const reasons = problems.map(({ message }) => message)
+  // If the chart merely refuses the values, the user can still change them by hand. Any other effect makes
+  // the upgrade impossible.
+  const effectsWithoutRemedy = unavoidableEffects.filter(({ name }) => name !== 'chart-refuses')
+  if (effectsWithoutRemedy.length > 0) return effectsWithoutRemedy.map(buildImpossibleChangeStep)
+  const rejectionsOrErrors = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errorFindings
+  const reasons = rejectionsOrErrors.map(({ message }) => message)
   return [
     {
       id: 'fix-running',

@@ -9,7 +9,10 @@ import { isSameJson } from './tree.ts'
 /** What happens to the merge key of a map that is edited. */
 export interface MergeKeyPlan {
   readonly shouldRemoveMergeKey: boolean
-  /** The entries that the merge key provides after the edit, so that they need not be written in the map. */
+  /**
+   * The entries that need not be written in the map: those that the merge key provides after the edit, or all
+   * entries if the map is unchanged.
+   */
   readonly inheritedValues: JsonObject
 }
 
@@ -25,7 +28,7 @@ export function planMergeKey(
 ): MergeKeyPlan {
   const mergeEntry = map.children.find((child) => child.isMerge)
   if (!mergeEntry) return { shouldRemoveMergeKey: false, inheritedValues: {} }
-  // An unchanged map needs no new entries, so all of its values may count as inherited.
+  // An unchanged map needs no new entries.
   const isUnchanged = !state.hasChangedAnchors && isSameJson(oldValue, newValue)
   if (isUnchanged) return { shouldRemoveMergeKey: false, inheritedValues: newValue }
 
@@ -54,6 +57,7 @@ function findInheritedValues(state: PatchState, map: YamlNode, mergeEntry: YamlC
     entries.unshift(...Object.entries(anchorValue))
   }
   const inheritedValues = Object.fromEntries(entries)
+  // In a map with `a: 1` above `<<: *defaults`, YAML parsers disagree on whether the inherited `a` wins.
   const hasConflictAbove = map.children.some(
     (child) => child.start < mergeEntry.start && Object.hasOwn(inheritedValues, child.key),
   )
@@ -68,12 +72,11 @@ export function hasBrokenAlias(state: PatchState, node: YamlNode, isBelowMergeKe
   if (node.kind !== 'alias') {
     return node.children.some((child) => hasBrokenAlias(state, child.value, isBelowMergeKey || child.isMerge))
   }
-  // `valuesByAnchor` has the value of each known anchor after the edit, or undefined if the edit removes the
-  // anchor.
   const anchorName = node.anchor ?? ''
   const isAnchorKnown = state.valuesByAnchor.has(anchorName)
   if (!isAnchorKnown) return false
-  const anchorValue = state.valuesByAnchor.get(anchorName)
-  const isAnchorRemoved = anchorValue === undefined
-  return isBelowMergeKey ? !isObject(anchorValue) : isAnchorRemoved
+  const valueAfterEdit = state.valuesByAnchor.get(anchorName)
+  // An anchor that the edit removes stays in `valuesByAnchor`, without a value.
+  const isAnchorRemoved = valueAfterEdit === undefined
+  return isBelowMergeKey ? !isObject(valueAfterEdit) : isAnchorRemoved
 }

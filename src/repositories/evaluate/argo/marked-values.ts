@@ -17,6 +17,9 @@ import { findMarkerInValue, MarkedValue, type MarkerRegistry, stripMarkers } fro
 /** A location without a file name gets no marker. */
 const unknownLocation: FileLine = { file: '', line: 1 }
 
+/** Stands for the end of a line, if the parser gives no column in which a scalar ends. */
+const endOfLineColumn = Infinity
+
 /** Converts traced values, which know their file and line, to template data that carries these as markers. */
 export class MarkedValueFactory {
   private readonly markerRegistry: MarkerRegistry
@@ -63,8 +66,10 @@ export class MarkedValueFactory {
   }
 }
 
+/** A scalar whose line is unknown has an empty marker, and needs no wrapper. */
 function wrapWithMarker(scalar: GoValue, marker: string): GoValue {
-  return marker ? new MarkedValue(scalar, marker) : scalar
+  const isLineKnown = marker !== ''
+  return isLineKnown ? new MarkedValue(scalar, marker) : scalar
 }
 
 /** Removes the wrapper of a scalar. Markers inside strings, lists and maps stay. */
@@ -108,36 +113,43 @@ export function markSerializedValue(
 ): string {
   const { document, getEndColumn } = parseWithEndColumns(text)
   const lines = text.split('\n')
-  // Children are marked from the end, so that the columns of the earlier ones stay valid.
-  const insertMarkers = (node: TracedValue, nodeValue: GoValue): void => {
-    if (node.kind === 'list' && isGoList(nodeValue)) {
-      for (const [index, child] of [...node.items.entries()].toReversed())
-        insertMarkers(child, nodeValue[index])
-    } else if (node.kind === 'map' && isGoMap(nodeValue)) {
-      for (const [key, child] of [...node.entries].toReversed()) insertMarkers(child, nodeValue[key])
-    } else {
-      const lineIndex = node.location.line - 1
-      const lineText = lines[lineIndex] ?? ''
-      const endColumn = Math.min(getEndColumn(node), lineText.length)
-      lines[lineIndex] = lineText.slice(0, endColumn) + findMarker(nodeValue) + lineText.slice(endColumn)
-    }
+  const scalars = document ? listPrintedScalars(document, value) : []
+  // The last scalar is marked first, so that the columns of the earlier scalars stay valid.
+  for (const { node, scalar } of scalars.toReversed()) {
+    const lineIndex = node.location.line - 1
+    const lineText = lines[lineIndex] ?? ''
+    const endColumn = Math.min(getEndColumn(node), lineText.length)
+    lines[lineIndex] = lineText.slice(0, endColumn) + findMarker(scalar) + lineText.slice(endColumn)
   }
-  if (document) insertMarkers(document, value)
   return lines.join('\n')
+}
+
+/** Pairs each scalar in a value with the node that was printed for it, in the order of the text. */
+function listPrintedScalars(
+  node: TracedValue,
+  value: GoValue,
+): readonly { readonly node: TracedValue; readonly scalar: GoValue }[] {
+  if (node.kind === 'list' && isGoList(value)) {
+    return node.items.flatMap((child, index) => listPrintedScalars(child, value[index]))
+  }
+  if (node.kind === 'map' && isGoMap(value)) {
+    return [...node.entries].flatMap(([key, child]) => listPrintedScalars(child, value[key]))
+  }
+  return [{ node, scalar: value }]
 }
 
 /** Parses a YAML text, and records the column in which each of its scalars ends. */
 function parseWithEndColumns(text: string) {
-  // The parser stores the result of the callback as the `location` of a node. The callback creates a new
-  // object each time, so a location identifies its node.
+  // A node has a `location` but no column. The parser asks the callback for the location of each node, so the
+  // callback creates a new object each time, and records the column under that object.
   const endColumnByLocation = new Map<FileLine, number>()
-  const result = parseTracedYaml(text, (line, _startColumn, endColumn = Infinity) => {
+  const result = parseTracedYaml(text, (line, _startColumn, endColumn = endOfLineColumn) => {
     const location = { file: '', line }
     endColumnByLocation.set(location, endColumn)
     return location
   })
   return {
     document: result.ok ? result.documents[0] : undefined,
-    getEndColumn: (node: TracedValue): number => endColumnByLocation.get(node.location) ?? Infinity,
+    getEndColumn: (node: TracedValue): number => endColumnByLocation.get(node.location) ?? endOfLineColumn,
   }
 }

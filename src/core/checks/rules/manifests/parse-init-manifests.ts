@@ -48,12 +48,15 @@ export interface EmbeddedYaml {
   readonly errorLine?: number
 }
 
+const undeterminedYaml: EmbeddedYaml = {}
+
 /** One document of the manifests. Messages give only its line, because the text may contain secrets. */
 export interface InitManifest {
   /** The setting whose text contains the document. */
   readonly path: Path
   /** The line within that text, starting at 1. */
   readonly line: number
+  /** The object of the document, followed by its items if it is a List. */
   readonly objects: readonly JsonObject[]
   /** Null if the document is valid. */
   readonly errorMessage: string | null
@@ -88,15 +91,16 @@ export const listInitManifests = memoizePerObject((values: JsonObject): readonly
  */
 export function listInitObjects(values: JsonObject): readonly InitObject[] {
   const manifests = listInitManifests(values)
-  // A template's `{{ if }}` can span several documents, so one incomplete document casts doubt on all
-  // documents of the same setting. These share one `path` array, so the set can compare paths by identity.
-  const pathsWithUnreadObjects = new Set(
-    manifests.filter(({ mayHaveUnreadObjects }) => mayHaveUnreadObjects).map(({ path }) => path),
-  )
   const validManifests = manifests.filter(({ errorMessage }) => errorMessage === null)
-  return validManifests.flatMap((manifest) =>
-    listManifestObjects(manifest, pathsWithUnreadObjects.has(manifest.path)),
+  // A template's `{{ if }}` can span several documents. So if one document has parts that we could not read,
+  // a template may change every object of the same setting.
+  const incompleteSettings = new Set(
+    manifests.filter(({ mayHaveUnreadObjects }) => mayHaveUnreadObjects).map(({ path }) => path.join('.')),
   )
+  return validManifests.flatMap((manifest) => {
+    const mayBeChangedByTemplate = incompleteSettings.has(manifest.path.join('.'))
+    return listManifestObjects(manifest, mayBeChangedByTemplate)
+  })
 }
 
 function listManifestObjects(
@@ -108,6 +112,7 @@ function listManifestObjects(
     const apiVersion = read.string(object, ['apiVersion'])
     const kind = read.string(object, ['kind'])
     const isTypeKnown = apiVersion !== '' && kind !== '' && !containsTextFilledLater([apiVersion, kind])
+    // The items of a List follow it in `objects`, so the List itself is left out.
     const isList = kind.endsWith('List') && 'items' in object
     if (!isTypeKnown || isList) continue
     const name = read.string(object, ['metadata', 'name'])
@@ -134,18 +139,20 @@ function listManifestObjects(
 export function parseManifestsText(text: string, path: Path): readonly InitManifest[] {
   const manifests: InitManifest[] = []
   let nextLine = 1
-  let aliasDocumentCount = 0
+  let remainingAliasDocuments = maxDocumentsWithAliases
   for (const document of text.split('\n---')) {
     const firstLine = nextLine
     nextLine += document.split('\n').length
     if (document.trim() === '') continue
 
     const hasAliases = document.includes('&') && aliasPattern.test(document)
-    if (hasAliases && aliasDocumentCount === maxDocumentsWithAliases) continue
-    if (hasAliases) aliasDocumentCount += 1
+    if (hasAliases) {
+      if (remainingAliasDocuments === 0) continue
+      remainingAliasDocuments -= 1
+    }
 
     const manifest = parseDocument(document, firstLine, path)
-    const maySkipLaterDocuments = aliasDocumentCount === maxDocumentsWithAliases
+    const maySkipLaterDocuments = remainingAliasDocuments === 0
     manifests.push(maySkipLaterDocuments ? { ...manifest, mayHaveUnreadObjects: true } : manifest)
   }
   return manifests
@@ -204,7 +211,7 @@ export function parseYamlWithPlaceholders(text: string): EmbeddedYaml {
 function parseWithoutMaskedLines(maskedText: string): EmbeddedYaml {
   const result = parseYaml(maskedText.replace(maskedLinePattern, ''))
   const looksLikeManifest = result.ok && isObject(result.value) && 'kind' in result.value
-  return looksLikeManifest ? result : {}
+  return looksLikeManifest ? result : undeterminedYaml
 }
 
 function maskPlaceholders(text: string): string {

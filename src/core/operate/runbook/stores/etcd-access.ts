@@ -67,14 +67,14 @@ const localFileNames: TlsFiles<string> = {
 /**
  * Returns the access to the etcd of a configuration; null if there is no etcd, or no pod to reach it through.
  */
-export function findEtcdAccess(context: RunbookContext): EtcdAccess | null {
-  const { topology, controlPlane, deployedEtcd } = context
+export function findEtcdAccess(runbookContext: RunbookContext): EtcdAccess | null {
+  const { topology, controlPlane, deployedEtcd } = runbookContext
   if (topology.store === 'embedded-etcd') {
-    return controlPlane.pods.length > 0 ? getEmbeddedEtcdAccess(context) : null
+    return controlPlane.pods.length > 0 ? getEmbeddedEtcdAccess(runbookContext) : null
   }
-  if (topology.store === 'external-etcd') return getExternalEtcdAccess(context)
+  if (topology.store === 'external-etcd') return getExternalEtcdAccess(runbookContext)
   if (!deployedEtcd || deployedEtcd.pods.length === 0) return null
-  return getDeployedEtcdAccess(context, deployedEtcd)
+  return getDeployedEtcdAccess(runbookContext, deployedEtcd)
 }
 
 /** Reads the access to deployed etcd from its rendered StatefulSet. */
@@ -164,15 +164,15 @@ function getExternalEtcdAccess({
  * otherwise on the user's machine.
  */
 export function etcdctl(access: EtcdAccess, verb: string, ...etcdctlArgs: EtcdctlArgs): PrintedCommand {
-  const { deployedContainer } = access
-  const canRunInPod = deployedContainer !== undefined && !access.mayLackEtcdctl
-  if (!canRunInPod || access.statefulSetRef === null)
+  const { deployedContainer, statefulSetRef } = access
+  const isDeployedEtcd = deployedContainer !== undefined && statefulSetRef !== null
+  if (!isDeployedEtcd || access.mayLackEtcdctl) {
     return wrapWithEtcdConnection(access, buildLocalEtcdctlCommand(access, verb, ...etcdctlArgs))
+  }
 
-  const image = 'etcd'
   const connectionOptions = buildConnectionOptions(access, etcdctlArgs, deployedContainer.files)
   const commandInPod = buildExecCommandForImage(
-    image,
+    /* image */ 'etcd',
     'etcdctl',
     ...verb.split(' '),
     ...etcdctlArgs,
@@ -181,7 +181,7 @@ export function etcdctl(access: EtcdAccess, verb: string, ...etcdctlArgs: Etcdct
   return kubectl(
     access,
     'exec',
-    access.memberPodRef ?? access.statefulSetRef,
+    access.memberPodRef ?? statefulSetRef,
     ['--container', deployedContainer.name],
     commandInPod,
   )
@@ -194,7 +194,8 @@ export function buildLocalEtcdctlCommand(
   ...etcdctlArgs: EtcdctlArgs
 ): PrintedCommand {
   // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
-  const filePaths = mapTlsFiles(localFileNames, access.tlsSecrets ? getWorkFilePath : markAsReadFile)
+  const areFilesFromSecrets = access.tlsSecrets !== null
+  const filePaths = mapTlsFiles(localFileNames, areFilesFromSecrets ? getWorkFilePath : markAsReadFile)
   return buildShellCommand(
     `etcdctl ${verb}`,
     ...etcdctlArgs,
@@ -212,7 +213,8 @@ export function wrapWithEtcdConnection(
 ): PrintedCommand {
   const downloadCommands = buildTlsDownloadCommands(access)
   const forwardTarget = access.memberPodRef ?? access.statefulSetRef
-  if (forwardTarget === null) return runWithWorkFolder(...downloadCommands, ...commands)
+  const isExternalEtcd = forwardTarget === null
+  if (isExternalEtcd) return runWithWorkFolder(...downloadCommands, ...commands)
 
   const port = access.endpoint.split(':').at(-1) ?? ''
   const forwardCommand = kubectl(access, 'port-forward', forwardTarget, port, ['--address', '127.0.0.1'])
