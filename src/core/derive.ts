@@ -98,7 +98,7 @@ export function derive(
   const hasHostCluster = !ruleInput.deploymentMode
   const nodeShortage = hasHostCluster ? findNodeShortage(config, { manifests, effectiveValues }) : null
   const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
-  const renderFailure = ruleInput.renderedChart?.rejection
+  const templateRejection = ruleInput.renderedChart?.rejection
   const { activeFindings } = findingGroups
   // A user who has accepted that the host cluster has too few nodes is not warned about it again.
   const shownFindings = nodeShortage?.isAccepted
@@ -109,10 +109,12 @@ export function derive(
     minimalOverrides,
     valuesYaml,
     findings: shownFindings,
+    // The user mutes a finding in the config. A team's file or a comment in the values file accepts one.
     mutedFindings: findingGroups.mutedFindings,
     acceptedFindings: teamVerdict?.accepted ?? [],
     manifests,
-    helmRejections: renderFailure ? [renderFailure] : renderedConfig.rejections,
+    // Helm checks the schema first, so the templates can fail only if the schema has rejected nothing.
+    helmRejections: templateRejection ? [templateRejection] : renderedConfig.rejections,
     manualHostChecks: hostCheckResults.filter(needsUserAttention),
     hostCheckResults,
     openQuestions: findingGroups.openQuestions,
@@ -124,8 +126,13 @@ export function derive(
 }
 
 /**
- * Separates the muted findings from the others. A finding that depends on a fact which the user has not
- * stated is replaced by a question about that fact.
+ * Sorts the findings into the groups that are shown separately:
+ * - muted findings;
+ * - open questions, which replace the findings that depend on a fact that the user has not stated;
+ * - active findings, which are the rest;
+ * - licence findings, which are the unmuted findings that depend on whether the user has a licence.
+ *
+ * In the web page, warnings with the same cause are merged first.
  */
 function groupFindings(
   findings: readonly Finding[],
@@ -163,13 +170,13 @@ function checkHostCluster(
   const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
   const images = listMirroredImages({ values: effectiveValues, catalog, cluster, manifests })
-  const isClusterRoleMissing = needsDisabledClusterRole(
+  const lacksClusterRole = needsDisabledClusterRole(
     { effectiveValues, overrides: minimalOverrides },
     renderObjectsForOverrides,
   )
   return listHostChecks(
     config,
-    { manifests, effectiveValues, setUps, lacksClusterRole: isClusterRoleMissing },
+    { manifests, effectiveValues, setUps, lacksClusterRole },
     formatMirrorCommands(config, catalog, images),
   )
 }
@@ -213,10 +220,11 @@ function needsFullDerive(last: PreviousDerivation, config: Config, options: Deri
   // Only the text has changed. Under a team's policy, a comment in the text can accept a finding.
   const canCommentsAcceptFindings = options.team !== undefined
   if (canCommentsAcceptFindings) return true
-  // A shared link can omit values, and comments mark their places. As long as values are omitted, the effect
-  // on a running virtual cluster is unknown.
-  const hadOmittedValues = last.view.runningChanges?.hasMissingValues === true
-  return hadOmittedValues || isChangeImpactUnknown(config)
+  // Values can be missing from a shared link, and comments in the text mark their places. Editing such a
+  // comment can thus change whether the effect on a running virtual cluster is known.
+  const hadMissingValues = last.view.runningChanges?.hasMissingValues === true
+  const hasMissingValues = isChangeImpactUnknown(config)
+  return hadMissingValues || hasMissingValues
 }
 
 /**

@@ -12,8 +12,8 @@ import { buildProcedureOfStep } from './repair-procedures.ts'
 import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words.ts'
 
 // The symptom tables list the repair steps for each cause of a known error, with command templates. This file
-// turns them into instructions for the user's installation, and adds the steps that the installer (such as
-// Helm or Flux) needs.
+// turns each step into one or more instructions for the user's installation, and adds the instructions that
+// the installer (such as Helm or Flux) needs.
 
 /** An instruction as the user sees it. The field names are part of the JSON output. */
 export interface PrintedRepairStep {
@@ -25,7 +25,7 @@ export interface PrintedRepairStep {
   readonly runbook?: RepairStep['runbook']
 }
 
-/** A step with the real names. Its commands are still objects that know what they change. */
+/** An instruction before it is printed. Its commands are still objects that know what they change. */
 interface Instruction extends Pick<RepairStep, 'runbook'> {
   readonly text: string
   readonly commands: readonly PrintedCommand[]
@@ -62,8 +62,8 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
 }
 
 /**
- * Turns all steps into instructions. If a step of a proven cause edits the values and no step applies them,
- * instructions that apply the values are added.
+ * Turns all steps into instructions. If a step edits the values and no step applies them, instructions that
+ * apply the values are added. Applying changes the cluster, so they are added only if the cause is proven.
  */
 function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
   const applyInstructions = buildApplyInstructions(repairContext)
@@ -114,8 +114,9 @@ function buildApplyInstructions(repairContext: RepairContext): readonly Instruct
 function shouldOnlyCommit(repairContext: RepairContext): boolean {
   const { installer, deploymentMode, needsGitOpsPause, installerOperations } = repairContext
   if (deploymentMode || !isGitOps(installer)) return false
-  const isPaused = needsGitOpsPause && installerOperations.pauseAndResume !== null
-  return !repairContext.isInstallerStatedByUser && !isPaused
+  const canBePaused = installerOperations.pauseAndResume !== null
+  const isPausedByRepair = needsGitOpsPause && canBePaused
+  return !repairContext.isInstallerStatedByUser && !isPausedByRepair
 }
 
 /**
@@ -130,9 +131,12 @@ function expandStep(
   const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
   const [firstApplyInstruction, ...laterApplyInstructions] = applyInstructions
   if (firstApplyInstruction && appliesValues(step)) {
+    // With Flux or Argo CD, the user must also be told how to apply the values, such as "Commit the changed
+    // values."
     const text = isGitOps(commandContext.installer) ? `${stepText} ${firstApplyInstruction.text}` : stepText
     return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
   }
+  // A procedure of the runbook may change the cluster, so it is printed only for a proven cause.
   const procedureBlocks = commandContext.isCauseProven ? buildProcedureOfStep(step, commandContext) : []
   if (procedureBlocks.length > 0) return convertRunbookBlocks(stepText, procedureBlocks)
 
@@ -181,7 +185,8 @@ function insertVersionLookup(
   commandContext: CommandContext,
 ): readonly Instruction[] {
   const upgradeIndex = instructions.findIndex(({ commands }) => commands.some(installsChart))
-  // A wrapper chart is the user's own chart, which has vCluster as a dependency.
+  // A wrapper chart is the user's own chart with vCluster as a dependency, so its files already fix the
+  // version.
   const isWrapperChart = commandContext.installer.wrapper !== undefined
   if (upgradeIndex < 0 || hasKnownChartVersion(commandContext.names) || isWrapperChart) return instructions
   // Source for Docker: loft-sh/vcluster cmd/vcluster/cmd/version.go.
@@ -209,6 +214,7 @@ function wrapInGitOpsPause(
   const { pauseAndResume } = installerOperations
   if (!needsGitOpsPause || !pauseAndResume) return instructions
   const pause = convertInstallerStep(pauseAndResume.pause(installer))
+  // The instructions that apply changed values also resume a paused tool.
   const isResumedByApplyingValues = steps.some(appliesValues) || steps.some(editsValues)
   if (isResumedByApplyingValues) return [pause, ...instructions]
   return [pause, ...instructions, convertInstallerStep(pauseAndResume.resume(installer))]

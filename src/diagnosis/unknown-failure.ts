@@ -58,18 +58,20 @@ const personalWordingPattern =
   /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
 
 /**
- * Returns the failure in a line. If `lineIndex` is null, it returns the first object that is not ready as the
- * failure, or null if there is no such object.
+ * Finds the failure to report: the message in the most relevant error line or, if the text has no such line,
+ * the first object that is not ready. Returns null if the text has neither.
+ * @param errorLineIndex the index of the most relevant error line; null if there is none
  */
 export function readUnknownFailure(
-  lineIndex: number | null,
+  errorLineIndex: number | null,
   { parsedOutput: { evidence }, referenceData }: ParsedDiagnosisInput,
 ): UnknownFailure | null {
-  if (lineIndex === null) return readFirstUnreadyObject(evidence)
-  const message = extractInnermostMessage(maskEscapedYaml(evidence.faultCandidateLines[lineIndex] ?? ''))
+  if (errorLineIndex === null) return readFirstUnreadyObject(evidence)
+  const errorLine = evidence.faultCandidateLines[errorLineIndex] ?? ''
+  const message = extractInnermostMessage(maskEscapedYaml(errorLine))
   const isFromVelero = veleroErrorPattern.test(message)
   const vclusterMessage = isFromVelero ? null : findVclusterMessage(message, referenceData.knownMessages)
-  return { lineIndex, message, vclusterMessage }
+  return { lineIndex: errorLineIndex, message, vclusterMessage }
 }
 
 /** Builds the diagnosis for a failure that matches no known symptom. */
@@ -78,8 +80,8 @@ export function describeUnknownFailure(
   otherSymptoms: readonly SeenSymptom[],
   parsedInput: ParsedDiagnosisInput,
 ): InconclusiveDiagnosis {
-  const { input, parsedOutput } = parsedInput
-  const { evidence, knownClusters } = parsedOutput
+  const { input, parsedOutput: outputWithClusters } = parsedInput
+  const { evidence, knownClusters } = outputWithClusters
   const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
   if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
@@ -93,9 +95,9 @@ export function describeUnknownFailure(
     message: quoteFailure(failure, evidence),
     setting: findRelatedSetting(failure, parsedInput, { isOtherCluster }),
     reason: null,
-    next: suggestNextCommand(parsedOutput, faultyObject, failure.lineIndex),
-    choices: suggestSymptomChoices(input, parsedOutput),
-    state: summariseClusterState(parsedOutput),
+    next: suggestNextCommand(outputWithClusters, faultyObject, failure.lineIndex),
+    choices: suggestSymptomChoices(input, outputWithClusters),
+    state: summariseClusterState(outputWithClusters),
     also: otherSymptoms,
     conflict: isOtherCluster ? formatOtherClusterWarning(nameInText, input) : null,
   }
@@ -104,18 +106,18 @@ export function describeUnknownFailure(
 /** Returns the diagnosis of a text that proves nothing. */
 export function buildInconclusiveDiagnosis({
   input,
-  parsedOutput,
+  parsedOutput: outputWithClusters,
 }: ParsedDiagnosisInput): InconclusiveDiagnosis {
   return {
     kind: 'unknown',
     recognizedMessage: null,
     message: null,
     setting: null,
-    reason: isWrittenByPerson(parsedOutput.evidence)
+    reason: isWrittenByPerson(outputWithClusters.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
-    next: suggestNextCommand(parsedOutput),
-    choices: suggestSymptomChoices(input, parsedOutput),
+    next: suggestNextCommand(outputWithClusters),
+    choices: suggestSymptomChoices(input, outputWithClusters),
     state: [],
     also: [],
     conflict: null,

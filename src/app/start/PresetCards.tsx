@@ -19,9 +19,11 @@ interface PresetOptionProps {
 }
 
 interface PresetSelection {
-  /** The ID of the preset that the values match. If they match none, this equals `ownValuesAnswer`. */
+  /**
+   * The ID of the selected option: the preset that the values match, or else the option "Your own values".
+   */
   readonly chosenId: string | null
-  /** The ID of the extra option "Your own values"; null if that option is not offered. */
+  /** The ID of the option "Your own values", which is shown beside the presets; null if it is not offered. */
   readonly ownValuesAnswer: string | null
   /** The user has changed the values since choosing the preset. */
   readonly isEdited: boolean
@@ -33,16 +35,20 @@ const selectPresetSelection = createDeepEqualSelector((state): PresetSelection =
     return { chosenId: state.config.start.presetId, ownValuesAnswer: null, isEdited: false }
   }
   const answers = loadedActionsModule.readPresetCardAnswers(state)
-  const isEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
-  return { chosenId: answers.selectedAnswer, ownValuesAnswer: answers.ownValuesAnswer, isEdited }
+  const isPresetEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
+  return {
+    chosenId: answers.selectedAnswer,
+    ownValuesAnswer: answers.ownValuesAnswer,
+    isEdited: isPresetEdited,
+  }
 })
 
 export function PresetCards({ config }: { readonly config: Config }): React.JSX.Element {
   const { chosenId } = usePresetSelection()
-  const deploymentMode = resolveHostlessMode(config)
+  const hostlessMode = resolveHostlessMode(config)
   // Standalone and Docker, which run without a host cluster, have presets of their own.
-  const presets = deploymentMode
-    ? hostlessPresets.filter((preset) => preset.deploymentMode === deploymentMode)
+  const presets = hostlessMode
+    ? hostlessPresets.filter((preset) => preset.deploymentMode === hostlessMode)
     : mainPresets
   return (
     <fieldset className={styles['cards']}>
@@ -111,13 +117,14 @@ export function RequiredResourcesLabel({
 }: {
   readonly resources: Preset['requiredResources']
 }): React.JSX.Element {
-  const { diskGi: defaultTotalDiskGi, nodeCount } = resources
-  const hasVolumes = defaultTotalDiskGi > 0
-  // If the user has set a volume size, each node has one volume of that size.
+  const { diskGi: presetDiskGi, nodeCount } = resources
+  const hasVolumes = presetDiskGi > 0
   const customVolumeGi = useWizard(({ areRulesLoaded, config }) =>
     areRulesLoaded && hasVolumes ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
   )
-  const totalDiskGi = customVolumeGi ? customVolumeGi * nodeCount : defaultTotalDiskGi
+  // If the user has set a volume size, each node has one volume of that size. The preset's total is shown
+  // otherwise, and also until the code that reads the size is loaded.
+  const totalDiskGi = customVolumeGi ? customVolumeGi * nodeCount : presetDiskGi
   const text = `${messages.nodes(nodeCount)} · ${messages.diskSize(totalDiskGi)}`
   return <span className={styles['needs']}>{text}</span>
 }

@@ -35,8 +35,14 @@ export interface AffectedCluster extends ClusterDifference {
   readonly title: string
 }
 
-/** A gap that the change touches, so that the effect of the change is not known. */
-type TouchedGap = RepositoryDifference['changedGaps'][number]
+/**
+ * A gap that the change concerns, so that the effect of the change is not known. Its field `problem` is the
+ * gap itself.
+ */
+type ChangedGap = RepositoryDifference['changedGaps'][number]
+
+/** A part of the repository that cannot be evaluated. */
+type Gap = ImportProblem
 
 /** How text or Markdown writes each element of the report. */
 interface ReportStyle {
@@ -91,27 +97,25 @@ export function formatRepositoriesReport(
     formatSection(
       style,
       'Unknown, because the change concerns what cannot be evaluated:',
-      difference.changedGaps.flatMap(describeTouchedGap),
+      difference.changedGaps.flatMap(describeChangedGap),
     ),
     formatSection(
       style,
       'Not evaluated, before and after the change:',
-      listUntouchedGaps(difference).flatMap(describeGap),
+      listUnchangedGaps(difference).flatMap(describeGap),
     ),
   ]
   const filledParagraphs = paragraphs.filter((paragraph) => paragraph !== '')
   return toLogSafeText(`${filledParagraphs.join('\n\n')}\n`)
 }
 
-/**
- * Counts the affected virtual clusters. If the change touches a gap, there may be more than we have found.
- */
+/** Counts the affected virtual clusters. If a gap has changed, there may be more than we have found. */
 function formatHeading(
   clusters: readonly AffectedCluster[],
-  { unchangedCount, changedGaps: touchedGaps }: RepositoryDifference,
+  { unchangedCount, changedGaps }: RepositoryDifference,
 ): string {
   const countText = `${clusters.length} of ${clusters.length + unchangedCount} virtual clusters are affected`
-  if (touchedGaps.length === 0) return countText
+  if (changedGaps.length === 0) return countText
   if (clusters.length === 0) return 'The effect on virtual clusters is unknown'
   return `${countText}, and further effects are unknown`
 }
@@ -194,20 +198,17 @@ function omitApplicationName<Field extends { readonly object: string }>(field: F
   return field.object.startsWith('Application ') ? { ...field, object: 'Application' } : field
 }
 
-function listUntouchedGaps({
-  importProblems: allGaps,
-  changedGaps: touchedGaps,
-}: RepositoryDifference): readonly ImportProblem[] {
-  const touchedProblems = new Set(touchedGaps.map(({ problem }) => problem))
-  return allGaps.filter((problem) => !touchedProblems.has(problem))
+function listUnchangedGaps({ importProblems: allGaps, changedGaps }: RepositoryDifference): readonly Gap[] {
+  const changedGapSet = new Set(changedGaps.map(({ problem: gap }) => gap))
+  return allGaps.filter((gap) => !changedGapSet.has(gap))
 }
 
 /** A gap is printed in the same form as a values file that Helm rejects. */
-function describeGap({ file, ...problem }: ImportProblem): readonly string[] {
+function describeGap({ file, ...problem }: Gap): readonly string[] {
   return describeRejection(file.name, problem)
 }
 
-function describeTouchedGap({ problem, changedFilePaths }: TouchedGap): readonly string[] {
+function describeChangedGap({ problem, changedFilePaths }: ChangedGap): readonly string[] {
   if (changedFilePaths.length === 0) return describeGap(problem)
   const namedFiles = changedFilePaths.slice(0, maxNamedFiles).join(', ')
   const unnamedCount = changedFilePaths.length - maxNamedFiles
@@ -218,12 +219,12 @@ function describeTouchedGap({ problem, changedFilePaths }: TouchedGap): readonly
 /** The field names of the result are published. */
 function toRepositoriesJson(
   clusters: readonly AffectedCluster[],
-  { unchangedCount, importProblems: allGaps, changedGaps: touchedGaps }: RepositoryDifference,
+  { unchangedCount, importProblems: allGaps, changedGaps }: RepositoryDifference,
 ): object {
   return {
     clusters: clusters.map(toClusterJson),
     unchanged: unchangedCount,
-    unknown: touchedGaps.map(({ problem, changedFilePaths }) => ({
+    unknown: changedGaps.map(({ problem, changedFilePaths }) => ({
       ...toGapJson(problem),
       changed: changedFilePaths,
     })),
@@ -231,7 +232,7 @@ function toRepositoriesJson(
   }
 }
 
-function toGapJson({ file, line, message }: ImportProblem): object {
+function toGapJson({ file, line, message }: Gap): object {
   return { file: file.name, line, message }
 }
 
@@ -258,7 +259,8 @@ function toClusterJson(cluster: AffectedCluster): object {
 /** Checks whether a single file defines both the virtual cluster and its change. */
 function isChangeInOneFile({ before, after, latestSnapshot, installerReport }: AffectedCluster): boolean {
   const isDefinedInSeveralFiles = before?.isDefinedInOneFile === false || after?.isDefinedInOneFile === false
-  // The owner is the object that applies the cluster, so a new owner always involves another file.
+  // The field `owner` names the object that applies the cluster's file. That object is in another file, so a
+  // new owner always involves a second file.
   const isChangedInOtherFile = installerReport.changes.some(
     ({ file, field }) => field === 'owner' || file !== latestSnapshot.file.name,
   )

@@ -18,7 +18,10 @@ import { reportAndUnwrapImport } from '../print-remarks.ts'
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
 // and decides the chart versions and the names of the release.
 
-/** One side of the change, with the files that it was read from. */
+/**
+ * One side of the change, with the files that it was read from. Its field `file` is the text of the file that
+ * installs the release.
+ */
 export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
 
 /** A fact about the running release that neither the files nor the options give. */
@@ -75,6 +78,8 @@ export async function readSide(
   let importResult = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
   const wasConvertedFromLegacyFormat = importResult.ok && importResult.convertedFromDistro !== null
   if (wasConvertedFromLegacyFormat && conversionMinor !== undefined) {
+    // Only the first import shows whether the values are legacy. They are now converted for the requested
+    // minor version.
     importResult = await importFilesAsRelease(sources, { chart: conversionMinor })
   }
   const release = reportAndUnwrapImport(io, sources, importResult)
@@ -118,6 +123,7 @@ export function getSupportedVersion({
   exactChartVersion,
   declaredChart,
 }: ImportedRelease): string | undefined {
+  // The importer leaves `declaredChart` null for an unsupported version, even if `exactChartVersion` is set.
   if (!declaredChart) return undefined
   return exactChartVersion ?? declaredChart.minor
 }

@@ -65,12 +65,13 @@ export function analyseRunningChanges(
         buildUpgradeCharts(config, loadedChart, newRelease, fastEncodings),
       )
     : listChangeEffects(runningRelease, newRelease)
-  const comparison = { runningRelease, newRelease, effects, hasMissingValues: isChangeImpactUnknown(config) }
+  const hasMissingValues = isChangeImpactUnknown(config)
+  const comparison = { runningRelease, newRelease, effects, hasMissingValues }
   return {
     ...comparison,
     chart: loadedChart,
     render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
-    describeWorstEffect: createLazyHeadline(comparison),
+    describeWorstEffect: createWorstEffectDescriber(comparison),
   }
 }
 
@@ -84,8 +85,8 @@ export function renderReleaseForComparison(
 }
 
 /**
- * Renders `overrides` with the patch version of `loadedChart`. Within the minor version that is running,
- * rendering would otherwise switch to the running patch version.
+ * Renders `overrides` with the patch version of `loadedChart`. For example, if 0.24.1 runs and 0.24.2 is
+ * loaded, this renders 0.24.2, whereas `renderReleaseForComparison` may stay with 0.24.1.
  */
 export function renderReleaseWithGivenPatchVersion(
   config: Config,
@@ -99,8 +100,8 @@ export function renderReleaseWithGivenPatchVersion(
 }
 
 /**
- * Decides which patch version is rendered while the minor version stays the same. The config stores this as
- * `isPatched`: whether the user wants to leave the running patch version.
+ * Returns the cluster facts that make `renderConfig` use the running or the loaded patch version, if both
+ * have the same minor version. The stored field `isPatched` is true for the loaded one.
  */
 function choosePatchVersion(
   cluster: Config['cluster'],
@@ -202,14 +203,14 @@ function listStepwiseUpgradeEffects(
 }
 
 /**
- * Returns a function that describes the worst effect. The headline is computed on the first call, and then
+ * Returns a function that describes the worst effect. The texts are computed on the first call, and then
  * reused.
  */
-function createLazyHeadline(
+function createWorstEffectDescriber(
   comparison: Pick<ChangeAnalysis, 'runningRelease' | 'newRelease' | 'effects' | 'hasMissingValues'>,
 ): () => WorstEffectTexts {
   const { runningRelease, newRelease, effects, hasMissingValues } = comparison
-  let headline: WorstEffectTexts | null = null
+  let worstEffectTexts: WorstEffectTexts | null = null
   return () => {
     // We may know only a part of the old or new values. An error that we find in that part is still an error,
     // but a milder result could be wrong.
@@ -221,11 +222,11 @@ function createLazyHeadline(
         detail: '',
       }
     }
-    headline ??= buildChangeHeadline(
+    worstEffectTexts ??= buildChangeHeadline(
       buildChangeRows(runningRelease, newRelease, effects),
       effects,
       countUpgrades(runningRelease, newRelease, effects),
     )
-    return headline
+    return worstEffectTexts
   }
 }

@@ -54,8 +54,10 @@ type Clue = keyof typeof scoresByClue
 
 /**
  * Lists the possible causes of a problem, the most likely first. Among equals, the most frequent one is
- * first. The result is null if the values file rules out a cause, and the text lacks the supporting patterns
- * of every remaining cause.
+ * first.
+ *
+ * Returns null if the values file rules out a cause, and the text lacks the supporting patterns of every
+ * remaining cause. One of the remaining causes would otherwise come first only by elimination.
  */
 export function rankPossibleCauses(
   details: ProblemDetails,
@@ -96,6 +98,7 @@ function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
   if (matchesAny(cause.excludingPatterns ?? [], nearbyText)) return false
   // Missing patterns only lower the score of most causes, but they rule out a known defect of the chart.
   if (cause.requiredChartDefect && arePatternsMissing(cause, details)) return false
+  // There is a remark, such as "from 0.24 on", only for a setting that some chart versions lack.
   const isSettingSameInAllVersions = settingPath !== null && settingVersionRemark === null
   if (cause.isVersionMismatch && isSettingSameInAllVersions) return false
   const { role } = problem.subject
@@ -104,12 +107,14 @@ function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
 }
 
 /**
- * Each cause of a failed DNS lookup explains one case: a Service's name was looked up from inside a cluster
- * or from outside, or the name is public (null).
+ * Each cause of a failed DNS lookup explains one case: a Service's name was looked up from inside a cluster,
+ * or from outside, or the name is public.
  */
-function fitsFailedDnsLookup(cause: Cause, { failedDnsLookup }: ProblemDetails): boolean {
+function fitsFailedDnsLookup({ dnsLookupOrigin }: Cause, { failedDnsLookup }: ProblemDetails): boolean {
   if (!failedDnsLookup) return true
-  return (cause.dnsLookupOrigin ?? null) === failedDnsLookup.clientLocation
+  const isPublicName = failedDnsLookup.clientLocation === null
+  const isCauseForPublicNames = dnsLookupOrigin === undefined
+  return isPublicName ? isCauseForPublicNames : dnsLookupOrigin === failedDnsLookup.clientLocation
 }
 
 function scoreCause(
@@ -182,13 +187,16 @@ function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!appliesToComponents) return null
   // `canExplainProblem` has already dropped the causes for other roles.
   if (subject.role !== 'unknown') return 'objectHasExpectedRole'
+  // The role is unknown, so only a cause that also applies outside vCluster gets a clue.
   const isAlsoForObjectsOutsideVcluster = appliesToComponents.includes('other')
   if (!isAlsoForObjectsOutsideVcluster) return null
   const couldBeAnyCluster = symptom.alsoOccursWithoutVcluster && !details.involvesVirtualCluster
   if (couldBeAnyCluster) {
+    // Nothing points to vCluster, so a cause that does not assume it is the better explanation.
     const fitsAnyCluster = !arePatternsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
     return fitsAnyCluster ? 'causeFitsAnyCluster' : null
   }
+  // The text is about vCluster, which speaks against a cause that occurs only elsewhere.
   const isOnlyForObjectsOutsideVcluster = appliesToComponents.length === 1
   return isOnlyForObjectsOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
 }
@@ -214,6 +222,7 @@ function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
   if (!fileFacts.values || conditions.length === 0) return null
   if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
+  // A required condition refutes a cause elsewhere, in `isRefuted`. Only a supporting one lowers the score.
   const { supportingConditions = [] } = cause
   return supportingConditions.length > 0 ? 'valuesMissConditions' : null
 }

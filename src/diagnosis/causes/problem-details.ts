@@ -67,12 +67,12 @@ const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 export function collectProblemDetails(
   foundProblem: ObservedProblem,
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
   values: JsonObject | null,
   { findSettingVersions, settingVersionTree }: DiagnosisReferenceData,
 ): ProblemDetails {
-  const { evidence } = parsedOutput
-  const problem = { ...foundProblem, subject: completeSubject(foundProblem, parsedOutput) }
+  const { evidence } = outputWithClusters
+  const problem = { ...foundProblem, subject: completeSubject(foundProblem, outputWithClusters) }
   const { symptom, logSources, lineIndex } = problem
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const nearbyText = extractNearbyText(evidence, lineIndex)
@@ -92,7 +92,7 @@ export function collectProblemDetails(
         ? describeVersionsWithSetting(settingPath, findSettingVersions)
         : null,
     failedDnsLookup: symptom.id === 'address-unknown' ? parseFailedLookup(message, logSources) : null,
-    involvesVirtualCluster: hasLinkToVirtualCluster(problem, parsedOutput, nearbyText),
+    involvesVirtualCluster: hasLinkToVirtualCluster(problem, outputWithClusters, nearbyText),
   }
 }
 
@@ -125,10 +125,12 @@ function completeSubject(
     const membership = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
-  // Only a symptom that appears after Kubernetes has admitted a pod can be about a pod that exists.
+  // Symptoms are ranked in the order in which an installation can fail. Only one that comes after
+  // `rejected-object`, where Kubernetes refuses to admit an object, can be about a pod that exists.
   const isAfterAdmission = isRankedBefore('rejected-object', symptom.rankedAs)
   const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
+  // If any Kubernetes cluster can write the message, the pod's name may show whether it is about vCluster.
   if (!symptom.alsoOccursWithoutVcluster) return subject
   const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
   if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)

@@ -55,7 +55,10 @@ export interface EditedFilesResult {
   readonly files: readonly NamedFile[]
   readonly changedFiles: readonly ChangedFile[]
   readonly blockedClusterEdits: readonly BlockedEditTask[]
-  /** The labels of the releases that change as well, and for which we found no installer. */
+  /**
+   * The labels of the releases that change as a side effect. This is allowed only for a release without an
+   * installer, such as a draft, because it probably does not run.
+   */
   readonly otherChangedReleases: readonly string[]
 }
 
@@ -70,8 +73,14 @@ export const listClustersInFiles = memoizePerObject(
 
 /**
  * Edits copies of the user's files, for the page, `lint --fix` and the upgrade table. Afterwards, each
- * changed virtual cluster has its desired state, and all others are unchanged, except for releases for which
- * we found no installer. A virtual cluster gets all of its changes or none.
+ * changed virtual cluster has its desired state, and all others are unchanged, except for
+ * `otherChangedReleases`. A virtual cluster gets all of its changes or none.
+ *
+ * There is one task for each virtual cluster that changes. Each round drafts the edits of all open tasks, and
+ * ends in one of three ways:
+ * 1. Some tasks are blocked. They are dropped, and the next round drafts the rest.
+ * 2. The edited files give the desired states, and are returned.
+ * 3. Some results are wrong. The tasks behind them go on to their next attempt.
  */
 export async function computeEditedFiles(
   files: readonly NamedFile[],
@@ -136,8 +145,10 @@ function listChangedLabels(
   clustersBefore: readonly ImportedCluster[],
   clustersAfter: readonly ImportedCluster[],
 ): readonly string[] {
-  // Without tasks, every change counts as wrong.
-  const changedClusters = listWrongClusters(clustersBefore, clustersAfter, [])
+  // A cluster counts as wrong if it changes without a task. So with no tasks, all changed clusters are
+  // listed.
+  const noTasks: readonly ClusterEditTask[] = []
+  const changedClusters = listWrongClusters(clustersBefore, clustersAfter, noTasks)
   return changedClusters.map(({ uniqueLabel }) => uniqueLabel)
 }
 

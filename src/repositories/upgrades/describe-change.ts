@@ -48,7 +48,7 @@ export function formatPlannedChangeTitle(
   changedValueRows: readonly ChangedValueRow[],
 ): string {
   const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, changedValueRows)}`
-  // A condition is something that the host cluster must provide before the change.
+  // The title calls the new host checks "conditions": the host cluster must meet them before the change.
   const conditionCount = change.plan.newHostChecks.length
   if (conditionCount === 0) return title
   return conditionCount === 1 ? t`${title} (1 condition)` : t`${title} (${conditionCount} conditions)`
@@ -75,8 +75,10 @@ export function formatGroupNote(group: EffectGroup, change: PlannedChange): stri
   const effectNote = formatEffectGroupNote(group, listCertainEffects(change))
   if (group !== 'restarts') return effectNote
 
-  const sentences = effectNote === '' ? [] : [effectNote, ...describeRepetition(effectNote, change)]
-  if (change.plan.newHostChecks.length > 0) sentences.push(t`This requires the conditions in the plan.`)
+  const hasCertainEffect = effectNote !== ''
+  const sentences = hasCertainEffect ? [effectNote, ...describeRepetition(effectNote, change)] : []
+  const hasConditions = change.plan.newHostChecks.length > 0
+  if (hasConditions) sentences.push(t`This requires the conditions in the plan.`)
   return sentences.join(' ')
 }
 
@@ -97,13 +99,14 @@ function listCertainEffects({
 function describeRepetition(restartNote: string, { from, to, effects }: PlannedChange): readonly string[] {
   const upgradeCount = countUpgrades(from, to, effects)
   if (upgradeCount === 1) return []
-  // `restartNote` is the summary of one of the effects, so comparing the texts shows which effect it is
-  // about.
+  if (isNoteAboutEtcd(restartNote, effects)) return [t`This applies to each upgrade that changes etcd.`]
+  return [t`This applies to each of the ${upgradeCount} upgrades.`]
+}
+
+/**
+ * The note of a group is the summary of one of its effects. This checks whether that effect concerns etcd.
+ */
+function isNoteAboutEtcd(note: string, effects: readonly ChangeEffect[]): boolean {
   const etcdEffects = effects.filter(({ affectedComponent }) => affectedComponent === 'etcd')
-  const isAboutEtcd = etcdEffects.some(({ name }) => summariseEffect(name) === restartNote)
-  return [
-    isAboutEtcd
-      ? t`This applies to each upgrade that changes etcd.`
-      : t`This applies to each of the ${upgradeCount} upgrades.`,
-  ]
+  return etcdEffects.some(({ name }) => summariseEffect(name) === note)
 }

@@ -82,11 +82,11 @@ export async function importIfAboutVcluster(
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
   if (ignoredFilePattern.test(name) || !mayConcernVcluster(`${name}\n${text}`)) return null
-  const belongsToOtherChart =
+  // A wrapper chart has vCluster as a dependency, so its values.yaml does describe a virtual cluster.
+  const isInNonWrapperChart =
     !isNamedByUser && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
-  // The values.yaml of a chart, even of a copy of vCluster's, holds defaults and does not describe a virtual
-  // cluster.
-  if (belongsToOtherChart && chartDefaultsFilePattern.test(name)) return null
+  // The values.yaml of any other chart, even of a copy of vCluster's, holds only defaults.
+  if (isInNonWrapperChart && chartDefaultsFilePattern.test(name)) return null
   const content = parseMap(text)
   if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null
 
@@ -95,9 +95,9 @@ export async function importIfAboutVcluster(
     encoding,
     path: name,
   })
-  // In another chart, the names of the folders say nothing about the file.
+  // Inside a chart that is not a wrapper, the names of the folders say nothing about the file.
   const baseName = filePath.split(/[/\\]/).at(-1) ?? ''
-  const nameHint = getFileNameHint(belongsToOtherChart ? baseName : filePath)
+  const nameHint = getFileNameHint(isInNonWrapperChart ? baseName : filePath)
   const evidence = { file, content, nameHint, isNamedByUser }
   const isAboutVcluster = importResult.ok
     ? await shouldKeepRelease(importResult, evidence)
@@ -123,8 +123,9 @@ async function shouldKeepRelease(
   if (isNamedByUser || addsPlugin(content, text)) return true
   if (release.kind === 'legacy-values') return areLegacyVclusterValues(content, nameHint)
   if (release.kind === 'values') return areCurrentVclusterValues(release.values, nameHint)
-  // Embedded values that look like those of a chart before 0.20 may be another chart's, so they need a
-  // section typical of vCluster.
+  // A ConfigMap or Secret can embed the values of any chart, as in `values.yaml: |`. If the importer took
+  // them for values before 0.20, they may be another chart's, so they must have a section typical of
+  // vCluster.
   const hasEmbeddedValues = dataObjectTitlePattern.test(release.title) && text.includes(blockScalarMarker)
   const hasLegacyFormat = release.convertedFromDistro !== null
   if (hasEmbeddedValues && hasLegacyFormat) return embeddedLegacySectionPattern.test(text)

@@ -50,7 +50,8 @@ import {
 //
 // In a declaration, `behaviour` reads and writes the answer, and the other properties say how it is shown.
 // `paths` lists the settings that hold the answer; it is empty if no particular settings do. `dependsOnPaths`
-// lists other settings that are read when an answer is applied.
+// lists other settings that are read when an answer is applied. A behaviour has `applyCombinedAnswer` if its
+// answer also answers other questions.
 
 /** A possible answer, with its title in English. */
 interface AnswerRow {
@@ -78,7 +79,7 @@ const deploymentModeQuestion = defineQuestion({
     id: 'mode',
     read: ({ config }) => resolveHostlessMode(config) ?? '',
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    // Switching the mode also answers the question about the starting point, so it is a combined answer.
+    // Switching the mode also answers the question about the starting point.
     applyCombinedAnswer: switchDeploymentMode,
   },
   step: 'start',
@@ -114,6 +115,7 @@ const hostPlatformQuestion = defineQuestion({
   when: [hasHostCluster],
   answers: (state) => listAvailableAnswers(platforms, state),
   describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
+  // Standalone and Docker have no platform. An empty text adds nothing to the list of steps.
   describeForStepList: ({ config, view }) =>
     hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
 })
@@ -171,7 +173,7 @@ const chartVersionQuestion = defineQuestion({
   describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
 })
 
-const storeQuestion = defineQuestion({
+const displayedBackingStoreQuestion = defineQuestion({
   behaviour: backingStoreQuestion,
   step: 'backing-store',
   title: 'Backing store',
@@ -182,11 +184,13 @@ const storeQuestion = defineQuestion({
   describeForStepList: describeBackingStore,
 })
 
-const availabilityQuestion = defineQuestion({
+const displayedNodeFailuresQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'failures',
     read: readToleratedFailuresAnswer,
     targetQuestion: nodeFailuresQuestion,
+    // The user clicks one of the three answers below. The target question also distinguishes `none` with
+    // SQLite from `none` with another store.
     toTargetAnswer: convertCardToFailuresAnswer,
   }),
   step: 'high-availability',
@@ -207,7 +211,7 @@ const availabilityQuestion = defineQuestion({
   describeForStepList: describeAvailability,
 })
 
-const sharedNodesQuestion = defineQuestion({
+const displayedHardeningQuestion = defineQuestion({
   behaviour: hardeningQuestion,
   step: 'isolation',
   title: 'Harden shared nodes',
@@ -232,9 +236,9 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
   ...presetOptionQuestions,
   kubernetesDistroQuestion,
   chartVersionQuestion,
-  storeQuestion,
-  availabilityQuestion,
-  sharedNodesQuestion,
+  displayedBackingStoreQuestion,
+  displayedNodeFailuresQuestion,
+  displayedHardeningQuestion,
 ]
 
 const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>

@@ -42,6 +42,7 @@ export interface RenderRequest extends Omit<RenderInput, 'values'> {
 
 export type PackageReply =
   | { readonly kind: 'started' }
+  /** `progress` is undefined when the trace is complete. */
   | { readonly kind: 'traced'; readonly progress: TraceProgress | undefined }
   | { readonly kind: 'opened'; readonly catalog: Catalog }
   | { readonly kind: 'refused'; readonly message: string }
@@ -106,8 +107,14 @@ export async function openPackageInWorker(
 }
 
 /**
- * If its worker is not running, as after a timeout, the client starts it and opens the chart before it sends
- * a request.
+ * Creates a client that starts its worker on demand. If the worker is not running, as after a timeout, `send`
+ * takes these steps:
+ * 1. It starts the worker and asks it to open the chart. The request itself waits.
+ * 2. The worker replies `started` when it has loaded its script. The time limit for opening begins.
+ * 3. The worker replies `opened`. The waiting request is posted, with a new time limit.
+ * 4. The next reply is the result of `send`.
+ *
+ * `open` has no request that waits, so the reply of step 3 is its result.
  */
 function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
   const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(connectWorker, { onReply })
@@ -124,7 +131,6 @@ function createChartClient(connectWorker: PackageWorkerConnector, source: Packag
     worker.post(request)
   }
   function onReply(reply: PackageReply): void {
-    // The time limit for opening the chart begins when the worker has loaded its script.
     if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
     worker.stopFailureTimer()
     if (reply.kind === 'opened' && requestToSendAfterOpening) postWithTimeLimit(requestToSendAfterOpening)

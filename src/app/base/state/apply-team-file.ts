@@ -61,15 +61,15 @@ export function removeTeamFile(): void {
 }
 
 /**
- * Makes the page honour comments in the values file that accept a finding. The team check evaluates those
- * comments, so this installs it even if there is no team file.
+ * Makes the page honour comments in the values file that accept a finding. The team policy evaluates these
+ * comments, so this sets a policy: that of the loaded team file, or else one without rules.
  */
 export function startCheckingAcceptanceComments(): void {
-  const teamFileOrNull = useTeamFile.getState()
-  activateTeamFile(teamFileOrNull)
+  const loadedTeamFile = useTeamFile.getState()
+  activateTeamFile(loadedTeamFile)
 }
 
-/** Stores the file, and installs the team check with its rules. A missing or invalid file has no rules. */
+/** Stores the file, and sets the team policy with its rules. A missing or invalid file has no rules. */
 function activateTeamFile(teamFile: LoadedTeamFile | null): void {
   const shouldReplaceState = true
   useTeamFile.setState(teamFile, shouldReplaceState)

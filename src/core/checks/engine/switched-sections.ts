@@ -22,12 +22,12 @@ export interface SwitchedSection {
   readonly alwaysActiveKeys?: readonly string[]
   /**
    * Other switches that enable the section too. Rules also read them to see whether the user has decided
-   * about the section.
+   * about the section, so a section with `isInUse` may have them as well.
    */
   readonly otherSwitchPaths?: readonly string[]
   /**
-   * Decides whether the section is in use, where its switches alone do not tell. The switches are then not
-   * read.
+   * Decides whether the section is in use, where its switches alone do not tell. It replaces the test of the
+   * switches in `isDisabled`.
    */
   readonly isInUse?: (context: ValuesContext) => boolean
   /** Enabling the section changes the kind of virtual cluster or has prerequisites, so no fix offers that. */
@@ -180,7 +180,9 @@ function containsPath(section: SwitchedSection, path: Path): boolean {
 }
 
 function isDisabled(context: ValuesContext, section: SwitchedSection): boolean {
-  if (!supportsSetting(context.catalog, getSwitchPath(section))) return false
+  // If this chart version has no switch for the section, nothing can disable it.
+  const hasSwitchInChart = supportsSetting(context.catalog, getSwitchPath(section))
+  if (!hasSwitchInChart) return false
   if (section.isInUse) return !section.isInUse(context)
   if (isSectionSwitchedOn(context.values, section.dottedPath)) return false
   const otherSwitchPaths = section.otherSwitchPaths ?? []
@@ -210,7 +212,10 @@ export function findDisabledMoveTarget(
   return undefined
 }
 
-/** Lists the paths of all values below a path that are not maps. */
+/**
+ * Lists the paths of the scalars and lists in a value. At the path `a`, `{b: 1, c: [2]}` gives `a.b` and
+ * `a.c`.
+ */
 export function listLeafPaths(value: Json | undefined, path: Path): readonly Path[] {
   if (!isObject(value)) return [path]
   return Object.entries(value).flatMap(([key, child]) => listLeafPaths(child, [...path, key]))

@@ -54,8 +54,11 @@ const correctingSteps: ReadonlySet<RemedyStepId> = new Set([
   'set-fsgroup',
 ])
 
-/** The steps that give up the change, which then needs a new virtual cluster. */
-const revertingSteps: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
+/**
+ * Those of the `correctingSteps` that give up the change. The user then gets it only with a new virtual
+ * cluster.
+ */
+const changeAbandoningSteps: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
 
 /** The steps that the user carries out by hand, so that the change can be made. */
 const manualSteps: ReadonlySet<RemedyStepId> = new Set([
@@ -126,7 +129,7 @@ export function needsValueCorrection({ remedySteps }: ChangeEffect): boolean {
 }
 
 export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
-  if (remedySteps.some((step) => revertingSteps.has(step))) return 'new-cluster'
+  if (remedySteps.some((step) => changeAbandoningSteps.has(step))) return 'new-cluster'
   if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
   return undefined
 }
@@ -163,7 +166,8 @@ function buildKubernetesCorrection(
   const runningTag = isSameDistro
     ? getKubernetesTagToCarryOver(runningRelease, newRelease)
     : readKubernetesTag(runningRelease).replace(/[-+].*$/, '')
-  return buildTagCorrection(buildKubernetesVersionEdit(newRelease, runningTag).path, runningTag)
+  const { path: kubernetesVersionPath } = buildKubernetesVersionEdit(newRelease, runningTag)
+  return buildTagCorrection(kubernetesVersionPath, runningTag)
 }
 
 function buildEtcdCorrection(runningRelease: RenderedRelease): ValueCorrection {
@@ -201,8 +205,10 @@ function buildRestoringCorrection(
   const [firstEdit] = edits
   if (!firstEdit) return null
 
+  // If the effect comes from enabling another store, the title names the running store: "Keep SQLite".
   const mainCausePath = effect.paths[0] ?? null
-  const isCausedByNewStore = isSameJson(mainCausePath, storeEnabledPaths[getReleaseStore(newRelease)])
+  const newStoreEnabledPath = storeEnabledPaths[getReleaseStore(newRelease)]
+  const isCausedByNewStore = isSameJson(mainCausePath, newStoreEnabledPath)
   if (isCausedByNewStore)
     return { title: t`Keep ${storeDisplayNames[getReleaseStore(runningRelease)]}`, edits }
   return { title: formatKeepTitle(getAtPath(runningRelease.effectiveValues, firstEdit.path)), edits }

@@ -8,15 +8,23 @@ export function listUsableHostNodes({ nodes }: HostFacts): readonly HostNode[] |
   if (!nodes) return null
   const hasWorkerNodes = nodes.some(({ isControlPlane }) => !isControlPlane)
   return nodes.filter((node) => {
-    // The stored field says whether the node can run the control plane of a virtual cluster, like any
-    // ordinary pod.
+    // `runsControlPlane` says whether the node takes ordinary pods, such as those of vCluster. It is null if
+    // the output did not show the taints.
     const takesOrdinaryPods = node.runsControlPlane
-    const areTaintsUnknown = takesOrdinaryPods === null
-    if (!areTaintsUnknown) return takesOrdinaryPods
-    // The control-plane nodes of the host cluster are usually tainted, unless there are no other nodes.
-    const isProbablyTainted = node.isControlPlane && hasWorkerNodes
-    return node.ready && node.schedulable && !isProbablyTainted
+    return takesOrdinaryPods ?? probablyTakesOrdinaryPods(node, { hasWorkerNodes })
   })
+}
+
+/**
+ * Judges a node whose taints are unknown. The host cluster's own control-plane nodes are usually tainted,
+ * unless it has no worker nodes.
+ */
+function probablyTakesOrdinaryPods(
+  node: HostNode,
+  { hasWorkerNodes }: { readonly hasWorkerNodes: boolean },
+): boolean {
+  const isProbablyTainted = node.isControlPlane && hasWorkerNodes
+  return node.ready && node.schedulable && !isProbablyTainted
 }
 
 /**

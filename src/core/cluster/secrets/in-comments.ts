@@ -16,7 +16,10 @@ const commentedOutYamlPattern = /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/
  * data, or a listed flag.
  */
 const contextDependentValuePattern = /\b(?:value|data|stringData):|- +["']?--/
-/** Editors comment out a line with or without a space. */
+/**
+ * Editors comment out a line with or without a space. Only removing the right mark restores the indentation,
+ * so both are tried.
+ */
 const commentMarks = ['#', '# ']
 
 const trailingCommentPattern = /^[ \t]+#.*/
@@ -60,7 +63,8 @@ export function findTrailingCommentSecrets(
   const spans: SecretSpan[] = []
   for (const match of comment.matchAll(commentWordPattern)) {
     const [word] = match
-    if (!looksLikeRandomPassword(word) || word.includes('://')) continue
+    const isUrl = word.includes('://')
+    if (!looksLikeRandomPassword(word) || isUrl) continue
     const start = valueEnd + match.index
     spans.push({ start, end: start + word.length, reason })
   }
@@ -95,7 +99,10 @@ function skipRangesBefore(offset: number, sortedRanges: readonly OffsetRange[], 
   return index
 }
 
-/** Groups the comments on consecutive lines into blocks, and leaves out their `#` marks. */
+/**
+ * Groups the comments on consecutive lines into blocks, and leaves out their `#` marks. A comment after a
+ * value, as in `a: 1 # note`, is a block of its own.
+ */
 function groupCommentBlocks(
   text: string,
   comments: readonly OffsetRange[],
@@ -158,7 +165,9 @@ function findSecretsMarkedByContext(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   for (const scalar of outlineStructure(text).flatMap((root) => classifyScalars(root))) {
     const { node, secretReason } = scalar
-    if (secretReason === null || secretReason === 'name says secret') continue
+    // A line such as `# password: abc` needs no context, so the search of the comment blocks finds it.
+    const isRevealedByOwnKey = secretReason === 'name says secret'
+    if (secretReason === null || isRevealedByOwnKey) continue
     if (couldBeLiteralSecret(scalar.text))
       spans.push({ start: node.start, end: node.end, reason: secretReason })
   }

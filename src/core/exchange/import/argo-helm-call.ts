@@ -42,9 +42,13 @@ export function readArgoReleaseName<Field extends ScalarField>({
 }
 
 /**
- * Fills in Argo CD's build variables, and turns `$$` into `$`. An unknown variable becomes empty, unless only
- * Argo CD knows its value, or the text may be a template for another tool. Source: argo-cd.readthedocs.io,
- * user-guide/build-environment.
+ * Fills in Argo CD's build variables, and turns `$$` into `$`. There are three cases:
+ * - `$ARGOCD_APP_NAME` follows from the Application, and gets the value of its field.
+ * - `$ARGOCD_APP_REVISION` is known only to Argo CD, and stays as it is.
+ * - `$TEAM`, or a variable whose field the Application lacks, becomes empty. It stays only if the text may be
+ *   a template for another tool.
+ *
+ * Source: argo-cd.readthedocs.io, user-guide/build-environment.
  */
 export function fillArgoVariables(text: string, argoSource: ArgoSource): string {
   const fieldsByVariableName = readBuildVariables(argoSource)
@@ -54,7 +58,8 @@ export function fillArgoVariables(text: string, argoSource: ArgoSource): string 
     const name = bracedName ?? bareName ?? ''
     const field = fieldsByVariableName.get(name)
     if (field) return field.value
-    const isKnownOnlyToArgo = argoVariableNamePattern.test(name) && !fieldsByVariableName.has(name)
+    const followsFromApplication = fieldsByVariableName.has(name)
+    const isKnownOnlyToArgo = argoVariableNamePattern.test(name) && !followsFromApplication
     return isKnownOnlyToArgo || isTemplateForOtherTool ? reference : ''
   })
 }
@@ -70,7 +75,7 @@ export function readArgoParameters<Field extends ScalarField>(
   return sortSetOptions(parameters.map((parameter) => readParameter(parameter, argoSource)))
 }
 
-/** Reads the build variables whose values follow from the Application itself. */
+/** Maps each build variable that follows from the Application to its field; null if the field is not set. */
 function readBuildVariables({ application, source }: ArgoSource): ReadonlyMap<string, ScalarField | null> {
   return new Map([
     ['ARGOCD_APP_NAME', application.findScalarField('metadata', 'name')],

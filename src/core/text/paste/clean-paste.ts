@@ -11,11 +11,11 @@ import { restoreIndentation } from './indent.ts'
 import { type PasteProblem, isBlankLine, type PasteRepair } from './paste-repair.ts'
 import { removeColourCodes, removeTerminalCommands, removePagerLines } from './terminal.ts'
 
-// Repairs a YAML text that was damaged by copy and paste. It runs a list of steps, each of which repairs one
-// kind of damage and describes it for the user.
+// Repairs a YAML text that was damaged by copy and paste. It runs a list of repairs, each of which handles
+// one kind of damage and describes it for the user.
 
-/** The steps work from the outside in, because a mail may quote a terminal that shows a diff. */
-const repairSteps: readonly PasteRepair[] = [
+/** The repairs work from the outside in, because a mail may quote a terminal that shows a diff. */
+const repairsInOrder: readonly PasteRepair[] = [
   removeColourCodes,
   findMergeConflict,
   removeInvisibleCharacters,
@@ -30,7 +30,7 @@ const repairSteps: readonly PasteRepair[] = [
   detectProgramSource,
 ]
 
-/** The steps are repeated, because a quoted mail may contain another one. */
+/** The repairs are repeated, because a quoted mail may contain another one. */
 const maxRounds = 3
 
 const lineBreakPattern = /\r\n?|\n/
@@ -63,12 +63,12 @@ export function cleanPaste(text: string, knownSettings: KnownSettingsTree): Clea
   // Helm accepts a byte order mark at the start, so it does not count as damage.
   const originalLines = text.replace(byteOrderMarkPattern, '').split(lineBreakPattern)
   const result = repairInRounds(originalLines, [
-    ...repairSteps,
+    ...repairsInOrder,
     (lines) => restoreIndentation(lines, knownSettings),
   ])
-  if ('problemForUser' in result) return keepUnchanged(text, result.problemForUser)
-  const { lines: repairedLines, repairedProblems } = result
-  if (repairedProblems.length === 0) return keepUnchanged(text, null)
+  if ('unrepairableDamage' in result) return keepUnchanged(text, result.unrepairableDamage)
+  const { lines: repairedLines, repairedDamage } = result
+  if (repairedDamage.length === 0) return keepUnchanged(text, null)
   const lineBreak = lineBreakPattern.exec(text)?.[0] ?? '\n'
   const remainingLines = repairedLines.filter((line, index) => {
     const wasRemoved = isBlankLine(line) && !isBlankLine(originalLines[index] ?? '')
@@ -77,36 +77,36 @@ export function cleanPaste(text: string, knownSettings: KnownSettingsTree): Clea
   return {
     text: repairedLines.join(lineBreak),
     textWithoutRemovedLines: remainingLines.join(lineBreak),
-    repairedDamage: repairedProblems,
+    repairedDamage,
     unrepairableDamage: null,
   }
 }
 
-function keepUnchanged(text: string, problemForUser: PasteProblem | null): CleanedPaste {
-  return { text, textWithoutRemovedLines: text, repairedDamage: [], unrepairableDamage: problemForUser }
+function keepUnchanged(text: string, unrepairableDamage: PasteProblem | null): CleanedPaste {
+  return { text, textWithoutRemovedLines: text, repairedDamage: [], unrepairableDamage }
 }
 
 type RoundsResult =
-  | { readonly lines: readonly string[]; readonly repairedProblems: readonly PasteProblem[] }
-  | { readonly problemForUser: PasteProblem }
+  | { readonly lines: readonly string[]; readonly repairedDamage: readonly PasteProblem[] }
+  | { readonly unrepairableDamage: PasteProblem }
 
 /**
- * Runs all repairs again until a round finds nothing. Stops at the first problem that only the user can
- * resolve.
+ * Runs all repairs again until a round finds nothing. Stops at the first damage that only the user can
+ * repair.
  */
 function repairInRounds(originalLines: readonly string[], repairs: readonly PasteRepair[]): RoundsResult {
   let lines = originalLines
-  const repairedProblems: PasteProblem[] = []
+  const repairedDamage: PasteProblem[] = []
   for (let round = 0; round < maxRounds; round++) {
-    const problemCountBefore = repairedProblems.length
+    const damageCountBefore = repairedDamage.length
     for (const repair of repairs) {
       const result = repair(lines)
       if (!result) continue
-      if ('problemForUser' in result) return result
+      if ('problemForUser' in result) return { unrepairableDamage: result.problemForUser }
       lines = result.lines
-      repairedProblems.push(result.repairedProblem)
+      repairedDamage.push(result.repairedProblem)
     }
-    if (repairedProblems.length === problemCountBefore) break
+    if (repairedDamage.length === damageCountBefore) break
   }
-  return { lines, repairedProblems }
+  return { lines, repairedDamage }
 }

@@ -23,18 +23,23 @@ import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEn
 export const readInstallInstructions: ImportReader = (input) => {
   const { parsedDocuments } = input.getParsedYaml()
   const text = normalizeLineEndings(input.text)
+
+  // 1. An object in a here-document or code block.
   const inlineResult = readReleaseInInlineFiles(text, input)
-  // A command may use files and variables from other code blocks, so it is better read with the whole text.
-  // The result for a single block is kept only as a fallback.
   const isInlineCommand = inlineResult?.ok && inlineResult.kind === 'command'
   if (inlineResult && !isInlineCommand) return inlineResult
-  const inlineCommandResult = inlineResult
 
+  // 2. A command in the whole text. It comes before step 3, because a command may use files and variables
+  //    from other code blocks.
   const scriptResult = readPastedScriptOrGuide(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
-  if (!scriptResult.ok) return inlineCommandResult ?? scriptResult
-  if (scriptResult.releases.length > 0)
+  if (scriptResult.ok && scriptResult.releases.length > 0)
     return chooseRelease(scriptResult.releases, input.settingLifetimes, input.options)
-  return inlineCommandResult ?? readUnknownToolFile(parsedDocuments, input)
+
+  // 3. A command within a here-document or code block.
+  if (inlineResult) return inlineResult
+
+  // 4. The YAML of an unknown tool, unless the text is a script that could not be read.
+  return scriptResult.ok ? readUnknownToolFile(parsedDocuments, input) : scriptResult
 }
 
 /**

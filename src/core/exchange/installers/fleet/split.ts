@@ -2,15 +2,18 @@ import { addVclusterPrefix, namePlaceholder, replaceName } from '../../../cluste
 import { isObject, type Json, type JsonArray, type JsonObject, asList } from '../../../text/json.ts'
 
 // Splits the values of a fleet (several virtual clusters) into the settings that all share, and those that
-// contain the name of one virtual cluster. To tell them apart, the form produces its values for a made-up
-// release, `placeholderRelease`.
+// contain the name of one virtual cluster. The name passes through three forms:
+// 1. The user may type `each-vcluster` (`namePlaceholder`) to mean "the name of each virtual cluster".
+// 2. That becomes the name of a made-up release, `placeholderRelease`, for which the form also produces its
+//    values. A setting depends on the name if it contains this made-up name.
+// 3. The made-up name is replaced with the real name of each virtual cluster.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
 export const placeholderRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
 
 /**
- * Puts a real name in place of the placeholder. The replacement is a function, so that a `$` in the name has
- * no special meaning.
+ * Replaces the name of `placeholderRelease` in a text with a real name. The replacement is a function, so
+ * that a `$` in the name has no special meaning.
  */
 export const replacePlaceholderReleaseName = (text: string, name: string): string =>
   text.replaceAll(placeholderRelease.name, () => name)
@@ -82,19 +85,17 @@ function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): 
   return Object.fromEntries(entries)
 }
 
-/**
- * A user can type `namePlaceholder` to mean "the name of each virtual cluster". This replaces it with the
- * name of `placeholderRelease`, so that the values have only one kind of placeholder.
- */
+/** Replaces the `each-vcluster` that the user has typed with the name of `placeholderRelease`. */
 export const insertPlaceholderReleaseName = (values: JsonObject): JsonObject =>
   mapStrings(values, (text) => replaceName(text, namePlaceholder, placeholderRelease.name)) as JsonObject
 
-const fillInClusterName = (values: Json, name: string): JsonObject =>
+/** Replaces the name of `placeholderRelease` in all keys and strings with a real name. */
+const replacePlaceholderInValues = (values: Json, name: string): JsonObject =>
   mapStrings(values, (text) => replacePlaceholderReleaseName(text, name)) as JsonObject
 
 /** Returns all values of one virtual cluster, as Helm merges its two files. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  fillInClusterName(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
+  replacePlaceholderInValues(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
 
 /** Splits the values that the form produces for `placeholderRelease`. */
 export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
@@ -102,6 +103,6 @@ export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterVal
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     sharedValues: pickSettings(values, 'without-name'),
-    getClusterOverrides: (name) => fillInClusterName(nameDependentValues, name),
+    getClusterOverrides: (name) => replacePlaceholderInValues(nameDependentValues, name),
   }
 }
