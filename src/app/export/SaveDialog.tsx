@@ -35,9 +35,9 @@ interface SaveDialogProps {
  * from the files. It also asks how to handle secrets.
  */
 export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): React.JSX.Element {
-  const generatedFiles = useGeneratedFiles(deliveryKind)
+  const delivery = useGeneratedFiles(deliveryKind)
   const readiness = useReadiness()
-  const errorConsequence = describeErrorConsequence(readiness, generatedFiles.request.config)
+  const errorConsequence = describeErrorConsequence(readiness, delivery.request.config)
   const invalidInputs = useReportedInvalidInputs()
   // This state is never set again, so it keeps the value from the moment at which the dialog opened.
   const [hadInvalidInputs] = useState(invalidInputs.length > 0)
@@ -51,7 +51,7 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
 
   const isDiscouraged = errorConsequence !== null || invalidInputs.length > 0
   // The zip with everything is not announced, because it also gets runbooks that are not listed here.
-  const shouldAnnounceZip = generatedFiles.files.length > 1 && deliveryKind !== 'everything'
+  const shouldAnnounceZip = delivery.files.length > 1 && deliveryKind !== 'everything'
   const saveLabel = shouldAnnounceZip ? messages.saveAsZip() : messages.save()
   const saveAndClose = (): void => {
     void downloadWithoutAsking(deliveryKind)
@@ -83,9 +83,9 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
         )}
         <InvalidInputWarnings inputs={invalidInputs} onLeave={onClose} />
         {wereInputsCorrected && <p>{messages.inputsCorrected()}</p>}
-        <SecretHandlingOptions generatedFiles={generatedFiles} />
+        <SecretHandlingOptions generatedFiles={delivery} />
         {shouldAnnounceZip && (
-          <p className={styles['hint']}>{messages.zipContents(formatFileList(generatedFiles))}</p>
+          <p className={styles['hint']}>{messages.zipContents(formatFileList(delivery))}</p>
         )}
       </div>
     </Dialog>
@@ -118,17 +118,17 @@ interface SecretHandlingOptionsProps {
 
 /** Lists the secrets in the files, and asks how to handle them. */
 export function SecretHandlingOptions({
-  generatedFiles,
+  generatedFiles: delivery,
   isBrief = false,
 }: SecretHandlingOptionsProps): React.JSX.Element | null {
-  const { foundSecrets, offeredSecretHandlings, secretHandling: selectedHandling } = generatedFiles
+  const { foundSecrets, offeredSecretHandlings, secretHandling: selectedHandling } = delivery
   const radioGroupId = useId()
   const config = useWizard((state) => state.config)
-  const hasSecrets = offeredSecretHandlings.length > 0
-  if (!hasSecrets) {
+  const hasHandlingsToOffer = offeredSecretHandlings.length > 0
+  if (!hasHandlingsToOffer) {
     // Values that the user marked as "not a secret" are still listed.
-    const valuesMarkedHarmless = foundSecrets.redactedConfig.notSecret
-    return valuesMarkedHarmless ? <SecretLocations {...foundSecrets} /> : null
+    const notSecretMarks = foundSecrets.redactedConfig.notSecret
+    return notSecretMarks ? <SecretLocations {...foundSecrets} /> : null
   }
   return (
     <fieldset className={styles['group']}>
@@ -147,7 +147,7 @@ export function SecretHandlingOptions({
                 name={radioGroupId}
                 value={handling}
                 checked={handling === selectedHandling}
-                onChange={() => confirmSecretHandling(generatedFiles, handling)}
+                onChange={() => confirmSecretHandling(delivery, handling)}
                 aria-describedby={isBrief ? undefined : descriptionId}
               />
               <label htmlFor={inputId}>{messages.secretHandlingTitles[handling]()}</label>
@@ -186,8 +186,8 @@ function SecretLocations({
   redactedConfig,
 }: FoundSecrets): React.JSX.Element {
   const unlistedCount = secretValues.length - maxListedItems
-  const valuesMarkedHarmless = redactedConfig.notSecret ?? []
-  const markedValuesNotListedAsSecret = valuesMarkedHarmless.filter(
+  const notSecretMarks = redactedConfig.notSecret ?? []
+  const marksNotListedAsSecret = notSecretMarks.filter(
     ({ path }) => !secretValues.some((secret) => isSameJson(secret.path, path)),
   )
   return (
@@ -198,7 +198,7 @@ function SecretLocations({
         </li>
       ))}
       {unlistedCount > 0 && <li>{messages.andMore(unlistedCount)}</li>}
-      {markedValuesNotListedAsSecret.map(({ path }) => (
+      {marksNotListedAsSecret.map(({ path }) => (
         <li key={formatPath(path)}>
           <code>{formatPath(path)}</code> <SecretMarkToggles path={path} />
         </li>
@@ -211,9 +211,9 @@ function SecretLocations({
 /** Selects whether each exported file starts with the share link. */
 export function EmbedShareLinkCheckbox(): React.JSX.Element {
   const { shouldEmbedShareLink } = useExportOptions()
-  const installerFiles = useGeneratedFiles('tool')
+  const selectedInstallerDelivery = useGeneratedFiles('tool')
   // A link that is wanted is missing only if it would be too long.
-  const isLinkTooLong = shouldEmbedShareLink && installerFiles.request.shareLink === null
+  const isLinkTooLong = shouldEmbedShareLink && selectedInstallerDelivery.request.shareLink === null
   return (
     <label className={styles['line']}>
       <input

@@ -26,7 +26,7 @@ import { getBaseName } from '../../core/index.ts'
 
 interface InstallStepsProps {
   readonly guide: InstallGuide
-  /** The selected installer or export format. */
+  /** The ID of the selected download format, such as Helm, Flux or plain manifests. */
   readonly targetId: DownloadFormatId
 }
 
@@ -36,6 +36,8 @@ interface StepProps extends InstallStepsProps {
 
 /** The IDs of the generated steps that get further content on the page. */
 const stepIds = {
+  install: 'install',
+  commit: 'commit',
   checkHost: 'check',
   addLicence: 'licence',
   createSecrets: 'secrets',
@@ -63,12 +65,12 @@ export function InstallSteps({ guide, targetId }: InstallStepsProps): React.JSX.
 
 /** Returns the step that installs the virtual cluster, either directly or through a Git commit. */
 export function findMainInstallStep({ steps }: InstallGuide): InstallStep | undefined {
-  return steps.find(({ id }) => id === 'install') ?? steps.find(({ id }) => id === 'commit')
+  return steps.find(({ id }) => id === stepIds.install) ?? steps.find(({ id }) => id === stepIds.commit)
 }
 
 /**
- * Downloads the files for the selected target. The page already asks how to handle secrets, so no dialog
- * needs to ask again.
+ * Downloads the files for the selected installer (`tool`). The page already asks how to handle secrets, so no
+ * dialog needs to ask again.
  */
 export function downloadInstallFiles(): void {
   void startDownload('tool', { areSecretOptionsShown: true })
@@ -76,11 +78,7 @@ export function downloadInstallFiles(): void {
 
 function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
   const selectedShell = useExportOptions().shell
-  // Only Standalone and Docker have an installer that works without a host cluster.
-  const hostlessInstaller = findHostlessInstaller(getDownloadFormat(targetId))
-  const hasHostCluster = !hostlessInstaller
-  // The commands for Standalone run on servers, where the user's own shell does not matter.
-  const runsInUserShell = hostlessInstaller?.saveValuesOnServerCommand === undefined
+  const { hasHostCluster, runsInUserShell } = describeEnvironment(targetId)
   // A script that cannot be written for the selected shell is shown for Bash instead.
   const needsBash = runsInUserShell && step.script.shell !== selectedShell
   const isMainStep = step === findMainInstallStep(guide)
@@ -102,6 +100,15 @@ function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
       {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
     </li>
   )
+}
+
+/** Says where the commands of a download format install the virtual cluster, and where they run. */
+function describeEnvironment(formatId: DownloadFormatId) {
+  const standaloneOrDockerInstaller = findHostlessInstaller(getDownloadFormat(formatId))
+  if (!standaloneOrDockerInstaller) return { hasHostCluster: true, runsInUserShell: true }
+  // Only Standalone saves the values on a server. Its commands run there, whatever shell the user has.
+  const runsOnServer = standaloneOrDockerInstaller.saveValuesOnServerCommand !== undefined
+  return { hasHostCluster: false, runsInUserShell: !runsOnServer }
 }
 
 function PasteOutputButton(): React.JSX.Element {
@@ -138,8 +145,8 @@ function ShellChoice(): React.JSX.Element {
  * step that reads files says why and offers the download instead.
  */
 function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Element | null {
-  const downloadReason = guide.valuesFileReason
-  if (!downloadReason) {
+  const valuesFileReason = guide.valuesFileReason
+  if (!valuesFileReason) {
     const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
     return <FilePreviews files={stepFiles} />
   }
@@ -147,7 +154,7 @@ function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Elem
   if (step !== firstStepWithFiles) return null
   return (
     <>
-      <p>{messages.downloadHintsByReason[downloadReason]()}</p>
+      <p>{messages.downloadHintsByReason[valuesFileReason]()}</p>
       <DownloadLine files={guide.files} />
     </>
   )

@@ -35,7 +35,7 @@ export interface Repository {
   readonly listFolder: (folder: string) => readonly string[]
   /** Resolves the symbolic links in a path. Traced values use such paths. */
   readonly resolveLinks: (path: string) => string
-  /** Explains why a path that exists is not among `files`. Returns null if it does not exist. */
+  /** Explains why a file was not loaded into `files`. Returns null for a path that was not skipped. */
   readonly explainSkippedFile: (path: string) => string | null
   /** Whether we cannot see a path that may well exist: it is outside of the folder, or too large. */
   readonly isOutsideOrTooLarge: (path: string) => boolean
@@ -77,21 +77,21 @@ export function openRepository(
   skippedFiles: ReadonlyMap<string, SkippedPathOrLink> = new Map(),
 ): Repository {
   const linkPaths = [...skippedFiles].filter(([, file]) => 'target' in file).map(([path]) => path)
-  const followAllLinks = (path: string): string =>
+  const resolveLinks = (path: string): string =>
     linkPaths.length > 0 ? followLinks(skippedFiles, path) : path
   const files = new LinkFollowingTextMap(
     [...texts].map(([path, text]) => [toNormalizedPath(path), text]),
-    followAllLinks,
+    resolveLinks,
   )
   const parseFile = createCachingParser(files)
   const gapLog = createGapLog()
-  const requestedPaths = new Set<string>()
+  const pathsOfReadDocuments = new Set<string>()
   let entriesByFolder: ReadonlyMap<string, readonly string[]> | null = null
   return {
     files,
     readDocuments: (pathWithLinks, dialect) => {
-      const path = followAllLinks(pathWithLinks)
-      requestedPaths.add(path)
+      const path = resolveLinks(pathWithLinks)
+      pathsOfReadDocuments.add(path)
       const result = parseFile(path, dialect)
       if (result.ok) return result.documents
       const isTooLongForUs = (files.get(path)?.length ?? 0) > inputLimits.textCharacters
@@ -103,17 +103,18 @@ export function openRepository(
       })
       return []
     },
-    isValidYaml: (path) => parseFile(followAllLinks(path)).ok,
-    wereDocumentsRead: (path) => requestedPaths.has(followAllLinks(path)),
+    isValidYaml: (path) => parseFile(resolveLinks(path)).ok,
+    wereDocumentsRead: (path) => pathsOfReadDocuments.has(resolveLinks(path)),
     listFolder: (folder) => {
       // As in the real tools, a folder lists links to files, but we do not descend into links to folders.
-      entriesByFolder ??= indexFolderEntries([
-        ...files.keys(),
-        ...linkPaths.filter((path) => files.has(path)),
-      ])
-      return entriesByFolder.get(followAllLinks(folder)) ?? []
+      // `files.keys()` leaves out all links, whereas `files.has` follows them.
+      if (!entriesByFolder) {
+        const linksToFiles = linkPaths.filter((path) => files.has(path))
+        entriesByFolder = indexFolderEntries([...files.keys(), ...linksToFiles])
+      }
+      return entriesByFolder.get(resolveLinks(folder)) ?? []
     },
-    resolveLinks: followAllLinks,
+    resolveLinks,
     explainSkippedFile: (path) => {
       const cause = findSkipCause(skippedFiles, path)
       return cause ? `${path}: ${cause.reason}` : null
@@ -154,11 +155,14 @@ function createGapLog() {
   const add = (gap: RepositoryGap): void => {
     gapsByKey.set(`${gap.file}\n${gap.reason}`, gap)
   }
+  // While `run` runs, `add` writes to a temporary map, so that its gaps do not reach the lasting one.
   const capture: Repository['captureGaps'] = (run) => {
     const outerGaps = gapsByKey
     gapsByKey = new Map()
     try {
-      return [run(), list()]
+      const result = run()
+      const capturedGaps = list()
+      return [result, capturedGaps]
     } finally {
       gapsByKey = outerGaps
     }

@@ -43,7 +43,7 @@ const vclusterValuesPattern = /^[ \t]+vcluster:|name: ["']?vcluster\./m
 /** Matches the folder that an Application installs, as in `path: charts/team`. */
 const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
 /** Matches `chart:` outside a comment, with which an Application names a chart of a Helm repository. */
-const remoteChartPattern = /^[^#\n]*\bchart:/m
+const repositoryChartKeyPattern = /^[^#\n]*\bchart:/m
 
 const nothingImported: ClustersAndProblems = { clusters: [], problems: [] }
 const toClusterResult = (cluster: ClusterWithoutLabel): ClustersAndProblems => ({
@@ -69,6 +69,7 @@ export async function importWholeFile(file: NamedFile, context: ImportContext): 
     const releaseIds = result.options
     return importSeveralReleases(file, releaseIds, context)
   }
+  // A file that exceeds our size limit may well be valid, so it is a gap and not a failure.
   const isTooLong = file.text.length > inputLimits.textCharacters
   return toProblemResult(
     isTooLong ? createGapProblem(file, result.message) : createFailureProblem(file, result),
@@ -91,7 +92,9 @@ export async function importRemainingReleases(
     const releaseIds = result.options
     return importSeveralReleases(file, releaseIds, context)
   }
-  return toProblemResult({ ...createFailureProblem(file, result), isGap: true })
+  // Only a part of the file was imported, so the failure does not prove that the file is broken.
+  const gap: ImportProblem = { ...createFailureProblem(file, result), isGap: true }
+  return toProblemResult(gap)
 }
 
 /** Reports a gap if a file that no importer recognises installs vCluster all the same. */
@@ -153,6 +156,7 @@ function importText(file: NamedFile, text: string, { repository, objectsFromOthe
   })
 }
 
+/** Imports one of the releases of a file that `importText` has already recognised as being about vCluster. */
 function importReleaseById(
   file: NamedFile,
   releaseId: string,
@@ -186,7 +190,7 @@ function createCluster(
     ...release,
     // Only the evaluation of a repository traces values to the files that set them.
     tracedCluster: null,
-    isInstallerFound: guessIsInstalled(release.importedRelease, filePath, repository),
+    isInstallerFound: guessHasInstaller(release.importedRelease, filePath, repository),
   }
 }
 
@@ -194,7 +198,7 @@ function createCluster(
  * Guesses whether anything installs a release that the evaluation has not reached. Returns null if that is
  * unknown.
  */
-function guessIsInstalled(
+function guessHasInstaller(
   { kind, installer }: ImportedRelease,
   filePath: string,
   repository: RepositoryWithFiles,
@@ -203,7 +207,9 @@ function guessIsInstalled(
   if (!repository.definesWhatIsInstalled) return true
   // A part that we could not evaluate uses this file, and may install it.
   if (repository.isFileInRelevantGap(filePath)) return null
-  if (!yamlFilePattern.test(filePath)) return true
+  // A file in another format, such as a script or Terraform, is taken to be an installer itself.
+  const isYamlFile = yamlFilePattern.test(filePath)
+  if (!isYamlFile) return true
   if (fullyEvaluatedReleaseKinds.has(kind)) return false
   // For example, `teams/b/values.yaml` is unused if the evaluation has only reached `teams/a/values.yaml`.
   const isUnusedValuesFile = installer === null && repository.isLocatedLikeUsedFile(filePath)
@@ -211,8 +217,9 @@ function guessIsInstalled(
 }
 
 /**
- * Recognises an Application that we could not evaluate, and that installs a local chart with dependencies,
- * but passes no values to vCluster. Its values must not be mistaken for those of a virtual cluster.
+ * Recognises an Argo CD Application that we could not evaluate, and whose values are not those of a virtual
+ * cluster. For example, it installs the local chart `charts/team`, which has dependencies, and its values
+ * have no key `vcluster`.
  */
 function isApplicationOfOtherChart(
   result: ImportResult,
@@ -221,9 +228,12 @@ function isApplicationOfOtherChart(
 ): boolean {
   const isUnevaluatedApplication =
     result.ok && result.kind === 'argo-cd' && repository.isFileInRelevantGap(repository.getPath(file))
-  if (!isUnevaluatedApplication || vclusterValuesPattern.test(file.text)) return false
+  if (!isUnevaluatedApplication) return false
+  const passesValuesToVcluster = vclusterValuesPattern.test(file.text)
+  if (passesValuesToVcluster) return false
   const sourceFolder = sourceFolderPattern.exec(file.text)?.groups?.['sourceFolder'] ?? ''
   const localChartYaml = repository.getFile(toNormalizedPath(sourceFolder, 'Chart.yaml'))
   const hasDependencies = localChartYaml.text.includes('dependencies:')
-  return hasDependencies && !remoteChartPattern.test(file.text)
+  const installsLocalChart = !repositoryChartKeyPattern.test(file.text)
+  return hasDependencies && installsLocalChart
 }

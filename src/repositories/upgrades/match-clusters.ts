@@ -17,7 +17,9 @@ interface Matching {
 
 const getNameKey: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
 const getNameAndComparisonKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.comparisonKey}`
+/** Tells a cluster that something installs from an unused file with the same name and namespace. */
 const getNameAndInstallerStatusKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.isInstallerFound}`
+/** `filePath` is the cluster's own file, which may differ from the file in which its installation starts. */
 const getFileKey: GetKey = (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`
 /** Identifies the HelmRelease or Application that installs a cluster. */
 const getInstallerObjectKey: GetKey = ({ identity, name, comparisonKey }) =>

@@ -49,12 +49,12 @@ export function useField<Content, Value extends Json | undefined>(
   const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
   // A setting can switch between controls, such as a YAML box (a string) and a table (an array). What was
   // typed in one does not fit the other.
-  const contentType = typeof configContent
-  const hasUserInput = controller.value !== null && typeof controller.value === contentType
+  const expectedTypeName = typeof configContent
+  const hasUserInput = controller.value !== null && typeof controller.value === expectedTypeName
   useEffect(() => {
-    handleMount(name, contentType)
+    handleMount(name, expectedTypeName)
     return () => handleUnmount(name)
-  }, [name, contentType])
+  }, [name, expectedTypeName])
 
   const { isTouched: wasLeft, error } = fieldState
   const shouldShowError = hasUserInput && wasLeft
@@ -86,10 +86,13 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
   return { ...control, onBlur }
 }
 
-/** Drops what was typed into the field earlier, if it does not fit this control or has become valid since. */
-function handleMount(name: string, contentType: string): void {
+/**
+ * Drops earlier input that does not fit this control. Also drops input that was rejected but would be valid
+ * now: it never reached the config, and without its error it would look as if it had.
+ */
+function handleMount(name: string, expectedTypeName: string): void {
   mountedFieldNames.add(name)
-  const doesInputFitControl = typeof pageForm.getValues(name) === contentType
+  const doesInputFitControl = typeof pageForm.getValues(name) === expectedTypeName
   if (!doesInputFitControl) discardInput(name)
   else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
 }
@@ -99,10 +102,11 @@ async function discardInputIfNowValid(name: string): Promise<void> {
   if (isValid) discardInput(name)
 }
 
-/** Forgets valid input, which is in the config. Invalid input is listed among the values to correct. */
 function handleUnmount(name: string): void {
   mountedFieldNames.delete(name)
+  // Valid input is in the config, so the form can forget it.
   discardOutdatedInputs()
+  // Invalid input stays. Revealing its error lists it among the values to correct.
   revealInputError(name)
 }
 

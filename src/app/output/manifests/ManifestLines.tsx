@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { tracingLimits } from '../../../core/chart/origins/index.ts'
+import type { Path } from '../../../core/index.ts'
 import type { LineRequest } from '../../../editor/CodePane.tsx'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -30,15 +31,29 @@ interface ManifestLinesProps {
   readonly findings: readonly FindingAtLine[]
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
+  /** What the user is looking at: a change, a setting, a line to scroll to, or the line with the cursor. */
   readonly position: ManifestPosition
+  /** The numbers of the lines that belong to `position`. */
   readonly positionLines: PositionLines
   readonly onPositionChange: (position: ManifestPosition) => void
 }
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
-  const { objects, explanations, findings, shouldFold, position, positionLines, onPositionChange } = props
-  const { upToDate: explanation, lastComputed: lastExplanation } = explanations
-  const shouldRevealPosition = position.kind !== 'cursor' && explanation !== null
+  const {
+    objects,
+    explanations: explanationState,
+    findings,
+    shouldFold,
+    position,
+    positionLines,
+    onPositionChange,
+  } = props
+  // After an edit, `upToDateExplanation` is null until the new text is explained, and `lastExplanation` is
+  // still that of the old text.
+  const { upToDate: upToDateExplanation, lastComputed: lastExplanation } = explanationState
+  // The user has put the cursor on a visible row, but any other position may be inside a fold.
+  const canPositionBeFolded = position.kind !== 'cursor'
+  const shouldRevealPosition = canPositionBeFolded && upToDateExplanation !== null
   const revealedLines = shouldRevealPosition ? positionLines.highlightedLines : noLines
   const { rows, unfoldLines } = useEditorRows({
     objects,
@@ -48,11 +63,11 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     findings,
   })
   const editorContent = useMemo(
-    () => buildEditorContent(rows, explanation, findings),
-    [rows, explanation, findings],
+    () => buildEditorContent(rows, upToDateExplanation, findings),
+    [rows, upToDateExplanation, findings],
   )
   // Folded rows show the text before the last edit until the new text is explained.
-  const areRowsOutdated = shouldFold && lastExplanation !== explanation
+  const areRowsOutdated = shouldFold && lastExplanation !== upToDateExplanation
   const { highlightedRows, currentRow, scrollRequest } = usePositionRows(props, { rows, areRowsOutdated })
 
   function handleCursorMove(rowNumber: number, isClick: boolean): void {
@@ -66,6 +81,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     onPositionChange({ kind: 'cursor', lineNumber: row.firstLineNumber })
   }
 
+  // `TextPane` knows nothing of folds, so what it calls lines are our rows.
   return (
     <>
       <TextPane
@@ -121,8 +137,16 @@ interface CurrentRowPanelProps extends ManifestLinesProps {
  * nothing to show.
  */
 function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
-  const { row, explanations, findings, position, positionLines, onPositionChange, onUnfold } = props
-  if (explanations.areValuesTooLarge) {
+  const {
+    row,
+    explanations: explanationState,
+    findings,
+    position,
+    positionLines,
+    onPositionChange,
+    onUnfold,
+  } = props
+  if (explanationState.areValuesTooLarge) {
     return (
       <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
     )
@@ -139,7 +163,7 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
     )
   }
 
-  const explanation = explanations.upToDate
+  const explanation = explanationState.upToDate
   const { currentLine } = positionLines
   const explainedLine = currentLine === undefined ? undefined : explanation?.lines[currentLine - 1]
   // The user's values are traced first, so their lines can be explained before all others.
@@ -156,13 +180,16 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
       </p>
     )
   }
+  // The lines of a setting may form several runs of consecutive lines.
+  const goToLineRun = (settingPath: Path, runIndex: number): void =>
+    onPositionChange({ kind: 'setting', settingPath, runIndex })
   return (
     <OriginPanel
       explanation={explanation}
       line={explainedLine}
       requestedSettingPath={requestedSettingPath}
       finding={findings.find(({ line }) => line === currentLine)?.finding}
-      onGoToLineRun={(settingPath, runIndex) => onPositionChange({ kind: 'setting', settingPath, runIndex })}
+      onGoToLineRun={goToLineRun}
     />
   )
 }

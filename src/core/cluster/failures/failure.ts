@@ -93,6 +93,7 @@ export function predictFailureOutcome(
     back: collectPodRecoveries([controlPlane, etcd, coredns], context.blockedEvictions),
     refused: context.blockedEvictions,
   }
+  // SQLite and embedded etcd are in the control-plane pods. `isAllDataLost` is false for an external store.
   const storeLosses = installation.store === 'deployed-etcd' ? etcd : controlPlane
   if (isAllDataLost(installation, storeLosses)) return { ...podOutcome, ...allLostEffects }
   const api = predictApi(context, controlPlane, etcd)
@@ -134,7 +135,7 @@ function toFailureEffect(state: FailureEffect['state'], { until, seconds }: Reco
 }
 
 /** Returns when an outage ends, or null if there is none. */
-function findRecovery({ until, seconds }: FailureEffect): Recovery | null {
+function getRecoveryOfOutage({ until, seconds }: FailureEffect): Recovery | null {
   if (!until) return null
   return seconds ? { until, seconds } : { until }
 }
@@ -194,6 +195,7 @@ function predictApiWithUnreachableNodes(
   const hasLostControlPlanePod = controlPlane.failedCount > 0
   const hasLostEtcdPod = installation.store === 'deployed-etcd' && etcd.failedCount > 0
   if (!hasLostControlPlanePod && !hasLostEtcdPod) return workingEffect
+  // If only an etcd member is lost, the API server may be connected to another one and notice nothing.
   const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
   const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
   return toFailureEffect('partly', buildRecoveryAfterDelays([shortestSeconds, longestSeconds]))
@@ -236,12 +238,15 @@ function predictDns(
       buildRecoveryAfterDelays(getNodeDetectionSecondsRange(installation.kubeMinor)),
     )
   }
+  // Without CoreDNS pods, the failure has no DNS to interrupt.
   if (coredns.totalCount === 0) return workingEffect
+  // If no pod runs and none has failed, all were Pending before, and still wait for a node.
   const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
-  if (api.state !== 'down' || !api.until) return toFailureEffect('down', earliestRecovery)
-  const recoveryAfterApi = api.seconds
-    ? buildRecoveryAfterDelays(api.seconds, recoverySecondsRanges.start.coredns)
-    : { until: api.until }
+  const apiRecovery = api.state === 'down' ? getRecoveryOfOutage(api) : null
+  if (!apiRecovery) return toFailureEffect('down', earliestRecovery)
+  const recoveryAfterApi = apiRecovery.seconds
+    ? buildRecoveryAfterDelays(apiRecovery.seconds, recoverySecondsRanges.start.coredns)
+    : apiRecovery
   return toFailureEffect('down', pickLaterRecovery(earliestRecovery, recoveryAfterApi))
 }
 
@@ -256,9 +261,10 @@ function predictTenantPods(
 ): FailureEffect {
   const isApiDown = api.state === 'down'
   if (context.failedNodeNames.size === 0) return workingEffect
+  // A drain evicts the pods without delay, so a working API replaces them at once.
   if ('drain' in context.failure && !isApiDown) return workingEffect
   const eviction = predictTenantPodEviction(context, isStateful)
-  const apiRecovery = isApiDown ? findRecovery(api) : null
+  const apiRecovery = isApiDown ? getRecoveryOfOutage(api) : null
   return toFailureEffect('partly', apiRecovery ? pickLaterRecovery(eviction, apiRecovery) : eviction)
 }
 
@@ -269,7 +275,8 @@ function predictTenantPodEviction(
   { installation, failure, failedNodeNames, evictions }: FailureContext,
   isStateful: boolean,
 ): Recovery {
-  if ('drain' in failure) return buildRecoveryAfterDelays([0, 0])
+  const noDelaySeconds = 0
+  if ('drain' in failure) return buildRecoveryAfterDelays([noDelaySeconds, noDelaySeconds])
   if ('removed' in failure) {
     const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
     const volumeDelays = isStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
@@ -300,6 +307,7 @@ function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Po
     back: Object.fromEntries(outcomes.flatMap((outcome) => Object.entries(outcome.back))),
     refused: blockedEvictions,
   }
+  // The upgrade replaces every pod, so data that is not on a persistent volume is lost.
   const hasDataWithoutVolume = installation.workloads.some(
     ({ storesClusterData, persistentVolumeScope }) => storesClusterData && persistentVolumeScope === 'none',
   )
@@ -340,8 +348,8 @@ function pickWorst(effects: readonly FailureEffect[]): FailureEffect {
 function compareWorstFirst(a: FailureEffect, b: FailureEffect): number {
   const stateOrder = statesFromBest.indexOf(b.state) - statesFromBest.indexOf(a.state)
   if (stateOrder !== 0) return stateOrder
-  const recoveryA = findRecovery(a)
-  const recoveryB = findRecovery(b)
+  const recoveryA = getRecoveryOfOutage(a)
+  const recoveryB = getRecoveryOfOutage(b)
   if (!recoveryA || !recoveryB) return 0
   // The arguments are swapped to put the hardest recovery first.
   return compareRecoveries(recoveryB, recoveryA)

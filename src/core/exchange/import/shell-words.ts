@@ -9,8 +9,8 @@ export interface RawWords {
   /** The offset after the last word. */
   readonly end: number
   /**
-   * If a line lacks its final backslash but options follow: the offset of the first line that was read
-   * anyway.
+   * If a line does not end with a backslash but the next line starts with an option, we read on anyway. This
+   * is the offset of the first such option, or null if no backslash is missing.
    */
   readonly missingBackslashOffset: number | null
 }
@@ -122,28 +122,39 @@ export const scriptFolderPlaceholder = '${script_dir}'
 export const replaceScriptFolderCommands = (text: string): string =>
   text.replaceAll(scriptFolderCommandPattern, () => scriptFolderPlaceholder)
 
-/** Matches a part of a word. Its groups are in the order of the parameters in `unquoteShellWord`. */
+/** Matches a part of a word: `"a"`, `'a'`, `\a`, or text without quotes. */
 const wordPartPattern = new RegExp(
   [
-    String.raw`"((?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
-    "'([^']*)'",
-    String.raw`\\(.)`,
-    String.raw`((?:${wordPartSources.templateTag}|${wordPartSources.bracedVariable}|${wordPartSources.commandSubstitution}|[^"'\\])+)`,
+    String.raw`"(?<doubleQuoted>(?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
+    "'(?<singleQuoted>[^']*)'",
+    String.raw`\\(?<escapedCharacter>.)`,
+    String.raw`(?<unquoted>(?:${wordPartSources.templateTag}|${wordPartSources.bracedVariable}|${wordPartSources.commandSubstitution}|[^"'\\])+)`,
   ].join('|'),
   'gs',
 )
 
+type NamedGroups = Readonly<Record<string, string | undefined>>
+
+/** Like `replaceAll`, but passes the named groups of each match as one object. */
+function replaceByGroups(
+  text: string,
+  pattern: RegExp,
+  replace: (groups: NamedGroups, match: string) => string,
+): string {
+  return text.replaceAll(pattern, (match, ...details: unknown[]) =>
+    replace(details.at(-1) as NamedGroups, match),
+  )
+}
+
 /** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
 export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup): string =>
-  replaceScriptFolderCommands(text).replaceAll(
-    wordPartPattern,
-    (_, doubleQuoted?: string, singleQuoted?: string, escapedCharacter?: string, unquoted?: string) => {
-      // Template tags are filled in before the shell runs, so single quotes do not protect them.
-      if (singleQuoted !== undefined) return fillCiTemplateVariables(singleQuoted, findVariable)
-      if (escapedCharacter !== undefined) return escapedCharacter
-      return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
-    },
-  )
+  replaceByGroups(replaceScriptFolderCommands(text), wordPartPattern, (groups) => {
+    const { doubleQuoted, singleQuoted, escapedCharacter, unquoted } = groups
+    // Template tags are filled in before the shell runs, so single quotes do not protect them.
+    if (singleQuoted !== undefined) return fillCiTemplateVariables(singleQuoted, findVariable)
+    if (escapedCharacter !== undefined) return escapedCharacter
+    return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
+  })
 
 /** Matches a word that is only a variable: `$A`, `"${A[@]}"` or `$(A)`. */
 const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
@@ -157,7 +168,8 @@ export function expandShellArguments(text: string, findVariable: ShellVariableLo
   const items = name === undefined ? undefined : findVariable(name)?.words
   if (items) return items
   const value = unquoteShellWord(text, findVariable)
-  if (name === undefined || text.startsWith('"')) return [value]
+  const isUnquotedVariable = name !== undefined && !text.startsWith('"')
+  if (!isUnquotedVariable) return [value]
   // Split the value into words. Its variables are already expanded.
   const { words } = readShellWords(value, 0, { isArray: true })
   return words.map((word) => unquoteShellWord(word, () => undefined))
@@ -176,19 +188,16 @@ export const fillCiTemplateVariables = (text: string, findVariable: ShellVariabl
     return variable?.isSetBeforeShellRuns ? variable.text : match
   })
 
-/**
- * Matches what a shell expands. Its groups are in the order of the parameters in `expandShellVariables`. A
- * Makefile doubles the dollar sign, so a second one is allowed.
- */
+/** Matches what a shell expands. A Makefile doubles the dollar sign, so a second one is allowed. */
 const expansionPattern = new RegExp(
   [
-    /\\(["\\`$])/.source, // An escaped character.
+    /\\(?<escapedCharacter>["\\`$])/.source,
     /\$\{\{.{0,500}?\}\}/.source, // `${{ tag }}`, which stays as it is.
-    String.raw`\$?(${wordPartSources.commandSubstitution})`,
-    String.raw`\$?(${wordPartSources.bracedVariable})`,
-    /\$(?:\$(?=[A-Za-z]))?(?:env:)?([A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`, PowerShell's `$env:NAME`.
-    /%([A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
-    /`([^`]{1,200})`/.source, // A command in backticks.
+    String.raw`\$?(?<substitution>${wordPartSources.commandSubstitution})`,
+    String.raw`\$?(?<bracedVariable>${wordPartSources.bracedVariable})`,
+    /\$(?:\$(?=[A-Za-z]))?(?:env:)?(?<variableName>[A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`, PowerShell's `$env:NAME`.
+    /%(?<batchVariableName>[A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
+    /`(?<backtickText>[^`]{1,200})`/.source, // A command in backticks.
   ].join('|'),
   'g',
 )
@@ -203,31 +212,22 @@ export const expandShellVariables = (
   findVariable: ShellVariableLookup,
   { isFileContent = false } = {},
 ): string =>
-  fillCiTemplateVariables(text, findVariable).replaceAll(
-    expansionPattern,
-    (
-      match,
-      escapedCharacter?: string,
-      substitution?: string,
-      bracedVariable?: string,
-      variableName?: string,
-      batchVariableName?: string,
-      backtickText?: string,
-    ) => {
-      if (backtickText !== undefined) {
-        if (!isFileContent) return createShellPlaceholder(backtickText)
-        // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules.
-        return `\`${expandShellVariables(backtickText, findVariable, { isFileContent })}\``
-      }
-      if (escapedCharacter === '"' && isFileContent) return match
-      if (escapedCharacter !== undefined) return escapedCharacter
-      if (bracedVariable !== undefined) return expandParameter(removeBrackets(bracedVariable), findVariable)
-      if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
-      const name = variableName ?? batchVariableName
-      if (name === undefined) return match
-      return findVariable(name)?.text ?? createShellPlaceholder(name)
-    },
-  )
+  replaceByGroups(fillCiTemplateVariables(text, findVariable), expansionPattern, (groups, match) => {
+    const { escapedCharacter, substitution, bracedVariable, variableName, batchVariableName, backtickText } =
+      groups
+    if (backtickText !== undefined) {
+      if (!isFileContent) return createShellPlaceholder(backtickText)
+      // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules.
+      return `\`${expandShellVariables(backtickText, findVariable, { isFileContent })}\``
+    }
+    if (escapedCharacter === '"' && isFileContent) return match
+    if (escapedCharacter !== undefined) return escapedCharacter
+    if (bracedVariable !== undefined) return expandParameter(removeBrackets(bracedVariable), findVariable)
+    if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
+    const name = variableName ?? batchVariableName
+    if (name === undefined) return match
+    return findVariable(name)?.text ?? createShellPlaceholder(name)
+  })
 
 /** Returns the content of `$(…)` or `${…}`. */
 const removeBrackets = (expansion: string): string => expansion.slice(2, -1)
@@ -242,7 +242,9 @@ export const createShellPlaceholder = (source: string): string =>
  */
 function expandSubstitution(content: string, findVariable: ShellVariableLookup): string {
   const variable = findVariable(content)
-  const isVariable = variable?.isSetBeforeShellRuns === true || content === content.toUpperCase()
+  // Commands are written in lowercase, as in `$(whoami)`, so `$(NAME)` is taken to be a variable.
+  const isUppercase = content === content.toUpperCase()
+  const isVariable = variable?.isSetBeforeShellRuns === true || isUppercase
   return variable && isVariable ? variable.text : createShellPlaceholder(content)
 }
 

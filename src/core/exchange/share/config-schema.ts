@@ -30,8 +30,18 @@ const draftLimits: TreeLimits = {
 /** The maximum number of characters in the sender's message (`note`) and values file in a link. */
 export const senderTextLimits = { note: 500, file: 131_072 } as const
 
-/** Besides known settings, the URL in the address bar may leave out these parts of a configuration. */
-export const omittablePartNames = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
+/**
+ * The parts of a configuration that the URL in the address bar may leave out. Omitted settings of the chart
+ * are listed separately, by their paths.
+ */
+export const omittablePartNames = [
+  'unknown', // Settings that no chart version has.
+  'running', // The values of the running release.
+  'release', // The release, and the facts about the cluster.
+  'unread', // The editor's text while it is not valid.
+  'mutes', // The accepted findings.
+  'comments', // The comments in the values file.
+] as const
 
 /**
  * Matches a minor version (`0.36`), or the user's own chart package: its version, `@`, and 16 hex digits of
@@ -126,6 +136,8 @@ const draftClusterSchema = z.extend(clusterSchema, {
       ...runningReleaseFields,
       values: draftValuesSchema,
       file: z.optional(draftTextSchema),
+      // Identifies the release among the opened files, so that the page can ask for them again after a
+      // reload.
       label: z.optional(draftTextSchema),
     }),
   ),
@@ -160,12 +172,14 @@ const startingPointSchema = z.strictObject({
 
 /** An answer that the user has changed, with the values that are needed to restore it. */
 const earlierAnswerSchema = z.strictObject({
+  // The ID of the question that `answer` belongs to.
   choice: z.string().check(z.maxLength(200)),
   answer: z.string().check(z.maxLength(200)),
   // The values that the answer writes by itself.
   plain: draftValuesSchema,
   // The values that the user had.
   wanted: draftValuesSchema,
+  // The facts about the host cluster that changing the answer has cleared.
   facts: z.optional(z.pick(clusterSchema, { nodes: true, zones: true, tool: true })),
   // The values must be restored exactly as they were saved.
   isVerbatim: z.optional(z.literal(true)),
@@ -174,6 +188,7 @@ const earlierAnswerSchema = z.strictObject({
 const notSecretMarkSchema = z.strictObject({
   path: pathSchema,
   value: z.union([draftTextSchema, z.number()]),
+  // The marked substring, if several parts of the value look like secrets.
   part: z.optional(draftTextSchema),
 })
 
@@ -182,6 +197,7 @@ const draftSchema = z.strictObject({
   chart: chartSchema,
   release: releaseSchema,
   cluster: draftClusterSchema,
+  // `readConfig` validates the host facts separately, so that a draft still opens if they are damaged.
   host: z.optional(z.unknown()),
   overrides: draftValuesSchema,
   text: z.prefault(draftTextSchema, ''),

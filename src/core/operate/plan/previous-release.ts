@@ -57,11 +57,14 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  const usesValuesVariable = canPlanPassValuesFile(input) && !input.patchesByUpgradeId
+  // If the plan edits the user's files in place, undoing the edits restores the old values in the same file.
+  const editsFilesInPlace = input.patchesByUpgradeId !== undefined
+  const usesValuesVariable = canPlanPassValuesFile(input) && !editsFilesInPlace
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
   const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, valuesFile })
 
-  const mustUndoByHand = !usesValuesVariable && !reversePatchBlocks
+  const canReversePatches = reversePatchBlocks !== null
+  const mustUndoByHand = !usesValuesVariable && !canReversePatches
   const versionsSentence = describePreviousVersions(upgrades)
   const blocks = [
     ...(reversePatchBlocks ?? []),
@@ -123,16 +126,21 @@ export function buildPreviousVersionCheck(
   upgrades: readonly PlannedUpgrade[],
   { shouldWaitForPods }: { readonly shouldWaitForPods: boolean },
 ): readonly RunbookBlock[] {
+  // The commands are written for the last upgrade. The variable VERSION makes them fit the earlier ones too.
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   const { from: previousRelease, to: failedRelease } = lastUpgrade
   const previousContext = findRunbookContextOfState(input, previousRelease)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
+  // We cannot render a chart before 0.20, so we do not know which of its objects would show the version.
   const mayReturnToLegacyChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
   if (mayReturnToLegacyChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
+  // With several upgrades, we do not know which one is undone, so only the chart version can be checked.
   const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedRelease, previousRelease) : {}
+  // The evidence considers the age of the pods only if no version of the chart or of Kubernetes can prove the
+  // change.
   const changesOnlyValues = evidence.shouldCheckPodAge !== undefined
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`

@@ -111,8 +111,8 @@ export function findEtcdClientPort({ rendered }: RunbookContext): string {
 export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): boolean =>
   read.switchAsString(view.effectiveValues, path) === 'true'
 
-export const syncsNamespaces = (context: RunbookContext): boolean =>
-  isEffectiveSettingTrue(context, ['sync', 'toHost', 'namespaces', 'enabled'])
+export const syncsNamespaces = (runbookContext: RunbookContext): boolean =>
+  isEffectiveSettingTrue(runbookContext, ['sync', 'toHost', 'namespaces', 'enabled'])
 
 /**
  * Joins the parts of a name or label. If it has more than 63 characters, it is cut and ends with a part of
@@ -184,13 +184,13 @@ export interface SecretKey {
 }
 
 /**
- * Returns the key of a file in a Secret volume, which `items` may rename; empty if the volume does not have
- * it.
+ * Returns the key of a file in a Secret volume, which `items` may rename; null if the volume lacks the file.
  */
-function findSecretKey(volume: JsonObject, path: string): string {
+function findSecretKey(volume: JsonObject, filePath: string): string | null {
   const items = read.objectList(volume, ['secret', 'items'])
-  if (items.length === 0) return path
-  return read.scalarAsString(items.find((item) => item['path'] === path) ?? {}, ['key'])
+  if (items.length === 0) return filePath
+  const fileItem = items.find((item) => item['path'] === filePath)
+  return fileItem ? read.scalarAsString(fileItem, ['key']) : null
 }
 
 /**
@@ -208,7 +208,8 @@ export function findSecretOfFile(workload: Workload, filePath: string): SecretKe
   const pathBelowMount = filePath.slice(mount.mountPath.length + 1)
   const pathInVolume = [mount.subPath, pathBelowMount].filter((part) => part !== '').join('/')
   const key = findSecretKey(volume, pathInVolume)
-  // The key of a Secret cannot contain a slash.
+  if (key === null) return null
+  // The key of a Secret cannot be empty or contain a slash.
   const isValidKey = key !== '' && !key.includes('/')
   return isValidKey ? { secret: secretName, key } : null
 }
@@ -273,6 +274,7 @@ function toNamedWorkload(workload: Workload | null): NamedWorkload | null {
 export function collectRunbookContext(input: RunbookInput): RunbookContext | null {
   const { view, catalog, topology } = input
   const rendered = indexManifests(view.manifests)
+  // A chart version that cannot be parsed counts as older than all others.
   const minor = parseMinorNumber(catalog.minor) ?? 0
   const controlPlane = toNamedWorkload(findControlPlaneWorkload(view.manifests))
   if (!controlPlane) return null

@@ -15,8 +15,8 @@ import type { PresetValuesLayer } from './preset-values.ts'
 import { buildControlPlaneLimits } from '../isolation/control-plane-limits.ts'
 
 // The values that the form's options ("No internet access", "Non-root pods only") and the platform OpenShift
-// add to a preset, which is a ready-made configuration. Each is a layer: values and comments that are merged
-// over those of the preset and of earlier layers.
+// add to a starting point ("preset"). Each is a layer: values and comments that are merged over those of the
+// starting point and of earlier layers.
 
 const deployedEtcdPath = 'controlPlane.backingStore.etcd.deploy'
 const hasDeployedEtcd = (values: JsonObject): boolean =>
@@ -70,7 +70,8 @@ function buildLargeResourceQuota(baseValues: JsonObject): JsonObject {
   const defaultQuotaCpu = 10
   const replicaCount = Number(getDottedValue(baseValues, replicasPath) ?? 1)
   const cpuPerReplica = Number(getDottedValue(baseValues, `${resourcesPath}.requests.cpu`))
-  // A missing request, or one such as `500m`, gives NaN and so counts as fitting.
+  // A missing request, or one with a unit such as `500m`, counts as fitting.
+  if (Number.isNaN(cpuPerReplica)) return {}
   const exceedsQuota = replicaCount * cpuPerReplica > defaultQuotaCpu
   if (!exceedsQuota) return {}
   return {
@@ -101,10 +102,11 @@ const untrustedTenantsLayer: PresetValuesLayer = {
   buildValues: (presetInput, baseValues) => {
     const hardenedValues = buildHardenedValues(presetInput.chartMinor)
     const nodePortQuotaValues = buildRaisedQuota(computeNodePortQuotaUsage(baseValues))
-    const networkValues = buildNetworkIsolationValues(
-      presetInput,
-      mergeValuesInOrder([hardenedValues, baseValues]),
-    )
+    // The network policies must allow the traffic that the other settings need, so they are built from these
+    // settings. Here, a setting of the starting point wins over a hardened one.
+    const valuesToIsolate = mergeValuesInOrder([hardenedValues, baseValues])
+    const networkValues = buildNetworkIsolationValues(presetInput, valuesToIsolate)
+    // Later entries win, so the network values cannot loosen a hardened setting.
     return mergeValuesInOrder([
       buildControlPlaneLimits(baseValues),
       { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },

@@ -166,8 +166,10 @@ export const kubernetesVersionRules: readonly Rule[] = [
 
 function checkVersionsAreTested(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context)) return []
-  const findings = [...checkTenantIsTested(context), ...checkHostIsTested(context)]
-  return findings.length > 0 ? findings : checkTenantMatchesHost(context)
+  const untestedVersionFindings = [...checkTenantIsTested(context), ...checkHostIsTested(context)]
+  if (untestedVersionFindings.length > 0) return untestedVersionFindings
+  // Even if each version is tested, the combination may not be, such as 1.33 on a 1.34 host cluster.
+  return checkTenantMatchesHost(context)
 }
 
 function checkTenantIsTested(context: RuleContext): readonly RawFinding[] {
@@ -226,10 +228,10 @@ function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context) || readHostMinor(context) !== hostMinor) return []
   const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || !brokenTenantMinors.includes(tenantMinor)) return []
-  const firstChartWithFix = '0.31'
+  const firstUnaffectedChartMinor = '0.31'
   const message = appendVersionsWithFix(
     t`Kubernetes 1.${tenantMinor} on a 1.34 host cluster may not sync EndpointSlices.`,
-    firstChartWithFix,
+    firstUnaffectedChartMinor,
   )
   const tag = findKubernetesImageTag(context.catalog, workingTenantMinor) ?? fallbackTag
   return [{ paths: [path], message, fix: buildUseVersionFix(context, tag) }]
@@ -257,12 +259,12 @@ function checkPodReadinessSkew(context: RuleContext): readonly RawFinding[] {
 
 function checkVersionIsPinned(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context)) return []
-  const followsHostCluster = resolveTenantKubernetesVersion(context).tag === ''
-  if (!followsHostCluster) return []
-  const firstChartWithFix = '0.25'
+  const isVersionPinned = resolveTenantKubernetesVersion(context).tag !== ''
+  if (isVersionPinned) return []
+  const firstUnaffectedChartMinor = '0.25'
   const message = appendVersionsWithFix(
     t`No version is set, so each upgrade uses the version of the host cluster.`,
-    firstChartWithFix,
+    firstUnaffectedChartMinor,
   )
   const finding = { paths: [k8sVersionPath], message }
   const tag = findKubernetesImageTag(context.catalog, readHostMinor(context))
@@ -312,6 +314,7 @@ function buildUseVersionFix(context: RuleContext, tag: string): Fix {
   return fix.toConfirm(t`Use ${tag}`, ...competingPaths.map(editValue.unset), editValue.set(targetPath, tag))
 }
 
+/** If the caller gives no date, the advice is for the day on which the support dates were collected. */
 function buildUseAdvisedChartFix({ today }: RuleContext): Fix {
   const advisedChartMinor = adviseVersion({ today: today ?? supportFactsDate }).minor
   return { kind: 'confirm', title: t`Use vCluster ${advisedChartMinor}`, patch: { chart: advisedChartMinor } }

@@ -38,9 +38,9 @@ export const dnsForwardingRules: readonly Rule[] = [
     why: 'With network policies, CoreDNS asks the server in fallbackDns if the DNS of the host cluster does not answer. The default is a public server of Google.',
     docs: [corefileTemplateSource, 'loft-sh/vcluster issue 1406'],
     check(context) {
+      if (!doesCorefileUseFallback(context)) return []
       const servers = readFallbackServers(context)
-      const isFallbackUsed = servers !== ''
-      if (!isFallbackUsed) return []
+      if (servers === '') return []
       const isChosenByUser = getAtPath(context.overrides, fallbackDnsPath) !== undefined
       if (isChosenByUser) return []
       return [
@@ -97,21 +97,25 @@ export const dnsForwardingRules: readonly Rule[] = [
   },
 ]
 
-/** Returns the value of `fallbackDns`, or an empty string if the Corefile does not use it. */
-function readFallbackServers({ values }: RuleContext): string {
+function doesCorefileUseFallback({ values }: RuleContext): boolean {
   const usesNetworkPolicy = read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled'))
   const fallsBackToHostCluster = read.isTrue(
     values,
     splitDottedPath('networking.advanced.fallbackHostCluster'),
   )
-  if (!usesNetworkPolicy || fallsBackToHostCluster || isCorednsDisabled(values)) return ''
+  if (!usesNetworkPolicy || fallsBackToHostCluster || isCorednsDisabled(values)) return false
   const isCorefileReplaced = ['overwriteConfig', 'overwriteManifests'].some(
     (key) => read.string(values, [...valuePaths.coredns, key]) !== '',
   )
-  return isCorefileReplaced ? '' : read.string(values, fallbackDnsPath).trim()
+  return !isCorefileReplaced
+}
+
+function readFallbackServers({ values }: RuleContext): string {
+  return read.string(values, fallbackDnsPath).trim()
 }
 
 function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding[] {
+  if (!doesCorefileUseFallback(context)) return []
   const servers = readFallbackServers(context)
   const invalidServer = servers
     .split(/\s+/)
@@ -164,9 +168,12 @@ function stripPortAndZone(address: string): string {
 function mayAcceptHostNames({ values }: RuleContext): boolean {
   const customImage = read.string(values, imagePath)
   if (customImage === '') return false
-  const { major = '0', minor = '0', patch = '0' } = imageVersionPattern.exec(customImage)?.groups ?? {}
-  const isVersionUnknown = Number(major) === 0
-  if (isVersionUnknown) return true
+  const version = imageVersionPattern.exec(customImage)?.groups
+  if (!version) return true
+  const { major, minor, patch } = version
+  // A tag such as `0.1.0` is taken to be the numbering of a custom build.
+  const hasCustomNumbering = Number(major) === 0
+  if (hasCustomNumbering) return true
   return toSortableVersion(Number(major), Number(minor), Number(patch)) >= toSortableVersion(1, 14, 4)
 }
 

@@ -33,6 +33,7 @@ export const burstablePodRule: Rule = {
   check(context) {
     if (!isComponentGuaranteed(context, 'control plane')) return []
     if (isComponentGuaranteed(context, 'init container')) return []
+    // The message says that the requests and limits of the init container differ, so it needs some to be set.
     const hasInitResources = Object.keys(read.object(context.values, initResourcesPath)).length > 0
     if (!hasInitResources) return []
     const message = t`Requests and limits of its init container differ, so the pod is Burstable.`
@@ -50,7 +51,10 @@ export const burstablePodRule: Rule = {
   },
 }
 
-/** Checks whether the container of a component requests exactly its limits of CPU and memory. */
+/**
+ * Checks whether every container of a component, if it has any, requests exactly its limits of CPU and
+ * memory.
+ */
 function isComponentGuaranteed(context: RuleContext, name: ContainerWithResources['componentName']): boolean {
   const containers = listContainersWithResources(context).filter(
     ({ componentName }) => componentName === name,

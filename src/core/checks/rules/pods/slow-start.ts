@@ -23,6 +23,7 @@ export const slowStartRule: Rule = {
   id: 'init-container-slow-start',
   severity: 'info',
   skipIfAmbiguous: 'distro',
+  // The fix at most restarts the pod, so it need not be simulated on a running virtual cluster.
   skipsFixSimulation: true,
   title: 'Slow start of the control plane',
   why: 'An init container copies Kubernetes at every start of the pod. With the default limit of 100m CPU, one user measured 24 to 53 seconds for that.',
@@ -41,7 +42,9 @@ function checkInitContainerCpu(context: RuleContext): readonly RawFinding[] {
   if (!isSlowLimit(limit)) return []
   const message = t`The init container that copies Kubernetes is limited to ${toShortText(limit)} CPU, which delays every start of the pod.`
   const suggestedLimit = suggestCpuLimit(context)
-  if (isSlowLimit(suggestedLimit)) return [{ paths: [limitPath], message }]
+  // The suggestion never exceeds the limit of the main container. If that is only 100m too, there is no fix.
+  const wouldFixHelp = !isSlowLimit(suggestedLimit)
+  if (!wouldFixHelp) return [{ paths: [limitPath], message }]
   const title = t`Raise the limit to ${toShortText(suggestedLimit)}`
   return [
     { paths: [limitPath], message, fix: fix.toConfirm(title, editValue.set(limitPath, suggestedLimit)) },

@@ -18,7 +18,10 @@ import type { ValuesDelivery } from './values-delivery.ts'
 
 /** The files to install, and how the commands get the values. */
 export interface FilesToInstall extends Pick<InstallContext, 'config' | 'files' | 'manifests'> {
-  /** How the command gets the values; unset if it reads the files. */
+  /**
+   * How a command such as `helm install` gets the values. It is unset if the values are part of the files, as
+   * in a HelmRelease.
+   */
   readonly delivery?: ValuesDelivery
   /** Whether the files contain passwords, so that they must not be committed. */
   readonly hasSecrets: boolean
@@ -38,7 +41,7 @@ export function buildCommitAndStageSteps(
   shell: Shell,
 ): readonly InstallStep[] {
   const stageSteps = buildStageSteps(format, filesToInstall, stages, shell)
-  const canCommitFiles = format.commitEffect !== null && !filesToInstall.hasSecrets
+  const canCommitFiles = isMeantForGit(format) && !filesToInstall.hasSecrets
   if (!canCommitFiles) return stageSteps
   const commitStep = buildCommitStep(filesToInstall, shell)
   const hasJoinStage = stageSteps.length > 1
@@ -52,19 +55,22 @@ export function canInstallFromGit({ commitEffect }: DownloadFormat): boolean {
   return commitEffect === 'installs' || commitEffect === 'may-install'
 }
 
+function isMeantForGit({ commitEffect }: DownloadFormat): boolean {
+  return commitEffect !== null
+}
+
 function buildStageSteps(
   format: DownloadFormat,
   filesToInstall: FilesToInstall,
   stages: readonly InstallStage[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const { delivery, files } = filesToInstall
   const [firstStage, joinStage] = stages
-  const readsFiles = delivery ? delivery.reasonForFile !== null : files.length > 0
+  const readsFiles = doCommandsReadFiles(filesToInstall)
   const steps: InstallStep[] = []
   if (firstStage) {
-    const script = buildScriptWithValues(firstStage.commands, delivery?.stdinText ?? '', shell)
-    const note = findReplacementNote(format, filesToInstall, stages) ?? firstStage.note
+    const script = buildScriptWithValues(firstStage.commands, filesToInstall.delivery?.stdinText, shell)
+    const note = chooseInstallNote(format, filesToInstall, firstStage, { isOnlyStage: stages.length === 1 })
     steps.push({ id: 'install', title: t`Install`, script, note, result: '', readsFiles })
   }
   if (joinStage) {
@@ -81,27 +87,31 @@ function buildStageSteps(
   return steps
 }
 
-/**
- * Returns the text that replaces the note of the first stage. An empty text removes the note, and null means
- * that the stage keeps its own note.
- */
-function findReplacementNote(
-  format: DownloadFormat,
-  filesToInstall: FilesToInstall,
-  stages: readonly InstallStage[],
-): string | null {
-  // The note of a single stage is about the pods, which the next step shows anyway.
-  const shouldOmitNote = filesToInstall.delivery !== undefined && stages.length === 1
-  if (shouldOmitNote) return ''
-  const canCommitLeakSecrets = format.commitEffect !== null && filesToInstall.hasSecrets
-  if (canCommitLeakSecrets)
-    return t`The values contain a password. Encrypt the file that has it before you commit it.`
-  return null
+function doCommandsReadFiles({ delivery, files }: FilesToInstall): boolean {
+  if (!delivery) return files.length > 0
+  const needsValuesFile = delivery.reasonForFile !== null
+  return needsValuesFile
 }
 
-/** Passes the values in `stdinText` to the first command on its standard input, unless the text is empty. */
-function buildScriptWithValues(commands: string, stdinText: string, shell: Shell): Script {
-  if (stdinText === '') return buildShellScript(commands, shell)
+/** Returns the note of the step "Install", which may be empty. */
+function chooseInstallNote(
+  format: DownloadFormat,
+  filesToInstall: FilesToInstall,
+  firstStage: InstallStage,
+  { isOnlyStage }: { readonly isOnlyStage: boolean },
+): string {
+  // The note of a single stage that passes values is about the pods, which the next step shows anyway.
+  const passesValuesToCommand = filesToInstall.delivery !== undefined
+  if (passesValuesToCommand && isOnlyStage) return ''
+  const canCommitLeakSecrets = isMeantForGit(format) && filesToInstall.hasSecrets
+  if (canCommitLeakSecrets)
+    return t`The values contain a password. Encrypt the file that has it before you commit it.`
+  return firstStage.note
+}
+
+/** Passes the values in `stdinText`, if there are any, to the first command on its standard input. */
+function buildScriptWithValues(commands: string, stdinText: string | undefined, shell: Shell): Script {
+  if (!stdinText) return buildShellScript(commands, shell)
   const [firstCommand = '', ...laterCommands] = commands.split(commandEndPattern)
   return buildScriptWithInput(
     { readingCommand: firstCommand, input: stdinText, laterCommands: laterCommands.join('\n') },
