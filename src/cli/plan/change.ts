@@ -33,7 +33,9 @@ import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
 
 // Plans one change for `plan --from FILE --to FILE`. It compares the running side (`--from`) with the new
-// side (`--to`), and asks the core for the effects and the steps.
+// side (`--to`), and asks the core for the effects and the steps. A side is what the files say, and a release
+// is a side after rendering. The new values include the `--set` flags, while facts about the new files come
+// from `newSideAsWritten`.
 
 /**
  * The effects and steps of a change that keeps the release's identity. For other changes, see
@@ -95,11 +97,11 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
 /** Plans the steps from the running release to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis> {
   const { runningSide } = change
-  const runningSideSummary = summariseRunningSide(change)
-  const newSideSummary = summariseNewSide(change)
-  const installerReport = compareInstallers(runningSideSummary, newSideSummary)
+  const runningInstallerSide = readRunningInstallerSide(change)
+  const newInstallerSide = readNewInstallerSide(change)
+  const installerReport = compareInstallers(runningInstallerSide, newInstallerSide)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = mergeValuesThatFluxPreserves(runningSideSummary, newSideSummary)
+  const newValues = mergeValuesThatFluxPreserves(runningInstallerSide, newInstallerSide)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
     ({ severity }) => severity === 'error',
@@ -124,7 +126,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
   return { plan, newRelease, requiredMigrations, installerReport }
 }
 
-function summariseRunningSide({ runningSide, charts }: LoadedChange): ReleaseSide {
+function readRunningInstallerSide({ runningSide, charts }: LoadedChange): ReleaseSide {
   return {
     definition: findInstallerWithoutFolder(runningSide, runningSide.sources),
     version: charts.runningChart.catalog.chartVersion,
@@ -133,10 +135,10 @@ function summariseRunningSide({ runningSide, charts }: LoadedChange): ReleaseSid
 }
 
 /**
- * The version counts as missing only if the running side has one, and the new side has an installer that
- * could set it.
+ * The version is null if the new installer has lost the version that the running side has, as when the user
+ * deletes `version` from a HelmRelease. A plain values file cannot set a version, so it never loses one.
  */
-function summariseNewSide({
+function readNewInstallerSide({
   runningSide,
   newSideAsWritten,
   newSideWithSetFlags,
@@ -194,8 +196,9 @@ function createLintEnvironmentGetter(
   const runningTeamCheck = createTeamCheck(runningSide, { files: runningSide.sources, team })
   const newTeamCheck = createTeamCheck(newSideWithSetFlags, { files: newSideAsWritten.sources, team })
   return (release) => {
-    const hasReachedNewChart =
-      release !== change.renderedRunningSide && release.catalog.minor === newRelease.catalog.minor
+    // If only the values change, the running release has the new chart too, but it keeps its own check.
+    const isRunningRelease = release === change.renderedRunningSide
+    const hasReachedNewChart = !isRunningRelease && release.catalog.minor === newRelease.catalog.minor
     return { ...createCliEnvironment(), team: hasReachedNewChart ? newTeamCheck : runningTeamCheck }
   }
 }

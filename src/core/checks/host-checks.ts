@@ -58,10 +58,10 @@ interface CheckInput extends Pick<Config, 'cluster' | 'release'> {
   /** The rendered objects that have a pod template. */
   readonly workloads: readonly Workload[]
   /**
-   * Returns false if the installation or Kubernetes itself creates the object of a check, so that the check
-   * is needless.
+   * Checks whether the user has to provide the object of a check. The user need not provide an object that
+   * the installation or Kubernetes itself creates.
    */
-  readonly mayBeMissing: (check: HostCheck) => boolean
+  readonly isProvidedByUser: (check: HostCheck) => boolean
 }
 
 /** Objects that every Kubernetes cluster has. */
@@ -89,8 +89,16 @@ export function listHostChecks(
   // Facts that were read from a virtual cluster say nothing about the host cluster.
   const hostFacts = config.host?.isVirtual ? null : config.host
   const workloads = renderedObjects.map(readAsWorkload).filter(hasPodTemplate)
-  const mayBeMissing = createMayBeMissingFilter(renderedObjects, release.name)
-  const input = { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing }
+  const isProvidedByUser = createUserProvidedFilter(renderedObjects, release.name)
+  const input = {
+    cluster,
+    release,
+    installation,
+    hostFacts,
+    renderedObjects,
+    workloads,
+    isProvidedByUser,
+  }
 
   const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
   return [...uniqueChecksById.values()].map((check) => ({
@@ -101,12 +109,14 @@ export function listHostChecks(
 
 /** Collects the checks in the order in which they are shown. Some may appear twice. */
 function collectChecks(input: CheckInput, imageCopyCommands: string): readonly HostCheck[] {
-  const { cluster, release, installation, hostFacts, renderedObjects, workloads, mayBeMissing } = input
+  const { cluster, release, installation, hostFacts, renderedObjects, workloads, isProvidedByUser } = input
   const privateRegistries = findPrivateRegistries(workloads)
-  const podChecks = listPodChecks(input, privateRegistries[0]?.address)
+  // The example command that creates a pull secret can name only one registry.
+  const exampleRegistryAddress = privateRegistries[0]?.address
+  const podChecks = listPodChecks(input, exampleRegistryAddress)
   const settingChecks = listChecksForSettings(input)
   return [
-    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(mayBeMissing),
+    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(isProvidedByUser),
     ...privateRegistries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
     ...listNamespaceChecks(release, [...podChecks, ...settingChecks]),
     ...podChecks,
@@ -141,7 +151,7 @@ function hasPodTemplate({ kind, podSpec }: Workload): boolean {
 /**
  * Creates a filter that keeps a check unless the chart, Kubernetes or the control plane creates its object.
  */
-function createMayBeMissingFilter(
+function createUserProvidedFilter(
   renderedObjects: readonly JsonObject[],
   releaseName: string,
 ): (check: HostCheck) => boolean {
@@ -154,14 +164,14 @@ function createMayBeMissingFilter(
 }
 
 /** Requires what the pods refer to, such as service accounts, pull secrets and priority classes. */
-function listPodChecks(input: CheckInput, registryHostname: string | undefined): readonly HostCheck[] {
-  const { release, installation, renderedObjects, workloads, mayBeMissing } = input
-  const releaseAndRegistry = { release, registry: registryHostname }
+function listPodChecks(input: CheckInput, exampleRegistryAddress: string | undefined): readonly HostCheck[] {
+  const { release, installation, renderedObjects, workloads, isProvidedByUser } = input
+  const releaseAndRegistry = { release, registry: exampleRegistryAddress }
   return [
     ...listTenantAccountChecks(installation.effectiveValues, release),
     ...workloads.flatMap((workload) => listPodReferenceChecks(workload, releaseAndRegistry)),
     ...renderedObjects.flatMap((object) => listAccountPullSecretChecks(object, releaseAndRegistry)),
-  ].filter(mayBeMissing)
+  ].filter(isProvidedByUser)
 }
 
 /**
@@ -188,7 +198,7 @@ function listChecksForSettings({
   cluster,
   release,
   installation,
-  mayBeMissing,
+  isProvidedByUser,
 }: CheckInput): readonly HostCheck[] {
   const { effectiveValues, setUps = [] } = installation
   const checks = [
@@ -196,7 +206,7 @@ function listChecksForSettings({
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]
   // The installation creates objects only in the namespace of the release, so checks elsewhere always stay.
-  return checks.filter((check) => !isInReleaseNamespace(check, release) || mayBeMissing(check))
+  return checks.filter((check) => !isInReleaseNamespace(check, release) || isProvidedByUser(check))
 }
 
 /**
@@ -235,7 +245,7 @@ function listIngressClassChecks({
   cluster,
   hostFacts,
   renderedObjects,
-  mayBeMissing,
+  isProvidedByUser,
 }: CheckInput): readonly HostCheck[] {
   // If the host facts do not list the IngressClasses, the built-in class of the platform is assumed to exist.
   const assumedPlatform = hostFacts?.ingressClasses ? null : cluster.platform
@@ -245,42 +255,40 @@ function listIngressClassChecks({
     .map((ingress) => read.string(ingress, ['spec', 'ingressClassName']))
     .filter((className) => className !== '' && className !== assumedClassName)
     .map((className) => buildClusterObjectCheck('IngressClass', className))
-    .filter(mayBeMissing)
+    .filter(isProvidedByUser)
 }
 
 /**
  * Requires what the tenants' workloads need, except for cluster-scoped objects that the installation
  * provides.
  */
-function listTenantChecks({ cluster, installation, mayBeMissing }: CheckInput): readonly HostCheck[] {
+function listTenantChecks({ cluster, installation, isProvidedByUser }: CheckInput): readonly HostCheck[] {
   return listTenantWorkloadChecks(installation.effectiveValues, cluster.platform).filter((check) => {
     const isClusterScoped = check.requiredObject.namespace === null
-    return !isClusterScoped || mayBeMissing(check)
+    return !isClusterScoped || isProvidedByUser(check)
   })
 }
 
-/**
- * Checks whether the user still has to verify or fulfil a check. An unmet check does not always count: a
- * missing class or driver that the values name is reported as an error by a lint rule instead.
- */
+/** Checks whether the user still has to verify or fulfil a check. */
 export function needsUserAttention({ isMet, requiredObject, help }: AnsweredCheck): boolean {
-  if (isMet === null) return true
+  const isUnverified = isMet === null
+  if (isUnverified) return true
   if (isMet) return false
-  // A check that offers a manifest for the missing object always counts, because a lint rule would not show
-  // it.
+  // A lint rule already reports a missing class or driver that the values name. Such a check counts only if
+  // it offers a manifest for the missing object, which the rule would not show.
   const offersManifest = help?.kind === 'manifest'
-  return offersManifest || needsChangeOutsideValues(requiredObject)
+  return offersManifest || !isNamedClassOrDriver(requiredObject)
 }
 
 /**
- * Checks whether the user has to create an object on the host cluster, or change one, such as by labelling a
- * node.
+ * Checks whether one particular cluster-scoped object is required, such as the StorageClass `fast`.
+ * Namespaces and nodes do not count.
  */
-function needsChangeOutsideValues({ kind, namespace }: RequiredHostObject): boolean {
+function isNamedClassOrDriver({ kind, namespace }: RequiredHostObject): boolean {
   // A kind such as `StorageClassList` asks for any StorageClass.
   const acceptsAnyName = kind.endsWith('List')
-  const isNamespaced = namespace !== null
-  return kind === 'Namespace' || kind === 'Node' || acceptsAnyName || isNamespaced
+  const isClusterScoped = namespace === null
+  return isClusterScoped && !acceptsAnyName && kind !== 'Namespace' && kind !== 'Node'
 }
 
 /** Returns the new checks, without those that an existing check already covers. */

@@ -63,20 +63,14 @@ export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput 
   const findObjectsByName = createNameLookup(objects)
 
   const eventRows = [...rowObjectsByLine.values()].filter(({ kind }) => kind === 'event')
-  for (const object of [...objects, ...eventRows]) {
-    const { command } = findSection(object.lineIndex)
-    object.namespace ??= command?.namespace
-    object.kubeContext = command?.kubeContext
-  }
+  completeObjectsFromCommands([...objects, ...eventRows], findSection)
   if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findObjectsByName)
 
-  // An event whose problem is over reports no fault, neither by its message nor as a row that is not ready.
-  const allEvents = [...events, ...eventRows.map(convertRowToEvent)]
+  const eventsFromTables = eventRows.map(convertRowToEvent)
   const presentState = { findObjectsByName, namespacesWithAllPodsListed: findFullyListedNamespaces(sections) }
-  for (const { lineIndex } of findResolvedComplaints(allEvents, presentState)) {
-    faultCandidateLines[lineIndex] = ''
-    const eventRow = rowObjectsByLine.get(lineIndex)
-    if (eventRow) eventRow.isReady = undefined
+  const outdatedEvents = findResolvedComplaints([...events, ...eventsFromTables], presentState)
+  for (const { lineIndex } of outdatedEvents) {
+    ignoreOutdatedEvent(lineIndex, faultCandidateLines, rowObjectsByLine)
   }
   return {
     faultCandidateLines,
@@ -88,6 +82,35 @@ export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput 
     findSection,
     findObjectsByName,
   }
+}
+
+/**
+ * Gives each object the kube context of the command that printed it, and that command's namespace if the
+ * object has none.
+ */
+function completeObjectsFromCommands(
+  objects: readonly PastedObject[],
+  findSection: ParsedOutput['findSection'],
+): void {
+  for (const object of objects) {
+    const { command } = findSection(object.lineIndex)
+    object.namespace ??= command?.namespace
+    object.kubeContext = command?.kubeContext
+  }
+}
+
+/**
+ * An event whose problem is over must not count as a fault. This blanks its line and, if it is a row of a
+ * table, forgets that the row was not ready.
+ */
+function ignoreOutdatedEvent(
+  lineIndex: number,
+  faultCandidateLines: string[],
+  rowObjectsByLine: ParsedOutput['rowObjectsByLine'],
+): void {
+  faultCandidateLines[lineIndex] = ''
+  const eventRow = rowObjectsByLine.get(lineIndex)
+  if (eventRow) eventRow.isReady = undefined
 }
 
 /** Rewrites tables, JSON and YAML into the formats of `kubectl get` and `kubectl describe`. */

@@ -28,7 +28,10 @@ import { memoize } from '../evaluate/memoize.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table.
 
-/** A reason why the chart version alone cannot be changed. */
+/**
+ * A reason why changing the chart version is not enough: either the values must change too, which we can
+ * often do ourselves, or a person must make a decision.
+ */
 export interface Blocker {
   /** A few words, for tables. */
   readonly title: string
@@ -70,7 +73,7 @@ export interface UpgradeOutlook {
   readonly laterUpgradeNotes: readonly string[]
 }
 
-interface RunningRelease {
+interface ReleaseToUpgrade {
   readonly importedRelease: ImportedRelease
   readonly chartMinor: string
   /** Replaces fields of the assumed installer, so that the commands of the plan name the user's own files. */
@@ -89,12 +92,12 @@ const firstMinorWithoutK0s = '0.26'
 
 const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')
 
-/** The running release, rendered with its current chart and values. */
-interface CurrentRelease extends RunningRelease {
+/** The release to upgrade, with its chart loaded and its running state rendered. */
+interface UpgradeContext extends ReleaseToUpgrade {
   /**
    * The chart that we ship for the running minor version. Its patch version may differ from the running one.
    */
-  readonly minorChart: LoadedChart
+  readonly bundledChart: LoadedChart
   /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
   readonly rendered: RenderedRelease
@@ -117,14 +120,14 @@ interface Migration {
  * must come before 0.33, or a patch release. The outlook is empty if we do not have the running chart.
  */
 export async function findUpgradeOutlook(
-  running: RunningRelease,
+  releaseToUpgrade: ReleaseToUpgrade,
   latestMinor: string,
   codec?: ChartRenderEncoders,
 ): Promise<UpgradeOutlook> {
-  const { importedRelease, chartMinor, release } = running
-  const minorChart = await loadChart(chartMinor)
-  if (!minorChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
-  const runningChart = selectPatchVersion(minorChart, importedRelease.exactChartVersion ?? undefined)
+  const { importedRelease, chartMinor, release } = releaseToUpgrade
+  const bundledChart = await loadChart(chartMinor)
+  if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
+  const runningChart = selectPatchVersion(bundledChart, importedRelease.exactChartVersion ?? undefined)
   const rendered = renderRelease({ release, codec }, runningChart, importedRelease.values)
   const [rejection] = rendered.helmRejections
   if (rejection) {
@@ -136,16 +139,19 @@ export async function findUpgradeOutlook(
     return { blockers: [blocker], nextUpgrade: null, laterUpgradeNotes: [] }
   }
 
-  const current: CurrentRelease = { ...running, minorChart, codec, rendered }
+  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, codec, rendered }
   // The newest minor comes first, so the next one is the last.
   const newerMinors = chartMinorsNewestFirst.filter(
     (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
   )
-  const { kind, chart, laterUpgradeCount } = await chooseUpgrade(current, runningChart, newerMinors)
-  const laterNotes = await listLaterUpgradeNotes(current, kind, newerMinors)
-  const isUpToDate = kind === 'patch' && chart !== null && !hasNewerChartVersion(chart, rendered)
-  if (!chart || isUpToDate) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: laterNotes }
-  return { ...planUpgrade(current, { kind, chart, laterUpgradeCount }), laterUpgradeNotes: laterNotes }
+  const { kind, chart, laterUpgradeCount } = await chooseUpgrade(context, runningChart, newerMinors)
+  const laterNotes = await listLaterUpgradeNotes(context, kind, newerMinors)
+  const outlookWithoutUpgrade = { blockers: [], nextUpgrade: null, laterUpgradeNotes: laterNotes }
+  const isNextChartUnavailable = chart === null
+  if (isNextChartUnavailable) return outlookWithoutUpgrade
+  const isUpToDate = kind === 'patch' && !hasNewerChartVersion(chart, rendered)
+  if (isUpToDate) return outlookWithoutUpgrade
+  return { ...planUpgrade(context, { kind, chart, laterUpgradeCount }), laterUpgradeNotes: laterNotes }
 }
 
 function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
@@ -153,7 +159,7 @@ function selectPatchVersion(chart: LoadedChart, version: string | undefined): Lo
 }
 
 function renderRelease(
-  { release, codec }: Pick<CurrentRelease, 'release' | 'codec'>,
+  { release, codec }: Pick<UpgradeContext, 'release' | 'codec'>,
   chart: LoadedChart,
   overrides: JsonObject,
 ): RenderedRelease {
@@ -166,13 +172,13 @@ const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
 
 /** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
 async function chooseUpgrade(
-  current: CurrentRelease,
+  context: UpgradeContext,
   runningChart: LoadedChart,
   newerMinors: readonly string[],
 ): Promise<Omit<ChosenUpgrade, 'chart'> & { readonly chart: LoadedChart | null }> {
-  const { chartMinor, minorChart, rendered } = current
+  const { chartMinor, bundledChart, rendered } = context
   const laterUpgradeCount = newerMinors.length
-  const latestPatchChart = selectPatchVersion(minorChart, getLatestPatchVersion(minorChart.catalog))
+  const latestPatchChart = selectPatchVersion(bundledChart, getLatestPatchVersion(bundledChart.catalog))
   const patchUpgrade: ChosenUpgrade = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
   const nextMinor = newerMinors.at(-1)
   if (nextMinor === undefined) return patchUpgrade
@@ -183,21 +189,24 @@ async function chooseUpgrade(
   if (nextMinorRemovesK3s && usesK3s(rendered)) {
     return { kind: 'convert', chart: runningChart, laterUpgradeCount }
   }
-  if (nextChart && needsPatchFirst(current, nextChart)) return patchUpgrade
+  if (nextChart && needsPatchFirst(context, nextChart)) return patchUpgrade
   return { kind: 'minor', chart: nextChart, laterUpgradeCount: laterUpgradeCount - 1 }
 }
 
-/** If the running etcd is too old for the next chart, a patch release of the running version comes first. */
-function needsPatchFirst(current: CurrentRelease, nextChart: LoadedChart): boolean {
-  const hasNewerPatch = hasNewerChartVersion(current.minorChart, current.rendered)
+/**
+ * Checks whether a patch release must come first: the running etcd is too old for the next chart, and the
+ * chart that we ship for the running minor version is a newer patch release than the running one.
+ */
+function needsPatchFirst(context: UpgradeContext, nextChart: LoadedChart): boolean {
+  const hasNewerPatch = hasNewerChartVersion(context.bundledChart, context.rendered)
   if (!hasNewerPatch) return false
-  const { values } = migrateToChart(current.importedRelease.values, nextChart)
-  return isEtcdTooOld(current.rendered, renderRelease(current, nextChart, values))
+  const { values } = migrateToChart(context.importedRelease.values, nextChart)
+  return isEtcdTooOld(context.rendered, renderRelease(context, nextChart, values))
 }
 
 /** Lists the notes about the way to the latest version, which is the first of `newerMinors`. */
 async function listLaterUpgradeNotes(
-  { chartMinor, minorChart, rendered }: CurrentRelease,
+  { chartMinor, bundledChart, rendered }: UpgradeContext,
   kind: NextUpgrade['kind'],
   newerMinors: readonly string[],
 ): Promise<readonly string[]> {
@@ -208,27 +217,27 @@ async function listLaterUpgradeNotes(
   }
   const usesK0s = getAtPath(rendered.effectiveValues, k0sEnabledPath) === true
   if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) notes.push(describeK0sRemoval())
-  const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? minorChart
+  const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? bundledChart
   return [...notes, ...listPinnedKubernetesNotes(rendered, latestChart)]
 }
 
 function planUpgrade(
-  current: CurrentRelease,
+  context: UpgradeContext,
   chosenUpgrade: ChosenUpgrade,
 ): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
-  const { importedRelease, rendered: from } = current
+  const { importedRelease, rendered: from } = context
   const { kind, chart } = chosenUpgrade
   const migration =
     kind === 'convert'
       ? convertK3sValues(importedRelease.values, chart)
       : migrateToChart(importedRelease.values, chart)
-  const plan = buildUpgradePlan(current, chosenUpgrade, migration.values)
+  const plan = buildUpgradePlan(context, chosenUpgrade, migration.values)
 
   // If some values are in sources that we cannot read, the rendered cluster is not the one that runs. The
   // plan's corrections and effects are then ignored.
   const hasUnreadableValues = importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
   const stepsWithEdits = hasUnreadableValues ? [] : plan.steps.filter(({ edits }) => edits)
-  const to = hasUnreadableValues ? renderRelease(current, chart, migration.values) : plan.to
+  const to = hasUnreadableValues ? renderRelease(context, chart, migration.values) : plan.to
   const valueChangeBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
   const errorBlockers = hasUnreadableValues ? [] : listPlanErrorBlockers(from, plan)
   return {
@@ -254,11 +263,11 @@ function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): 
 }
 
 function buildUpgradePlan(
-  current: CurrentRelease,
+  context: UpgradeContext,
   { kind, chart }: ChosenUpgrade,
   newValues: JsonObject,
 ): Plan {
-  const { importedRelease, chartMinor, release, installerOverrides, minorChart, codec, rendered } = current
+  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, rendered } = context
   const assumedInstaller = resolveInstaller({
     release,
     cluster: {
@@ -270,8 +279,8 @@ function buildUpgradePlan(
   return buildPlan({
     config: { ...defaultConfig, release, chart: chart.catalog.minor },
     runningRelease: rendered,
-    newRelease: renderRelease(current, chart, newValues),
-    chart: kind === 'minor' ? { ...chart, runningChart: minorChart } : chart,
+    newRelease: renderRelease(context, chart, newValues),
+    chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
     codec,
     installer: { ...assumedInstaller, ...installerOverrides },
   })
@@ -290,6 +299,8 @@ function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
  */
 function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Blocker[] {
   const areNewValuesRejected = plan.to.helmRejections.length > 0
+  // If Helm rejects the new values, `plan.effects` only says what makes the change impossible, so the two
+  // releases are compared directly.
   const effects = areNewValuesRejected ? listChangeEffects(from, plan.to) : plan.effects
   return [
     ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
@@ -339,8 +350,9 @@ const describeK0sRemoval = (): string =>
  * because upgrading the chart will not change it.
  */
 function listPinnedKubernetesNotes(from: RenderedRelease, { catalog }: LoadedChart): readonly string[] {
-  // Only the path of the setting is needed, so the version is left empty.
-  const { path: imageTagPath } = buildKubernetesVersionEdit(from, '')
+  // The edit tells which setting holds the Kubernetes version of this release. The edit is never applied.
+  const unusedVersion = ''
+  const { path: imageTagPath } = buildKubernetesVersionEdit(from, unusedVersion)
   const pinnedKubeMinor = readKubeMinor(from.overrides, imageTagPath)
   const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
   if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []

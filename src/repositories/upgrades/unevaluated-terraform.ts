@@ -45,7 +45,10 @@ interface PartlyEvaluatedCode {
   readonly hasUnknownLoop: boolean
 }
 
-/** Returns what a name such as `var.size` stands for. */
+/**
+ * Returns everything that may decide the value of a name such as `var.size`. The result is only written into
+ * the fingerprint, so its shape does not matter.
+ */
 type NameResolver = (name: string) => Json
 
 const terraformFilePattern = /\.(?:tf|tfvars|hcl)$/
@@ -84,13 +87,16 @@ export function fingerprintTerraformRelease(
   const { span, moduleCallSpan, moduleArguments = {} } = installation
   const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs
   const outermostSpan = moduleCallSpan ?? span
+  // In the arguments of a module call, `for_each` holds the item of that one call.
+  const callLoopItem = moduleArguments['for_each'] ?? null
+  const blockLoopItem = loopItem ?? null
   return createFingerprint(terraform, {
     filePath: span.filePath,
     callerFolder: getFolderPath(outermostSpan.filePath),
     blockTexts: [readSpan(terraform, span), readSpan(terraform, outermostSpan)],
     moduleArguments,
     unevaluatedExpressions,
-    loopItems: [loopItem ?? null, moduleArguments['for_each'] ?? null],
+    loopItems: [blockLoopItem, callLoopItem],
     hasUnknownLoop: loopState === 'unknown',
   })
 }
@@ -104,23 +110,26 @@ export function fingerprintTerraformLoops(
   filePath: string,
   loopNames: readonly string[],
 ): string {
+  const blockLoopItem = null
+  const callLoopItem = null
   return createFingerprint(terraform, {
     filePath,
     callerFolder: getFolderPath(filePath),
     blockTexts: [],
     moduleArguments: {},
     unevaluatedExpressions: loopNames,
-    loopItems: [null, null],
+    loopItems: [blockLoopItem, callLoopItem],
     hasUnknownLoop: false,
   })
 }
 
 /**
- * Joins the JSON texts of the unknown expressions, of all definitions that they depend on, and of the inputs
- * that no expression shows.
+ * Joins the JSON texts of the unevaluated expressions, of all definitions that they depend on, and of the
+ * inputs that no expression shows.
  */
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
-  // Only the nearest call of a module is evaluated, so the calls further out are unknown too.
+  // If the root calls `module.team`, which calls `module.vcluster`, we evaluate only the inner call. A change
+  // to the outer call can still change the release.
   const outerCalls = findOuterCalls(terraform, code.callerFolder)
   const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
   const isInRelevantModule = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
@@ -129,21 +138,22 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
     return definitions.filter(({ path }) => isInRelevantModule(path)).map(({ value }) => value)
   }
 
-  const unknownExpressions = listUnknownExpressions(terraform, code, outerCalls.names)
+  const allUnevaluatedExpressions = listAllUnevaluatedExpressions(terraform, code, outerCalls.names)
   const jsonSyntaxFiles = [...terraform.textsByFilePath].filter(
     ([path]) => jsonSyntaxFilePattern.test(path) && isInRelevantModule(path),
   )
-  // These inputs can change the release although no unknown expression refers to them.
+  // These inputs can change the release although no unevaluated expression refers to them.
   const hiddenInputs = [
     listInstanceKeys(code.loopItems),
     listUnreadVarFileDefinitions(terraform, code, outerCalls.names, listDefinedValues),
     jsonSyntaxFiles,
   ]
-  const isFullyEvaluated = unknownExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
+  const isFullyEvaluated =
+    allUnevaluatedExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
   const jsonTextsByName = collectDependencyJsonByName(
-    unknownExpressions,
+    allUnevaluatedExpressions,
     createNameResolver(code, listDefinedValues),
   )
   return [...jsonTextsByName.values(), JSON.stringify(hiddenInputs)].join('\n')
@@ -170,12 +180,17 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
   return { names, folders }
 }
 
-function listUnknownExpressions(
+/**
+ * Lists the expressions whose values we do not know. The name of an outer call, such as `module.team`, counts
+ * as an expression that refers to that call.
+ */
+function listAllUnevaluatedExpressions(
   terraform: TerraformIndex,
   code: PartlyEvaluatedCode,
   outerCallNames: readonly string[],
 ): readonly string[] {
   const expressions = [...code.unevaluatedExpressions, ...outerCallNames]
+  // If we cannot list the items of a loop, the current item is unevaluated too.
   if (code.hasUnknownLoop) expressions.push('each.value')
   // A values file is left out, because it is compared by its values.
   return expressions.filter((expression) => !readsExistingValuesFile(terraform, expression, code.filePath))
@@ -234,9 +249,11 @@ function isEvaluatedDefinition(
   return isOnlyTfvarsFile && otherDefinitions.every(hasEmptyDefault)
 }
 
-/** Checks whether a `variable` block has no default, or an empty one. Its value is `[default, type]`. */
+/** Checks whether a definition is a `variable` block that has no default, or an empty one. */
 function hasEmptyDefault({ value }: Definition): boolean {
-  if (!Array.isArray(value) || value.length < 2) return false
+  // The definition of a `variable` block is the pair `[default, type]`.
+  const isVariableBlock = Array.isArray(value) && value.length >= 2
+  if (!isVariableBlock) return false
   const [defaultValue] = asList(value)
   return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
 }
@@ -254,7 +271,9 @@ function createNameResolver(
     const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
     // An argument without expressions decides the variable alone.
     const isLiteralArgument = argument !== undefined && !JSON.stringify(argument).includes('${')
-    return isLiteralArgument ? argument : [argument ?? null, listDefinedValues(name)]
+    if (isLiteralArgument) return argument
+    const possibleSources = [argument ?? null, listDefinedValues(name)]
+    return possibleSources
   }
 }
 

@@ -49,7 +49,8 @@ export function performAction(config: Config, action: Action, charts: LoadedChar
   const isPurposeStated = Boolean(patch.start || patch.cluster?.intent) || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
-  // Any other action keeps the purpose, unless it brings a new starting point.
+  // Any other action keeps the purpose, even if the new values suggest another one: "Highly available" stays
+  // production after a switch to SQLite. Only a new starting point brings its own purpose.
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== config.start.presetId
   return preventPurposeSideEffect(config, newConfig, { hasNewStartingPoint })
@@ -105,12 +106,15 @@ function handleAnswer(config: Config, action: AnswerAction, charts: LoadedCharts
 
   const { question, answer } = resolveDelegation(config, action)
   const formState = buildFormState(config, charts)
-  // Repeating the current answer normally does nothing, but it rewrites settings that later edits have
-  // changed.
+  // Repeating the current answer normally does nothing. The exception is an outdated answer, whose settings
+  // the user has edited since. Repeating that answer writes its settings again.
   const isRepeatingOutdatedAnswer =
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
-  if (isRepeatingOutdatedAnswer)
-    return updateSetUps(config, question.applyAnswer(formState, answer, charts), charts)
+  if (isRepeatingOutdatedAnswer) {
+    const rewrittenConfig = question.applyAnswer(formState, answer, charts)
+    return updateSetUps(config, rewrittenConfig, charts)
+  }
+  // If the user takes an earlier answer back, the answers given since then are replayed, as in a Git rebase.
   return changeAnswerWithRebase(config, question, answer, charts)
 }
 
@@ -180,8 +184,9 @@ function findToggleAffectingQuestions(
  */
 function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, charts: LoadedCharts): Config {
   const { chart: chartMinor, ...otherChanges } = patch
-  const patchedConfig = applyPatchAndAdapt(config, otherChanges)
-  const newConfig = updateSetUps(config, patchedConfig, charts)
+  // A new name or host cluster also changes values, such as label selectors.
+  const adaptedConfig = applyPatchAndAdapt(config, otherChanges)
+  const newConfig = updateSetUps(config, adaptedConfig, charts)
   return chartMinor === undefined ? newConfig : handleAnswer(newConfig, buildChartAnswer(chartMinor), charts)
 }
 

@@ -86,7 +86,10 @@ export function applyEditsToConfig({ config, catalog }: FormState, edits: readon
   return applyPatch(config, { edits: edits.map(unsetIfDefault) })
 }
 
-/** The answer that is shown when the values match none of a question's answers. */
+/**
+ * A question of a step has this answer if the values match none of its declared answers. So its `read` never
+ * returns null, and the user's own settings can be saved and restored like any other answer.
+ */
 const customAnswer = 'custom'
 
 /** Converts a question as it is declared in a wizard step to a `Question`. */

@@ -6,7 +6,8 @@ import { getWizardState, subscribeBeforePaint, type WizardState } from '../state
 import { type FormField, readSuggestion } from './field.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
-// config at once. Invalid input stays in the form, and the page lists it as a "value to correct".
+// config at once. Invalid input stays in the form. Once its error is revealed at the field, the page also
+// reports the input in its list of "values to correct".
 
 /**
  * The single form of the page, shared by all steps. It holds only input: a field for which it has null shows
@@ -35,6 +36,7 @@ interface FieldEdit {
 
 /** A field with invalid input, in the format in which the browser tab saves it for a reload. */
 interface SavedInvalidInput {
+  /** The input itself. */
   readonly content: unknown
   /** The value that the config had at the time. */
   readonly value: Json | undefined
@@ -68,14 +70,14 @@ export function writeInputToConfig<Content, Value extends Json | undefined>(
     suggestion: readSuggestion(parseResult.error?.issues[0]),
   }
   lastEditsByFieldName.set(field.name, edit)
-  const onDone = (): void => {
+  const recordConfigAfterEdit = (): void => {
     const state = getWizardState()
     edit.configAfterEdit = { value: field.read(state), chart: state.config.chart }
     publishInvalidInputs()
   }
   const action = parseResult.success ? field.write(parseResult.data) : field.undoPartialValue?.()
   // Without an action, an empty list is dispatched, so that `onDone` still runs after the queued actions.
-  dispatch(action ?? [], { undoGroup: field.name, onDone })
+  dispatch(action ?? [], { undoGroup: field.name, onDone: recordConfigAfterEdit })
 }
 
 /** If a field has invalid input, shows its error from now on, and lists it among the values to correct. */
@@ -124,10 +126,13 @@ export function discardOutdatedInputs(): void {
 
 function isInputOutdated(name: string, edit: FieldEdit, state: WizardState): boolean {
   const configAfterEdit = edit.configAfterEdit
-  if (!configAfterEdit) return false
+  const isEditStillQueued = configAfterEdit === undefined
+  if (isEditStillQueued) return false
   const hasValueChanged = !isSameJson(edit.field.read(state), configAfterEdit.value)
   if (hasValueChanged) return true
   if (!edit.isWrittenToConfig) return isInvalidInputOutdated(name, edit, state)
+  // Valid input is already in the config, so discarding it loses only the way in which it was typed. That is
+  // kept while the user stays at the field, with the same chart.
   const hasChartChanged = state.config.chart !== configAfterEdit.chart
   return hasChartChanged || !mountedFieldNames.has(name)
 }
@@ -154,8 +159,9 @@ function publishInvalidInputs(): void {
   const inputsByFieldName = Object.fromEntries(
     invalidInputs.map((input) => [input.reminder.fieldName, input]),
   )
+  // Other code takes `undefined` in `allInputsByFieldName` to mean that no field has invalid input.
   useInvalidInputStore.setState({
-    reportedInputs: listRevealedInputs(invalidInputs),
+    reportedInputs: listReportedInputs(invalidInputs),
     allInputsByFieldName: invalidInputs.length > 0 ? inputsByFieldName : undefined,
   })
 }
@@ -185,13 +191,13 @@ function listInvalidInputs(): readonly SavedInvalidInput[] {
   return invalidInputs
 }
 
-/** Lists the invalid inputs whose errors are shown to the user. */
-function listRevealedInputs(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
+/** Lists the invalid inputs whose errors are revealed. The form library calls their fields "touched". */
+function listReportedInputs(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
   const previousInputs = useInvalidInputStore.getState().reportedInputs
-  const revealedInputs = invalidInputs
+  const reportedInputs = invalidInputs
     .map((input) => input.reminder)
     .filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
   // An unchanged list keeps its identity, so that its components do not render again.
-  const isUnchanged = JSON.stringify(revealedInputs) === JSON.stringify(previousInputs)
-  return isUnchanged ? previousInputs : revealedInputs
+  const isUnchanged = JSON.stringify(reportedInputs) === JSON.stringify(previousInputs)
+  return isUnchanged ? previousInputs : reportedInputs
 }

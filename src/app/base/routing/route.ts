@@ -17,7 +17,10 @@ import {
 
 /** What the browser keeps, also after a reload, with a URL that contains the configuration. */
 export interface HistoryEntry {
-  /** The route; empty for the first step. */
+  /**
+   * The whole route, such as `settings/sync.toHost`; empty for the first step. Browsers have stored it under
+   * this key, so the name stays.
+   */
   readonly view: string
   /** The open tab of the output pane, such as `values`. */
   readonly tab: string
@@ -56,10 +59,11 @@ const replacedFragmentListeners = new Set<(fragment: string) => void>()
 
 /** Opens a route with a new entry in the browser history. */
 export function navigate(route: string): void {
-  // A settings route is always set, so that `settings` leads from a single setting back to the list.
+  // On `settings/sync.toHost`, the view is already `settings`. Yet the route `settings` must lead back to the
+  // list, so a settings route is always opened.
   const isSettingsRoute = route.startsWith('settings')
-  const isAlreadyOpen = !isSettingsRoute && route === readRequestedView()
-  if (!isAlreadyOpen) location.hash = route
+  const namesCurrentView = route === readRequestedView()
+  if (isSettingsRoute || !namesCurrentView) location.hash = route
 }
 
 /** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
@@ -68,7 +72,7 @@ export function useView(stepIds: readonly string[]): string {
   return readValidView(stepIds, requestedView)
 }
 
-/** Returns the view if it exists, and otherwise the first step. */
+/** Returns a view, by default that of the current route, if it exists. Otherwise, returns the first step. */
 export function readValidView(stepIds: readonly string[], view = readRequestedView()): string {
   return isKnownView(view, stepIds) ? view : (stepIds[0] ?? '')
 }

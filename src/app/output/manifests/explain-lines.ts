@@ -42,7 +42,7 @@ export interface FindingAtLine {
 }
 
 type TracedValues = Pick<DerivedView, 'effectiveValues' | 'minimalOverrides'>
-type FindTraces = ReturnType<typeof createOriginFinder>
+type OriginFinder = ReturnType<typeof createOriginFinder>
 
 /** The numbers of consecutive lines. */
 type LineRun = readonly number[]
@@ -60,7 +60,7 @@ export function explainLines(
   traces: readonly SettingTrace[],
   values: TracedValues,
 ): readonly ExplainedLine[] {
-  const findTraces = createOriginFinder(traces)
+  const findOrigins = createOriginFinder(traces)
   return objects.flatMap((object, objectIndex) => {
     const linePaths = linePathsByObject[objectIndex] ?? []
     return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
@@ -68,7 +68,7 @@ export function explainLines(
       const configYamlPath = findConfigYamlSetting({ object, path: manifestPath })
       const origins = configYamlPath
         ? [buildConfigYamlOrigin(manifestPath, configYamlPath, values)]
-        : listOrigins(manifestPath, findTraces, values.effectiveValues)
+        : listOrigins(manifestPath, findOrigins, values.effectiveValues)
       const isFromUserValues = origins.some(({ source }) => source === 'yours')
       return {
         number: object.firstLineNumber + lineOffset,
@@ -111,19 +111,21 @@ function buildConfigYamlOrigin(
  */
 function listOrigins(
   manifestPath: Path,
-  findTraces: FindTraces,
+  findOrigins: OriginFinder,
   effectiveValues: JsonObject,
 ): readonly SettingTrace[] {
-  const origins = findTraces(manifestPath).map((trace) =>
+  const origins = findOrigins(manifestPath).map((trace) =>
     narrowTraceToLine(trace, manifestPath, effectiveValues),
   )
   const [_objectIndex, topLevelField] = manifestPath
   const isKindLine = topLevelField === 'kind'
-  if (!isKindLine) return origins.filter((trace) => !isSwitchOfWholeObject(trace))
-  const startsWithWholeObjectTrace = origins[0]?.manifestPath.length === objectPathLength
-  if (startsWithWholeObjectTrace) return origins
-  const wholeObjectTraces = findTraces(manifestPath.slice(0, objectPathLength))
-  return [...wholeObjectTraces, ...origins]
+  if (!isKindLine) return origins.filter((origin) => !isSwitchOfWholeObject(origin))
+
+  // The `kind` line stands for the whole object, so the origins of the object must come first.
+  const areObjectOriginsFirst = origins[0]?.manifestPath.length === objectPathLength
+  if (areObjectOriginsFirst) return origins
+  const objectOrigins = findOrigins(manifestPath.slice(0, objectPathLength))
+  return [...objectOrigins, ...origins]
 }
 
 /** Checks whether a setting affects an object as a whole, without supplying its content. */
@@ -159,15 +161,15 @@ function findExistingPrefix(values: JsonObject, path: Path): Path {
 
 /**
  * Returns the runs of consecutive lines that a setting decides, workloads first. If the setting decides no
- * line outside `config.yaml`, the result also has the `kind` line of each object that is traced to the
- * setting.
+ * line outside the Secret with `config.yaml`, the result also has the `kind` line of each object that is
+ * traced to the setting.
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter(({ origins }) =>
     origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
-  const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfigSecret)
-  const kindLines = hasLineOutsideConfig ? [] : listTracedKindLines(explanation, settingPath)
+  const hasLineOutsideConfigSecret = settingLines.some(({ object }) => !object.isConfigSecret)
+  const kindLines = hasLineOutsideConfigSecret ? [] : listTracedKindLines(explanation, settingPath)
   const workloadLinesFirst = [...kindLines, ...settingLines].toSorted(
     (a, b) => getWorkloadsFirstRank(a.object) - getWorkloadsFirstRank(b.object),
   )
@@ -228,6 +230,7 @@ export function placeFindingsAtLines(
 /** The first line of the first setting that has any. */
 function findFirstLine(explanation: ManifestExplanation, settingPaths: readonly Path[]): number | undefined {
   for (const settingPath of settingPaths) {
+    // The empty path stands for the values as a whole, and would match the lines of every setting.
     if (settingPath.length === 0) continue
     const [firstRun] = findSettingLines(explanation, settingPath)
     if (firstRun) return firstRun[0]

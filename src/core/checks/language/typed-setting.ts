@@ -36,8 +36,8 @@ export interface TypedSetting {
   readonly nearestStructName: string | null
   readonly isRequired: boolean
   /**
-   * The node of this path in the tree that maps settings to Kubernetes types. It is undefined where the tree
-   * has ended, as inside a Kubernetes type.
+   * The entry for this path in `kubernetesTypesBySettingTree`, kept so that a child setting can be looked up
+   * in one step. It is undefined if the tree has no such path, as inside a Kubernetes type.
    */
   readonly typeTreeNode: PathTreeNode<string> | undefined
 }
@@ -57,11 +57,14 @@ export interface EditorChartData {
 
 export type SettingValueType = ChartSettingType | KubernetesValueKind
 
-/** The Kubernetes side of a setting. */
-interface KubernetesTyping {
+/** The Kubernetes type of a setting, and the struct to which the setting belongs. */
+interface TypeWithStruct {
   readonly type: KubernetesType
   readonly nearestStructName: string | null
 }
+
+/** The name that every Kubernetes map type has, whatever the type of its entries. */
+const mapTypeName = '{}'
 
 /** Source: the kubernetes.io reference of well-known labels, and capabilities(7). */
 const commonValuesByField: ReadonlyMap<string, readonly string[]> = new Map([
@@ -101,41 +104,43 @@ export function findTypedChildSetting(
   if (!schemaNode) return null
   const typeTreeNode = parent.typeTreeNode && findChildForSegment(parent.typeTreeNode, segment)
   const isInsideKubernetesType = parent.kubernetesType !== null
-  const typing = isInsideKubernetesType ? findTypingInParent(parent, segment) : findTypingInTree(typeTreeNode)
-  if (isInsideKubernetesType && !typing) return null
+  const typeWithStruct = isInsideKubernetesType
+    ? findTypeInParent(parent, segment)
+    : findTypeInTree(typeTreeNode)
+  if (isInsideKubernetesType && !typeWithStruct) return null
   // Kubernetes requires a field only inside its struct. A chart setting that merely borrows the type of such
   // a field is optional.
-  const isRequiredByKubernetes = isInsideKubernetesType && typing?.type.isRequiredField === true
+  const isRequiredByKubernetes = isInsideKubernetesType && typeWithStruct?.type.isRequiredField === true
   return {
     path: [...parent.path, segment],
     chartSchemaNode: schemaNode,
-    kubernetesType: typing?.type ?? null,
-    nearestStructName: typing?.nearestStructName ?? null,
+    kubernetesType: typeWithStruct?.type ?? null,
+    nearestStructName: typeWithStruct?.nearestStructName ?? null,
     isRequired: schemaNode.isRequired || isRequiredByKubernetes,
     typeTreeNode,
   }
 }
 
 /** Returns null if the parent's Kubernetes type has no such field or item. */
-function findTypingInParent(parent: TypedSetting, segment: string): KubernetesTyping | null {
+function findTypeInParent(parent: TypedSetting, segment: string): TypeWithStruct | null {
   if (!parent.kubernetesType) return null
-  const typeText = getChildTypeText(parent.kubernetesType, segment)
-  if (typeText === undefined) return null
-  const type = parseKubernetesType(typeText)
+  const unparsedType = getChildTypeText(parent.kubernetesType, segment)
+  if (unparsedType === undefined) return null
+  const type = parseKubernetesType(unparsedType)
   return { type, nearestStructName: getStructName(type) ?? parent.nearestStructName }
 }
 
 /** Returns null if the chart does not pass the setting on to Kubernetes. */
-function findTypingInTree(typeTreeNode: PathTreeNode<string> | undefined): KubernetesTyping | null {
-  // The tree has references to types, such as `[]Toleration` (a list), or to fields, such as
-  // `PodSpec.dnsPolicy`.
+function findTypeInTree(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
+  // A reference names a type, such as `[]Toleration` (a list), or a field, such as `PodSpec.dnsPolicy`.
   const typeReference = typeTreeNode?.data ?? null
   if (typeReference === null) return null
-  const typeText = resolveReferenceToTypeText(typeReference)
-  if (typeText === undefined) return null
+  const unparsedType = resolveReferenceToTypeText(typeReference)
+  if (unparsedType === undefined) return null
+  // For the two examples, this is `Toleration` and `PodSpec`.
   const [baseTypeName = ''] = removeListOrMapMark(typeReference).split('.')
   return {
-    type: parseKubernetesType(typeText),
+    type: parseKubernetesType(unparsedType),
     nearestStructName: getStructName(parseKubernetesType(baseTypeName)),
   }
 }
@@ -176,7 +181,9 @@ export function listDefinedMapKeys(setting: TypedSetting): readonly string[] {
  */
 export function isSettingRejectedByChart(chartData: EditorChartData, setting: TypedSetting): boolean {
   if (setting.chartSchemaNode.isRejectedByChart) return true
-  if (setting.kubernetesType) return false
+  // The keys of a Kubernetes type are no settings of the chart, so they are not checked one by one.
+  const isPassedToKubernetes = setting.kubernetesType !== null
+  if (isPassedToKubernetes) return false
   const keys = listDefinedMapKeys(setting)
   return (
     keys.length > 0 &&
@@ -196,7 +203,7 @@ export function listCommonMapKeys(chartData: EditorChartData, setting: TypedSett
 
 function listCommonResourceNames(setting: TypedSetting): readonly string[] {
   const { kubernetesType } = setting
-  const isMap = kubernetesType?.name === '{}'
+  const isMap = kubernetesType?.name === mapTypeName
   const isMapOfQuantities = isMap && kubernetesType.itemTypeText === 'quantity'
   if (!isMapOfQuantities) return []
   return setting.nearestStructName === 'VolumeResourceRequirements'

@@ -15,8 +15,8 @@ interface ValueTexts {
 }
 
 /**
- * `findCauseOfEffect` returns this very array for a change of the store, and `formatOldAndNewValue`
- * recognises it by identity.
+ * The cause of an effect if the backing store is replaced, such as SQLite by etcd. It is compared by
+ * identity, to tell it from an ordinary change to the setting with the same path.
  */
 const storeChangePath = splitDottedPath('controlPlane.backingStore')
 const maxValueLength = 48
@@ -27,15 +27,13 @@ export function describeEffect(
   newRelease: RenderedRelease,
   effect: ChangeEffect,
 ): string {
-  const path = findCauseOfEffect(
-    effect,
-    runningRelease,
-    newRelease,
-    listUserChangedPaths(runningRelease, newRelease),
-  )
+  const changedPaths = listUserChangedPaths(runningRelease, newRelease)
+  const causePath = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
   const summary = summariseEffect(effect.name)
-  if (!path && runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion) return summary
-  const { before, after } = formatOldAndNewValue(runningRelease, newRelease, path)
+  // If no setting causes the effect, a new chart version is shown as the cause.
+  const isSameChart = runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion
+  if (!causePath && isSameChart) return summary
+  const { before, after } = formatOldAndNewValue(runningRelease, newRelease, causePath)
   return before === after ? summary : t`From ${before} to ${after}: ${summary}`
 }
 
@@ -98,8 +96,12 @@ export function formatOldAndNewValue(
   newRelease: RenderedRelease,
   path: Path | null,
 ): ValueTexts {
-  if (!path) return { before: runningRelease.catalog.chartVersion, after: newRelease.catalog.chartVersion }
-  if (path === storeChangePath) {
+  const isCausedByChart = path === null
+  if (isCausedByChart) {
+    return { before: runningRelease.catalog.chartVersion, after: newRelease.catalog.chartVersion }
+  }
+  const isStoreReplaced = path === storeChangePath
+  if (isStoreReplaced) {
     return {
       before: storeDisplayNames[getReleaseStore(runningRelease)],
       after: storeDisplayNames[getReleaseStore(newRelease)],
@@ -107,9 +109,10 @@ export function formatOldAndNewValue(
   }
   const before = formatRedactedSetting(runningRelease, path)
   const after = formatRedactedSetting(newRelease, path)
-  const areBothSetAndAlike = before === after && before !== t`not set`
-  if (!areBothSetAndAlike) return { before, after }
-  // Only quotes tell the number 20 from the text "20".
+  const areBothUnset = before === t`not set` && after === before
+  if (before !== after || areBothUnset) return { before, after }
+  // The two values look the same, but their types may differ. Only quotes tell the number 20 from the text
+  // "20".
   const wasText = typeof getAtPath(runningRelease.effectiveValues, path) === 'string'
   const isText = typeof getAtPath(newRelease.effectiveValues, path) === 'string'
   if (wasText === isText) return { before, after }

@@ -57,8 +57,8 @@ export const moduleFolderExpressionPattern = /\$\{(?:path\.module|get_terragrunt
 
 /**
  * Returns the calls of local modules in a file, with their inputs evaluated as far as possible.
- * @param otherFiles the other files of the repository, each wrapped in an object; the variables and locals of
- *   those in the same folder are read
+ * @param otherFiles the other files of the repository, each as `{ kind: 'File', metadata: { name },
+ *   stringData: { text } }`. The files in the same folder provide variables and locals.
  */
 export function findModuleCalls(
   text: string,
@@ -114,15 +114,17 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
   return { ...Object.fromEntries(entries), for_each: instance.loopItem }
 }
 
-/**
- * Resolves the expressions in one input. A string of one line is fully evaluated. In a longer text, such as a
- * heredoc with values, only plain references are replaced. The strings inside a map are not filled in.
- */
+/** Replaces the expressions in one input by their values, as far as we know them. */
 function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
+  // A string of one line is evaluated in full. In a longer text, such as a heredoc with values, the last step
+  // replaces only plain references.
   const isSingleLine = typeof input === 'string' && !input.includes('\n')
   const evaluatedInput = isSingleLine ? evaluateHcl(input, scope) : input
-  const resolvedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
-  return isObject(resolvedInput) ? resolvedInput : bindReferencesToCaller(resolvedInput, variablesAndLocals)
+  // A reference can stand for a whole value, as in `values = var.values`, or for a whole item of a list.
+  const expandedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
+  // References inside a map stay as they are written.
+  if (isObject(expandedInput)) return expandedInput
+  return bindReferencesToCaller(expandedInput, variablesAndLocals)
 }
 
 /**

@@ -96,17 +96,27 @@ function usesCli({ backupBlocks, changeSteps }: UpgradeDraft): boolean {
 /** Returns all steps of one upgrade. */
 function completeDraft(
   input: PlanInput,
-  { upgrade, earlierUpgrades, isFirst, backupBlocks, changeSteps }: UpgradeDraft,
+  draft: UpgradeDraft,
   { isCliUsedInPlan }: { readonly isCliUsedInPlan: boolean },
 ): readonly MergeableStep[] {
+  const { upgrade, earlierUpgrades } = draft
   const preparationSteps = [
     ...buildLicenceSteps(input, upgrade),
     ...buildWarningSteps(input, upgrade, earlierUpgrades),
   ]
-  const steps: MergeableStep[] = preparationSteps.map((step) => makeStepIdUnique(step, upgrade))
+  const shouldSwitchCli = isCliUsedInPlan && mayCliDifferFromNewChart(draft)
+  return [
+    ...preparationSteps.map((step) => makeStepIdUnique(step, upgrade)),
+    ...buildBackupSteps(draft),
+    ...completeChangeSteps(input, draft, { shouldSwitchCli }),
+  ]
+}
 
-  const needsCliForFirstBackup = isFirst && dependsOnCliVersion(backupBlocks ?? [])
-  if (needsCliForFirstBackup) {
+/** Returns the backup of an upgrade, if it needs one, after a step that switches the CLI where necessary. */
+function buildBackupSteps(draft: UpgradeDraft): readonly MergeableStep[] {
+  const { upgrade, isFirst, backupBlocks } = draft
+  const steps: MergeableStep[] = []
+  if (switchesCliBeforeBackup(draft)) {
     steps.push({
       id: 'cli',
       title: t`Use the vCluster CLI of the running version`,
@@ -117,23 +127,38 @@ function completeDraft(
     const idAndTitle = isFirst ? getFirstBackupIdAndTitle(upgrade) : getLaterBackupIdAndTitle(upgrade)
     steps.push({ ...idAndTitle, blocks: backupBlocks, isBackup: true })
   }
-
-  // The first upgrade cannot rely on the installed CLI, unless the step above has just switched it.
-  const isCliVersionUnknown = isFirst && !needsCliForFirstBackup
-  const changesChart = upgrade.from.catalog.chartVersion !== upgrade.to.catalog.chartVersion
-  const shouldSwitchCli = isCliUsedInPlan && (changesChart || isCliVersionUnknown)
-  for (const step of changeSteps) {
-    // Only the main step, which applies the chart and the values, has `buildCommands`.
-    if (step.buildCommands) {
-      const buildCommands = shouldSwitchCli
-        ? prependCliSwitch(step.buildCommands, upgrade.to)
-        : step.buildCommands
-      steps.push(buildMainStep(input, { upgrade, buildCommands }, step.title))
-    } else {
-      steps.push(makeStepIdUnique(step, upgrade))
-    }
-  }
   return steps
+}
+
+/**
+ * Only the first backup needs this switch. A later backup uses the CLI that the upgrade before it has left.
+ */
+function switchesCliBeforeBackup({ isFirst, backupBlocks }: UpgradeDraft): boolean {
+  return isFirst && dependsOnCliVersion(backupBlocks ?? [])
+}
+
+/** Checks whether the CLI may have another version than the chart that an upgrade applies. */
+function mayCliDifferFromNewChart(draft: UpgradeDraft): boolean {
+  const { from, to } = draft.upgrade
+  const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
+  // Until a step has switched the CLI, the user may have any version of it.
+  const isCliVersionUnknown = draft.isFirst && !switchesCliBeforeBackup(draft)
+  return changesChart || isCliVersionUnknown
+}
+
+function completeChangeSteps(
+  input: PlanInput,
+  { upgrade, changeSteps }: UpgradeDraft,
+  { shouldSwitchCli }: { readonly shouldSwitchCli: boolean },
+): readonly MergeableStep[] {
+  return changeSteps.map((step) => {
+    // Only the main step, which applies the chart and the values, has `buildCommands`.
+    if (!step.buildCommands) return makeStepIdUnique(step, upgrade)
+    const buildCommands = shouldSwitchCli
+      ? prependCliSwitch(step.buildCommands, upgrade.to)
+      : step.buildCommands
+    return buildMainStep(input, { upgrade, buildCommands }, step.title)
+  })
 }
 
 /**
@@ -154,9 +179,10 @@ function getIdSuffix({ id, to }: PlannedUpgrade): string {
  * An effect of the upgrade may require a step `snapshot` or `snapshot-etcd`. The backup then gets that ID.
  */
 function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
-  const requiredStepNames = listRequiredStepIds(upgrade)
-  const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((name) => requiredStepNames.has(name))
+  const requiredStepIds = listRequiredStepIds(upgrade)
+  const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((id) => requiredStepIds.has(id))
   const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
+  // Without a host cluster, a backup is always a snapshot. With one, the method depends on the backing store.
   const defaultId = runsWithoutHost ? 'snapshot' : 'back-up'
   return { id: requiredId ?? defaultId, title: t`Back up` }
 }
@@ -221,16 +247,16 @@ function listLicensedFeatures(release: RenderedRelease): readonly string[] {
 }
 
 /**
- * Returns the step with the warnings that first appear in this upgrade. Errors are listed only for a
- * Kubernetes-only upgrade: those of a chart upgrade have been corrected already.
+ * Returns the step with the warnings that first appear in this upgrade. An upgrade of Kubernetes alone lists
+ * its findings of every severity, because only the errors of a chart upgrade have been corrected already.
  */
 function buildWarningSteps(
   input: PlanInput,
   upgrade: PlannedUpgrade,
   earlierUpgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
-  const changesOnlyValues = upgrade.targetVersionLabel === ''
-  if (changesOnlyValues) return []
+  const hasNewVersion = upgrade.targetVersionLabel !== ''
+  if (!hasNewVersion) return []
   const earlierReleases = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
   const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
   const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierReleases).filter(

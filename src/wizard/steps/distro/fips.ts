@@ -53,7 +53,8 @@ export const fipsSetUp: SetUp = {
   updateAfterChange: (before, after) => {
     const isFipsStillOn = usesFips(before.config.overrides) && usesFips(after.config.overrides)
     if (!isFipsStillOn) return after.config.overrides
-    return updateDnsEmbedding(replaceOutdatedFipsImages(before, after), before.config, after.config)
+    const valuesWithNewImages = replaceOutdatedFipsImages(before, after)
+    return updateDnsEmbedding(valuesWithNewImages, before.config, after.config)
   },
 }
 
@@ -116,11 +117,15 @@ function replaceOutdatedFipsImages(before: FormState, after: FormState): JsonObj
   return withFipsImages(valuesWithoutOldImages, after)
 }
 
+/**
+ * Embeds CoreDNS, or stops embedding it, if a change requires that, such as turning on private nodes.
+ * Otherwise, it only removes the settings for CoreDNS pods that a new starting point has brought.
+ */
 function updateDnsEmbedding(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
   const shouldEmbed = shouldEmbedDns(newConfig)
-  if (shouldEmbed === shouldEmbedDns(oldConfig))
-    return undoGeneratedDnsPodSettings(values, oldConfig, newConfig)
-  return shouldEmbed ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
+  const hasEmbeddingChanged = shouldEmbed !== shouldEmbedDns(oldConfig)
+  if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
+  return undoGeneratedDnsPodSettings(values, oldConfig, newConfig)
 }
 
 /**

@@ -97,7 +97,9 @@ function getGitAddPath(filePath: string): string {
  */
 function adaptStepForPullRequests(step: InstallStep): InstallStep {
   const exampleStep = adaptStepForNames(step, [examplePullRequestName])
-  const createsObjectsPerCluster = step.id !== 'check' && containsPlaceholder(joinScriptParts(step.script))
+  // The step `check` also names the virtual cluster, but it only reads objects.
+  const isReadOnlyStep = step.id === 'check'
+  const createsObjectsPerCluster = !isReadOnlyStep && containsPlaceholder(joinScriptParts(step.script))
   if (!createsObjectsPerCluster) return exampleStep
   const warning = t`Every pull request needs these objects in its own namespace, and the generated files do not create them. Automate these commands, shown for pull request 1, or turn off the settings that need them.`
   return { ...exampleStep, note: `${warning} ${exampleStep.note}`.trim() }
@@ -112,7 +114,8 @@ function adaptStepForNames(step: InstallStep, names: readonly string[]): Install
 }
 
 function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
-  const expectsPods = step.id === waitForPodsStepId && step.result !== ''
+  const statesExpectedOutput = step.result !== ''
+  const expectsPods = step.id === waitForPodsStepId && statesExpectedOutput
   return {
     ...step,
     result: expectsPods ? t`${step.result}, in each namespace` : step.result,
@@ -146,7 +149,8 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
 
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
   const alternatives = remedy.alternatives.map(({ note, script }) => {
-    // A script with text on its standard input is shown once, unchanged.
+    // Repeating a script would merge the text for its standard input, such as a manifest, into the commands.
+    // So such a script is shown once, unchanged.
     const hasStandardInput = script.input !== ''
     return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
   })

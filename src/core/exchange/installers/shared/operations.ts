@@ -11,8 +11,8 @@ import {
 import { toYamlFileName } from '../../../tool-names.ts'
 import { type ChartVersionOrDetails, getChartVersionWord } from './commands.ts'
 
-// The interface through which upgrade plans and runbooks get the commands of an installer (Helm, Flux, Argo
-// CD, …) for a release that already runs.
+// The interface through which upgrade plans and runbooks get the commands of a tool (Helm, Flux, Argo CD, …)
+// for a release that already runs.
 
 /** An instruction for the user, and the commands for it in order. */
 export interface InstallerStep {
@@ -25,8 +25,8 @@ export interface InstallerStep {
 }
 
 /**
- * A release, and the object that installed it (`installer`), such as a HelmRelease. The object may have
- * another name and namespace.
+ * A release, and how it was installed: `installer` names the tool and the tool's object, such as a
+ * HelmRelease. The object may have another name and namespace than the release.
  */
 interface InstalledRelease {
   readonly release: Pick<Release, 'name' | 'namespace'>
@@ -70,7 +70,10 @@ export interface InstallerOperations {
     /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
   }
-  /** The file that has the values, if the tool's commands name the folder of a chart or kustomization. */
+  /**
+   * Set if the tool's commands name a folder instead of a values file. The values are then in this file of
+   * the folder: `values.yaml` for the user's own chart, `kustomization.yaml` for a kustomization.
+   */
   readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
   /**
    * Returns the operations to use instead of these if the release is part of the user's own chart or
@@ -164,8 +167,9 @@ export const createValuesFileOperations = (
       const advice = isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : ''
       return [buildDeployItYourselfStep(advice)]
     }
-    // A plan that was made from the user's files knows all of their values files, in Helm's order.
-    const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
+    const filesFromRepository = installer.valuesFiles
+    // A plan that was made from the user's repository knows all values files, in Helm's order.
+    const files = filesFromRepository ?? [file, ...overridingValuesFiles]
     return [
       {
         text: t`Apply the changed values.`,
