@@ -39,7 +39,9 @@ export interface CauseAnswer {
   /** Unique and stable: `statefulset-immutable/0`. */
   readonly id: string
   readonly title: string
-  /** Evidence besides the error message shows that this is the cause. Otherwise, it is only probable. */
+  /**
+   * Whether evidence besides the error message shows this cause. Without such evidence, it is only probable.
+   */
   readonly isShown: boolean
   /** The cause assumes a virtual cluster, although nothing in the pasted text belongs to one. */
   readonly isAssumed: boolean
@@ -124,13 +126,14 @@ export function buildCauseAnswer(
 }
 
 function assessCause(investigation: CauseInvestigation): CauseAssessment {
-  const isUnrelatedToVcluster = couldBeAnyCluster(investigation)
+  const couldComeFromAnyCluster = couldBeAnyCluster(investigation)
   const setting = findCauseSetting(investigation)
   const names = resolveNamesForCause(investigation, {
     settingValue: setting?.value ?? null,
-    isUnrelatedToVcluster,
+    isUnrelatedToVcluster: couldComeFromAnyCluster,
   })
-  const isProven = !isUnrelatedToVcluster && isCauseProven(investigation, names)
+  // Proof decides which repair steps are offered: without it, only the safe ones.
+  const isProven = !couldComeFromAnyCluster && isCauseProven(investigation, names)
   const steps = listApplicableSteps(investigation)
   const allowedSteps = isProven
     ? { steps, hasWithheldSteps: false }
@@ -140,7 +143,7 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
     setting,
     commandContext: buildCommandContext(investigation, { names, isProven }),
     allowedSteps,
-    isVirtualClusterAssumed: isUnrelatedToVcluster && doesCauseAssumeVcluster(investigation.cause),
+    isVirtualClusterAssumed: couldComeFromAnyCluster && doesCauseAssumeVcluster(investigation.cause),
     failedNode: findFailedNode(investigation),
     isReplicaDown: hasUnreadyReplica(investigation),
   }
@@ -156,6 +159,8 @@ function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | n
   const { values } = fileFacts
   const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
   const pathSetInFile = candidatePaths.find((path) => values && getAtPath(values, path) !== undefined)
+  // The candidates also include settings that only the cause's conditions test. Unless the cause names a
+  // suspect setting, none of the candidates is blamed without being in the user's file.
   const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
   const fallbackPath = hasSuspectSettings ? candidatePaths[0] : undefined
   const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
@@ -201,7 +206,10 @@ function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   return { text, includesTitle, includesCheck }
 }
 
-/** Returns the title of the cause, or else the more general meaning of the error message. */
+/**
+ * Returns the title of the cause. If the condition already contains that title, or the title needs a pod name
+ * that we do not know, it returns the general meaning of the error message instead.
+ */
 function formatTitle(assessment: CauseAssessment, condition: AnswerCondition | null): string {
   const { title } = assessment.cause
   const { subject, symptom } = assessment.problemDetails.problem

@@ -19,8 +19,9 @@ const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
 export const preloadDiagram = Diagram.preload
 
 /**
- * A slot is an element that holds the static HTML. The page has two, which other code finds by these values
- * of the attribute `data-first-verdict`.
+ * A slot is an element that holds the static HTML. The page has two: one in the output pane, and one in the
+ * first step for narrow screens. The build and a script find each slot by its marker, which is the value of
+ * the attribute `data-first-verdict`.
  */
 const slotMarkers = {
   /** During the build, `prerender.tsx` inserts the HTML into this slot. */
@@ -36,7 +37,9 @@ interface LazyDiagramProps {
 
 export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.ReactNode {
   const slotId = useId()
-  // The build renders the slot. A browser keeps it only if it is already in the page's HTML.
+  // The build always renders the slot. In a browser, only a diagram that hydrates the prerendered page finds
+  // its slot. One that is mounted later, such as after a change of tab, would get an empty slot, so it
+  // renders none.
   const [hasSlot] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })

@@ -44,8 +44,11 @@ export function runRulesHidingAssumedNamespace(
   assumedNames: AssumedReleaseNames,
 ): RuleResults {
   const results = derive(config, chart, options)
-  if (assumedNames === null) return results
+  const isNamespaceKnown = assumedNames === null
+  if (isNamespaceKnown) return results
   const { namespace } = config.release
+  // If the user's own values contain the namespace, hiding it would also garble the messages that quote those
+  // values.
   const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
   if (isMentionedInValues) return results
 
@@ -108,8 +111,11 @@ function dropNamespaceDependentFindings(
 
   const disappearsInNamespace = (finding: Finding, namespace: string): boolean => {
     const findingKeys = findingKeysByNamespace.get(namespace)
-    const wasTried = findingKeys !== undefined && rulesToRun.some(({ id }) => id === finding.rule)
-    return wasTried && !findingKeys.has(getFindingKey(finding))
+    // Namespaces beyond `maxTriedNamespaces` were not tried.
+    if (findingKeys === undefined) return false
+    // Only the built-in rules are selected to run again, so the finding of any other rule stays.
+    const wasRuleRunAgain = rulesToRun.some(({ id }) => id === finding.rule)
+    return wasRuleRunAgain && !findingKeys.has(getFindingKey(finding))
   }
   const keptCandidates = candidates.filter(({ finding, namespaces }) => {
     const dependsOnNamespace = namespaces.some((namespace) => disappearsInNamespace(finding, namespace))

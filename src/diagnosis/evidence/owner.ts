@@ -51,11 +51,13 @@ export function findClusterMembership(
   const membership =
     matchChartLabels(labelsText, clusters) ??
     matchBackupName(name, namespace, clusters) ??
-    matchOtherSoftware(images, labelsText) ??
+    matchCoreDnsOrOtherSoftware(images, labelsText) ??
     matchControlPlaneName(name, namespace, clusters)
   if (membership) return membership
   if (name.startsWith('coredns-')) return { role: 'coredns' }
 
+  // A pod that fits none of the known virtual clusters is other software. If no virtual cluster is known,
+  // however, a pod such as `dev-0` may still be a control plane.
   const isPodOfNoKnownCluster = clusters.size > 0 && sameNameObjects.some(({ kind }) => kind === 'pod')
   return { role: isPodOfNoKnownCluster ? 'other' : 'unknown' }
 }
@@ -103,8 +105,11 @@ function matchBackupName(
   return { role: 'unknown', cluster }
 }
 
-/** Recognises an object that has only images of other software, or the label of another chart. */
-function matchOtherSoftware(images: readonly string[], labelsText: string): ClusterMembership | null {
+/** Recognises an object that has only images of CoreDNS or other software, or the label of another chart. */
+function matchCoreDnsOrOtherSoftware(
+  images: readonly string[],
+  labelsText: string,
+): ClusterMembership | null {
   const hasVclusterOrEtcdImage = images.some(
     (image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image),
   )
@@ -117,7 +122,7 @@ function matchOtherSoftware(images: readonly string[], labelsText: string): Clus
   return isFromOtherChart ? { role: 'other' } : null
 }
 
-/** Limits the time, because every shortened name is compared with every cluster. */
+/** With more clusters, a shortened name is assigned to none, because comparing it with each would be slow. */
 const maxComparedClusters = 200
 
 /**
@@ -131,14 +136,12 @@ function matchShortenedName(
 ): ClusterMembership {
   const nameWithoutHash = name.replace(trailingHashPattern, '')
   const [, tenantNamespace, clusterPrefix = ''] = nameWithoutHash.split('-x-')
-  const comparedClusters = clusters.size > maxComparedClusters ? [] : [...clusters.values()]
-  const fittingClusters = comparedClusters.filter(
+  const role = getSyncedObjectRole(name, tenantNamespace)
+  if (clusters.size > maxComparedClusters) return { role, cluster: undefined }
+  const fittingClusters = [...clusters.values()].filter(
     (candidate) => candidate.name.startsWith(clusterPrefix) && mayBeInNamespace(candidate, namespace),
   )
-  return {
-    role: getSyncedObjectRole(name, tenantNamespace),
-    cluster: fittingClusters.length === 1 ? fittingClusters[0] : undefined,
-  }
+  return { role, cluster: fittingClusters.length === 1 ? fittingClusters[0] : undefined }
 }
 
 /** The suffixes that follow the name of a cluster, here `dev`, in the names of its parts. */
@@ -164,23 +167,33 @@ function matchControlPlaneName(
 }
 
 /**
- * Adds the cluster that the user's file and options name to the clusters of the pasted text, if the text
- * shows that cluster or none at all. The requested cluster then replaces one of the same name in another
- * namespace.
+ * Adds the cluster that the user's file and options name to the clusters of the pasted text, unless the text
+ * is only about other clusters. The added cluster replaces one of the same name.
  */
 export function addRequestedCluster(
   clustersInText: VirtualClusters,
   requestedCluster: VirtualCluster,
-  { objects }: ParsedOutput,
+  output: ParsedOutput,
 ): VirtualClusters {
-  const onlyRequested = new Map([[requestedCluster.name, requestedCluster]])
-  const withRequested = new Map([...clustersInText, ...onlyRequested])
+  if (!shouldAddRequestedCluster(clustersInText, requestedCluster, output)) return clustersInText
+  return new Map([...clustersInText, [requestedCluster.name, requestedCluster]])
+}
+
+function shouldAddRequestedCluster(
+  clustersInText: VirtualClusters,
+  requestedCluster: VirtualCluster,
+  { objects }: ParsedOutput,
+): boolean {
+  if (clustersInText.size === 0) return true
   const sameNameCluster = clustersInText.get(requestedCluster.name)
-  if (sameNameCluster) {
-    if (mayBeInNamespace(requestedCluster, sameNameCluster.namespace)) return clustersInText
-    const showsRequestedNamespace = objects.some(({ namespace }) => namespace === requestedCluster.namespace)
-    return showsRequestedNamespace ? withRequested : clustersInText
+  if (!sameNameCluster) {
+    // The text may still show a part of the requested cluster `dev`, such as the pod `dev-0`.
+    const onlyRequestedCluster = new Map([[requestedCluster.name, requestedCluster]])
+    return objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, onlyRequestedCluster))
   }
-  const isShown = objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, onlyRequested))
-  return isShown || clustersInText.size === 0 ? withRequested : clustersInText
+  const isAlreadyListed = mayBeInNamespace(requestedCluster, sameNameCluster.namespace)
+  if (isAlreadyListed) return false
+  // The user asks about `dev` in `team-a`, but the text has `dev` in `team-b`. The requested cluster wins
+  // only if the text also shows objects in `team-a`.
+  return objects.some(({ namespace }) => namespace === requestedCluster.namespace)
 }

@@ -29,6 +29,11 @@ import { isWritableFile } from './values-places.ts'
 export interface SettingObstacle {
   /** Null for the chart version. */
   readonly path: Path | null
+  /**
+   * `indirect` if there is no plain YAML to edit, `shared` if other virtual clusters would change too,
+   * `unreadable` if values that we cannot read may have the setting, and `secret` if the edit would put a
+   * secret into Git.
+   */
   readonly reason: EditObstacle
 }
 
@@ -41,7 +46,10 @@ export interface SuggestedSettingFile {
 interface Draft {
   /** The new text of each edited file. */
   readonly textByFile: Map<NamedFile, string>
-  /** The tasks that cannot be written completely, and are therefore left out of the texts. */
+  /**
+   * The tasks that cannot be written completely. If there are any, the caller discards the texts and drafts
+   * again without these tasks.
+   */
   readonly obstaclesByBlockedTask: Map<ClusterEditTask, readonly SettingObstacle[]>
 }
 
@@ -61,14 +69,18 @@ const maxAttemptsPerTask = 4
  */
 const noObstacleToBlame: readonly SettingObstacle[] = []
 
-/** Returns the edited texts for all tasks that can be written, and the reasons why the others cannot. */
+/**
+ * Returns the edited texts for all tasks that can be written, and the reasons why the others cannot.
+ * @param failedAttemptsByTask every task to draft, with the number of its drafts that gave wrong values
+ */
 export async function draftEdits(
   fileSharing: FileSharing,
   failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
 ): Promise<Draft> {
   const draft = draftInPlaceEdits(fileSharing, failedAttemptsByTask)
   await unblockTasksByRewriting(draft)
-  blockTasksThatExposeSecrets(draft, failedAttemptsByTask.keys())
+  const allTasks = failedAttemptsByTask.keys()
+  blockTasksThatExposeSecrets(draft, allTasks)
   return draft
 }
 
@@ -131,10 +143,6 @@ function chooseTaskEdits(
   return taskEdits
 }
 
-/**
- * An obstacle is a code: `indirect` if there is no plain YAML to edit, `shared` if other virtual clusters
- * would change too, `unreadable` if values that we cannot read may have the setting, or `secret`.
- */
 function isObstacle(outcome: FileEdit | EditObstacle): outcome is EditObstacle {
   return typeof outcome === 'string'
 }
@@ -187,8 +195,9 @@ async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: D
 }
 
 function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
-  const hasOnlyIndirectObstacles =
-    obstacles.length > 0 && obstacles.every(({ reason }) => reason === 'indirect')
+  const hadWrongResult = obstacles === noObstacleToBlame
+  if (hadWrongResult) return false
+  const hasOnlyIndirectObstacles = obstacles.every(({ reason }) => reason === 'indirect')
   return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
 }
 

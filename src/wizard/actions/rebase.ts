@@ -8,7 +8,6 @@ import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So
 // answering A, answering B and taking back A gives the same result as B alone.
-// Giving the answer that takes A back is called the target step.
 
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
 type RebasableQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
@@ -20,8 +19,9 @@ interface AnswerStep {
 }
 
 /**
- * The questions that depend on other settings, or write settings that other questions depend on. If a
- * question delegates its answers to a second question, the list has the second one instead.
+ * The questions that depend on other settings, or write settings that other questions depend on. Some
+ * questions pass their answers on, as the distribution does to the version question. The list then has the
+ * receiving question, because the answers are saved there.
  */
 const rebasableQuestions: readonly RebasableQuestion[] = questions
   .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
@@ -46,10 +46,12 @@ export function changeAnswerWithRebase(
   answer: string,
   charts: LoadedCharts,
 ): Config {
-  const targetStep = { question, answer }
-  const undoSteps = listUndoSteps(config, targetStep)
-  // Refreshing the saved answers in every step of the rebase would multiply its cost.
-  const rebasedConfig = rebase(config, targetStep, undoSteps, { ...charts, skipsSavedAnswerUpdate: true })
+  const takeBackStep = { question, answer }
+  const undoSteps = listUndoSteps(config, takeBackStep)
+  // Refreshing the saved answers in every step of the rebase would multiply its cost. The option that turns
+  // this off is passed down to `changeAnswer` together with the charts.
+  const chartsAndOptions = { ...charts, skipsSavedAnswerUpdate: true } as const
+  const rebasedConfig = rebase(config, takeBackStep, undoSteps, chartsAndOptions)
   if (rebasedConfig === null) return changeAnswer(config, question, answer, charts)
 
   // The rebase has written the new answer. The old one is saved as if the user had switched directly.
@@ -68,17 +70,19 @@ export function buildSettingQuestion(path: Path): Question {
 }
 
 /**
- * Lists the steps that undo the answers given since the target's question was last changed, the newest first.
- * The list is empty unless the target switches a rebasable question back to its previous answer.
+ * Lists the steps that undo the answers given since the question of `takeBackStep` was last changed, the
+ * newest first. The list is empty unless `takeBackStep` switches a rebasable question back to its previous
+ * answer.
  */
-function listUndoSteps(config: Config, targetStep: AnswerStep): readonly AnswerStep[] {
-  const targetId = targetStep.question.id
-  const [previousAnswer] = listSavedAnswers(config, targetId)
-  const isSwitchingBack = previousAnswer?.answer === targetStep.answer
-  if (!isSwitchingBack || !findRebasableQuestion(targetId)) return []
+function listUndoSteps(config: Config, takeBackStep: AnswerStep): readonly AnswerStep[] {
+  const takenBackQuestionId = takeBackStep.question.id
+  const [previousAnswer] = listSavedAnswers(config, takenBackQuestionId)
+  const isSwitchingBack = previousAnswer?.answer === takeBackStep.answer
+  if (!isSwitchingBack || !findRebasableQuestion(takenBackQuestionId)) return []
 
+  // A saved answer is one that the user has left, so giving it again undoes the answer that replaced it.
   const undoSteps: AnswerStep[] = []
-  for (const { choice: questionId, answer } of listNewerSavedAnswers(config, targetId)) {
+  for (const { choice: questionId, answer } of listNewerSavedAnswers(config, takenBackQuestionId)) {
     const question = findRebasableQuestion(questionId)
     if (question) undoSteps.push({ question, answer })
   }
@@ -92,32 +96,33 @@ function findRebasableQuestion(id: string): RebasableQuestion | undefined {
 }
 
 /**
- * Undoes the later answers, gives the target answer, and gives the later ones again. Returns null if there is
- * nothing to undo, or if the target answer does not take effect.
+ * Undoes the later answers, runs `takeBackStep`, and gives the later answers again. Returns null if there is
+ * nothing to undo, or if `takeBackStep` does not take effect.
  */
 function rebase(
   config: Config,
-  targetStep: AnswerStep,
+  takeBackStep: AnswerStep,
   undoSteps: readonly AnswerStep[],
   charts: LoadedCharts,
 ): Config | null {
-  const hasTargetAnswer = (candidate: Config): boolean =>
-    targetStep.question.read(buildFormState(candidate, charts)) === targetStep.answer
+  const isTakenBack = (candidate: Config): boolean =>
+    takeBackStep.question.read(buildFormState(candidate, charts)) === takeBackStep.answer
 
   const { undoneConfig, redoSteps } = undoLaterAnswers(config, undoSteps, charts)
   if (redoSteps.length === 0) return null
 
-  let rebasedConfig = runStep(undoneConfig, targetStep, charts)
-  if (!hasTargetAnswer(rebasedConfig)) return null
+  let rebasedConfig = runStep(undoneConfig, takeBackStep, charts)
+  if (!isTakenBack(rebasedConfig)) return null
 
   for (const redoStep of redoSteps) {
     const nextConfig = canRunStep(rebasedConfig, redoStep, charts)
       ? runStep(rebasedConfig, redoStep, charts)
       : null
-    if (nextConfig === null || !hasTargetAnswer(nextConfig)) {
-      // This answer conflicts with the target, so start over and leave its question alone.
+    if (nextConfig === null || !isTakenBack(nextConfig)) {
+      // This later answer conflicts with taking back the earlier one, so start over and leave its question
+      // alone.
       const otherUndoSteps = undoSteps.filter(({ question }) => question !== redoStep.question)
-      return rebase(config, targetStep, otherUndoSteps, charts)
+      return rebase(config, takeBackStep, otherUndoSteps, charts)
     }
     rebasedConfig = nextConfig
   }

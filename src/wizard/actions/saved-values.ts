@@ -23,7 +23,11 @@ import { updateSetUps } from './update-set-ups.ts'
 // values back when they return to it. For example, leaving deployed etcd removes the user's etcd flags, and
 // choosing it again does not write them, so they are saved.
 
-/** What is saved for an answer, apart from the IDs of the question and the answer. */
+/**
+ * What is saved for an answer. The field names are stored in links and drafts: `plain` has the values that
+ * the answer writes, `wanted` the user's values for the same settings, and `isVerbatim` skips the update of
+ * the set-ups when restoring.
+ */
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
 /** The config just before and just after an answer has written its settings. */
@@ -50,9 +54,10 @@ export function findValuesToSave(
     savedValues = { ...savedValues, facts: userFacts }
   if (changes.length === 0) return savedValues
 
-  // Restoring normally updates the set-ups (features that take several settings), unless that would change
-  // the user's values. `updateSetUps` returns the same object if it changes nothing.
-  const wouldSetUpsChangeValues = updateSetUps(writtenConfig, userConfig, charts) !== userConfig
+  // Restoring normally ends by updating the set-ups, such as the backup period in the alert rules. If that
+  // update would alter the user's values, they are marked to be restored without it.
+  const configWithUpdatedSetUps = updateSetUps(writtenConfig, userConfig, charts)
+  const wouldSetUpsChangeValues = configWithUpdatedSetUps !== userConfig
   return wouldSetUpsChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
 }
 
@@ -80,9 +85,9 @@ export function restoreSavedValues(
     ? userValues
     : dropUnsupportedSettings(userValues, configAfter.chart)
 
-  // In a conflict, a saved value wins over one that the answer has just written, but not over a user's edit.
-  // `writtenValues` cannot tell the two apart, because it may have been saved by an older version of the
-  // wizard, whose answers wrote other values.
+  // A conflict is a setting whose current value differs from `writtenValues`. Either the user has edited it,
+  // and the edit must stay. Or an older version of the wizard saved `writtenValues`, and the answer now
+  // writes another value, which may be overwritten. The config before the answer tells these two cases apart.
   const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
     itemKey === undefined
       ? mayOverwriteSetting(conflict, configsAroundWrite)
@@ -101,12 +106,16 @@ export function restoreSavedValues(
   return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, charts)
 }
 
-/** A saved value may replace a setting that did not exist before the answer, but may not remove it. */
+/**
+ * A setting that did not exist before the answer was written by the answer, not by the user, so a saved value
+ * may replace it. A saved removal never wins a conflict.
+ */
 function mayOverwriteSetting(
   { path, after: savedValue }: PathChange,
   { configBefore }: ConfigsAroundWrite,
 ): boolean {
-  return savedValue !== undefined && !hasSetting(configBefore, path)
+  const isRemoval = savedValue === undefined
+  return !isRemoval && !hasSetting(configBefore, path)
 }
 
 /**

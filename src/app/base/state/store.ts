@@ -12,7 +12,8 @@ import {
 
 // The hooks and subscriptions with which components read the state; they change it with `dispatch.ts`. There
 // are two stores. `wizardStore` changes at every keystroke. `settledStore` follows a frame later, once the
-// findings and manifests have been derived for the new config.
+// findings and manifests have been derived for the new config. Calling a store with a selector is a React
+// hook, which subscribes the component to the selected value.
 export {
   getWizardState,
   getLoadedChart,
@@ -45,8 +46,8 @@ export function selectValuesText({ config, view, areRulesLoaded }: WizardState):
 }
 
 /**
- * Only the values file updates in the frame of a keystroke. Everything else waits for the rules, which keeps
- * typing fast in a large form.
+ * Returns the text of the values file, already in the frame of a keystroke. The other hooks follow a frame
+ * later, which keeps typing fast in a large form.
  */
 export function useValuesText(): string {
   return wizardStore((state) => selectValuesText(resolveState(state)))
@@ -136,6 +137,8 @@ export async function waitUntilReady(): Promise<void> {
 }
 
 function isFullyDerived(state: WizardState): boolean {
+  // `stateBeforePendingEdit` is set only between an edit and the frame that derives its findings and
+  // manifests.
   const isViewLagging = state.stateBeforePendingEdit !== null
   return state.areRulesLoaded && !isViewLagging
 }

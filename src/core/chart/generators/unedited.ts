@@ -43,7 +43,8 @@ const earlierManifestHashes = new Set([
   '8347b49af9178771', // The PrometheusRule of 1.2.0
 ])
 
-const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: 0 }
+const periodWithoutBackups = 0
+const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: periodWithoutBackups }
 const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
 
 /**
@@ -51,19 +52,23 @@ const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingNa
  * a comment counts as an edit, because it may contain a secret or get lost.
  */
 export function isUneditedManifest(manifest: string): boolean {
-  // The result is cached by object, not by text. `readEmbeddedManifest` caches too, so the same text gives
-  // the same object.
-  const cacheKey = readEmbeddedManifest(manifest)
-  return isUneditedCached(cacheKey, manifest)
+  // `readEmbeddedManifest` returns the same object for the same text, so that object can be the cache key.
+  const parsedManifest = readEmbeddedManifest(manifest)
+  return isUneditedCached(parsedManifest, manifest)
 }
 
-const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string): boolean => {
+/** Caches the result for each parsed manifest. The check itself needs only the text. */
+const isUneditedCached = memoizePerObject((_parsedManifest: object, manifest: string) =>
+  isUneditedManifestText(manifest),
+)
+
+function isUneditedManifestText(manifest: string): boolean {
   if (isBackupJob(manifest)) return isUneditedBackupJob(undoAutomaticChanges(manifest))
-  if (isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest))
-    return isUneditedMonitoringManifest(manifest)
+  const isMonitoringManifest = isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
+  if (isMonitoringManifest) return isUneditedMonitoringManifest(manifest)
   const budgetManifests = disruptionBudgetComponents.map(buildDisruptionBudgetManifest)
   return budgetManifests.includes(manifest)
-})
+}
 
 /**
  * Recognises the backup job that version 1.1.0 of the wizard wrote. Only that job verified its snapshot with
@@ -88,7 +93,9 @@ function isUneditedBackupJob(manifest: string): boolean {
   const job = readBackupJob(manifest)
   const areSettingsValid = backupSettingNames.every((name) => backupSettingPatterns[name].test(job[name]))
   if (!areSettingsValid) return false
-  if (isBackupJobWithTrialRestore(manifest)) {
+  // We can no longer generate the job of version 1.1.0, so it is recognised by its hash.
+  const isFromFirstVersion = isBackupJobWithTrialRestore(manifest)
+  if (isFromFirstVersion) {
     return matchesEarlierHash(manifest, {
       applySettings: applyBackupJobSettings,
       userSettings: job,

@@ -74,24 +74,35 @@ type TeamSettings = Required<Pick<TeamConfig, 'title' | 'severities' | 'accept' 
 export function buildTeamPolicy(team: TeamConfig | null, origin?: ValuesOrigin): TeamPolicy {
   const { title = t`Your team`, rules = [], severities = {}, accept = [], neverAccept = [] } = team ?? {}
   const settings: TeamSettings = { title, severities, accept, neverAccept }
-  // All rules of the team share this object, and subtract their validation steps from it while they run.
+  // The rules of the team share one budget of validation steps for each run, and use it up while they check
+  // the values. `applyToFindings` is called after each run, so it refills the budget for the next one.
   const ruleBudget: TeamRuleBudget = { remainingSteps: maxTeamRuleSteps }
   return {
     rules: rules.map((rule) => convertTeamRule(rule, title, ruleBudget)),
     applyToFindings(findings, valuesText, today) {
-      // The rules have produced their findings by now, so the budget is refilled for their next run.
       ruleBudget.remainingSteps = maxTeamRuleSteps
       const valuesOrigin: ValuesOrigin = origin ?? {
         files: [{ text: valuesText }],
         locateSetting: createYamlLocator(valuesText),
       }
-      return separateAcceptedFindings(applySeverities(findings, settings), valuesOrigin, settings, today)
+      return separateAcceptedFindings(
+        applySeveritiesAndEnforcement(findings, settings),
+        valuesOrigin,
+        settings,
+        today,
+      )
     },
   }
 }
 
-/** Gives the findings the severities that the team has set, and drops those that it ignores. */
-function applySeverities(findings: readonly Finding[], settings: TeamSettings): readonly Finding[] {
+/**
+ * Gives the findings the severities that the team has set, drops the findings that it ignores, and marks the
+ * findings that nobody may accept.
+ */
+function applySeveritiesAndEnforcement(
+  findings: readonly Finding[],
+  settings: TeamSettings,
+): readonly Finding[] {
   const severityEntries = Object.entries(settings.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
@@ -155,7 +166,7 @@ function separateAcceptedFindings(
   const commentFindings = [...unusedComments].map((comment) =>
     buildUnusedCommentFinding(comment, settings, today),
   )
-  const reportedFindings = [...remainingFindings, ...applySeverities(commentFindings, settings)]
+  const reportedFindings = [...remainingFindings, ...applySeveritiesAndEnforcement(commentFindings, settings)]
   return { findings: reportedFindings.toSorted(compareSeverity), accepted }
 }
 
@@ -163,13 +174,12 @@ function findCommentsInFile({ text, name: fileName }: FileWithValues): readonly 
   return findAcceptComments(text).map((comment) => ({ ...comment, fileName }))
 }
 
-/**
- * Checks whether a comment names the rule of a finding, and stands at one of its settings. A finding whose
- * settings are in no file belongs to a comment at the first setting.
- */
+/** Checks whether a comment names the rule of a finding, and stands at one of the finding's settings. */
 function isCommentAtFinding(comment: CommentInFile, finding: Finding, locateSetting: LocateSetting): boolean {
   if (!doesAcceptedRuleIdCoverFinding(comment.rule, finding)) return false
   const locations = finding.paths.map(locateSetting).filter((location) => location !== null)
+  // A finding about a chart default has no line at which a comment could stand. The user accepts it with a
+  // comment at the first setting of the file.
   if (locations.length === 0) return comment.belongsToFirstSetting
   return locations.some(({ startLine, file }) => {
     const isSameFile = file === undefined || file === comment.fileName
@@ -182,7 +192,8 @@ function isCommentInForce({ reason, until }: AcceptComment, today: string): bool
 }
 
 function hasExpired(lastDay: string | null, today: string): boolean {
-  return lastDay !== null && lastDay < today
+  const isDateKnown = today !== ''
+  return isDateKnown && lastDay !== null && lastDay < today
 }
 
 /** Looks for an entry under `accept` in the team's file that covers the finding. */

@@ -90,6 +90,7 @@ export function pickStatedReleaseFields(config: InstallationConfig): Partial<Nam
   const { name, namespace } = config.release
   const fields: { name?: string; namespace?: string } = {}
   if (!isReleaseNameAssumed(config)) fields.name = name
+  // The user confirms the name and the namespace together, under the one ID `name`.
   const isNamespaceAssumed = !isConfirmed(config, 'name') && namespace === buildDefaultNamespace(name)
   if (!isNamespaceAssumed) fields.namespace = namespace
   return fields
@@ -143,8 +144,8 @@ export function buildDefaultInstaller(tool: InstallerId, { name, namespace }: Re
 }
 
 /**
- * Returns Standalone or Docker if the virtual cluster has no host cluster, and null if it runs as pods on
- * one.
+ * Returns the deployment mode, Standalone or Docker, of a virtual cluster without a host cluster. Returns
+ * null if it runs as pods on a host cluster.
  */
 export function resolveHostlessMode({
   cluster,
@@ -183,10 +184,13 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
   const installer =
     cluster.previous?.installer ?? buildDefaultInstaller(cluster.tool ?? assumeInstallerId(config), release)
-  const hostlessMode = resolveHostlessMode(config)
-  if (hostlessMode === null || installerTraitsById[installer.tool].managesMachines) return installer
-  // Standalone and Docker each have an installer with the same ID.
-  return buildDefaultInstaller(hostlessMode, release)
+  const deploymentMode = resolveHostlessMode(config)
+  const hasHostCluster = deploymentMode === null
+  const worksWithoutHostCluster = installerTraitsById[installer.tool].managesMachines
+  if (hasHostCluster || worksWithoutHostCluster) return installer
+  // An installer such as Helm needs a host cluster. Standalone and Docker each have their own installer,
+  // whose ID is that of the deployment mode.
+  return buildDefaultInstaller(deploymentMode, release)
 }
 
 /**
@@ -195,6 +199,6 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
  */
 function assumeInstallerId({ cluster, release }: InstallationConfig): InstallerId {
   const isNewInstallation = cluster.previous === null && !release.isUpgrade
-  const isLocalHostCluster = cluster.platform === 'kind'
+  const isLocalHostCluster = cluster.platform === 'kind' // kind runs Kubernetes in local containers.
   return isNewInstallation && isLocalHostCluster ? 'vcluster' : defaultInstallerId
 }

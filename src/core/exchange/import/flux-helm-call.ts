@@ -14,14 +14,14 @@ import type { InstalledBy } from './result.ts'
 // that was read from a repository also knows its line.
 
 /** The name and namespace of the HelmRelease object, and its settings that our commands must respect. */
-type HelmReleaseObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>
+type InstallerObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>
 
 interface FluxReleaseSettings<Field> {
   /** The name of the Helm release. */
   readonly name: Field | null
   /** The namespace in which the chart is installed. */
   readonly namespace: Field | null
-  readonly installerObject: HelmReleaseObject
+  readonly installerObject: InstallerObject
 }
 
 /** An item of `valuesFrom`: a values file or, with a `targetPath`, a single value. */
@@ -43,7 +43,7 @@ interface OrderedValuesReferences {
 
 const maxReleaseNameLength = 53
 const nameHashLength = 12
-/** The timeout that we recommend. Only a longer one is reported. */
+/** The timeout that we recommend. The timeout of a HelmRelease is recorded only if it is longer. */
 const recommendedTimeoutMinutes = 10
 const secondsPerMinute = 60
 /** Matches `"a"` or `'a'`. */
@@ -62,7 +62,7 @@ export function readFluxReleaseSettings<Field extends ScalarField>(
     namespace:
       helmRelease.findScalarField('spec', 'targetNamespace') ??
       helmRelease.findScalarField('metadata', 'namespace'),
-    installerObject: readHelmReleaseObject(helmRelease),
+    installerObject: readInstallerObject(helmRelease),
   }
 }
 
@@ -93,34 +93,33 @@ function shortenReleaseName(name: string): string {
   return name.slice(0, maxReleaseNameLength - suffix.length) + suffix
 }
 
-function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObject {
+function readInstallerObject(helmRelease: ObjectFieldReader): InstallerObject {
   const name = helmRelease.findScalarField('metadata', 'name')?.value ?? null
   const namespace = helmRelease.findScalarField('metadata', 'namespace')?.value ?? null
-  let object: HelmReleaseObject = toNameAndNamespace(name, namespace)
+  let object: InstallerObject = toNameAndNamespace(name, namespace)
 
   const storageNamespace = readStorageNamespace(helmRelease)
   if (storageNamespace !== undefined) object = { ...object, storageNamespace }
   const timeoutMinutes = readUpgradeTimeoutMinutes(helmRelease)
-  if (timeoutMinutes > recommendedTimeoutMinutes) object = { ...object, timeoutMinutes }
-  return object
+  const hasLongTimeout = timeoutMinutes !== null && timeoutMinutes > recommendedTimeoutMinutes
+  return hasLongTimeout ? { ...object, timeoutMinutes } : object
 }
 
-/**
- * Returns the namespace in which Flux stores the Helm release, or undefined if it is missing or a
- * placeholder.
- */
+/** Returns the namespace in which Flux stores the Helm release, or undefined if it is not known. */
 function readStorageNamespace(helmRelease: ObjectFieldReader): string | undefined {
   const namespaceOrPlaceholder = helmRelease.findScalarField('spec', 'storageNamespace')?.value ?? null
-  return toNameAndNamespace(null, namespaceOrPlaceholder).namespace
+  // `toNameAndNamespace` leaves out a placeholder such as `{{namespace}}`. There is no name to check here.
+  const { namespace: literalNamespace } = toNameAndNamespace(null, namespaceOrPlaceholder)
+  return literalNamespace
 }
 
-/** Returns 0 if the timeout is missing or invalid. */
-function readUpgradeTimeoutMinutes(helmRelease: ObjectFieldReader): number {
+/** Returns null if the timeout is missing or invalid. */
+function readUpgradeTimeoutMinutes(helmRelease: ObjectFieldReader): number | null {
   const timeoutField =
     helmRelease.findScalarField('spec', 'upgrade', 'timeout') ??
     helmRelease.findScalarField('spec', 'timeout')
   const timeoutSeconds = parseDuration(timeoutField?.value ?? '')
-  return timeoutSeconds.ok ? Math.ceil(timeoutSeconds.value / secondsPerMinute) : 0
+  return timeoutSeconds.ok ? Math.ceil(timeoutSeconds.value / secondsPerMinute) : null
 }
 
 /**
@@ -213,9 +212,14 @@ function parseTargetPath(targetPath: string): readonly (string | number)[] | und
   return assignment?.pathSegments
 }
 
-/** Flux sets a `targetPath` like `--set`. It removes quotes, which make the value a string. */
+/**
+ * Builds the Helm option for an item with a `targetPath`. A literal value is escaped, so it is always one
+ * string. Any other value is parsed as by `--set`: `3` becomes a number, and `"3"` the string 3, without its
+ * quotes.
+ */
 export function buildTargetPathOption(targetPath: string, value: string, isLiteral: boolean): SetOption {
   if (isLiteral) return buildSetStringOption(targetPath, value)
   if (!quotedValuePattern.test(value)) return buildSetOption(targetPath, value)
-  return buildSetOption(targetPath, value.replaceAll(surroundingQuotesPattern, ''), 'string')
+  const unquotedValue = value.replaceAll(surroundingQuotesPattern, '')
+  return buildSetOption(targetPath, unquotedValue, 'string')
 }

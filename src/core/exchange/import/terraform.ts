@@ -70,7 +70,7 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   const manifestReleases = findReleasesInTerraformManifests(text, options, file.getVariablesAndLocals)
   const releases = [...blockResults.releases, ...manifestReleases]
   if (releases.length > 0) return { ok: true, releases }
-  // A failure of another chart matters only if the file has no release at all.
+  // A broken block of another chart is reported only if no block or manifest has given a release.
   if (blockResults.otherChartFailure) return blockResults.otherChartFailure
   return readArgumentsWithoutBlock(file)
 }
@@ -98,10 +98,9 @@ function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): Bloc
     const block = parseReleaseBlock(header, file)
     // An unreadable module may have nothing to do with Helm.
     if (!block && header.type === 'module') continue
-    // For invalid HCL, the failure of an earlier block is reported if there is one.
     const results: readonly (FoundRelease | ImportFailure)[] = block
       ? buildBlockReleases(block, file, options)
-      : [otherChartFailure ?? createInvalidHclFailure(header, file)]
+      : [chooseInvalidHclFailure(header, file, otherChartFailure)]
     for (const result of results) {
       if (result.ok) {
         releases.push(result)
@@ -140,7 +139,15 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
   }
 }
 
-function createInvalidHclFailure(header: BlockHeader, file: TerraformFile): ImportFailure {
+/**
+ * If an earlier block of another chart has failed too, that failure is reported, as the first in the file.
+ */
+function chooseInvalidHclFailure(
+  header: BlockHeader,
+  file: TerraformFile,
+  earlierFailure: ImportFailure | null,
+): ImportFailure {
+  if (earlierFailure) return earlierFailure
   const message = t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`
   return createImportFailure('unreadable', message, file.getLineNumber(header.startOffset))
 }
@@ -164,7 +171,7 @@ function buildBlockReleases(
   return instances.flatMap(toHelmReleaseBlocks).map((instance) => buildTerraformRelease(instance, file))
 }
 
-/** Treats a block as a single instance, even if it has `for_each` or `count`. */
+/** Marks a block as having no loop, so that it counts as one instance even with `for_each` or `count`. */
 function ignoreLoop(block: ReleaseBlock): ReleaseBlock {
   return { ...block, iteration: { loopState: 'none', loopItem: null } }
 }

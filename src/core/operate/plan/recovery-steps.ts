@@ -79,13 +79,14 @@ export function buildRollbackBlocks(
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
   const previousRelease = upgrades.at(-1)?.from ?? input.runningRelease
-  const hostInstallation = findRunbookContextOfState(input, previousRelease)
+  const runbookContext = findRunbookContextOfState(input, previousRelease)
   const fileUndo = describeFileUndo(input, upgrades)
   const blocks = [...buildRollbackCautions(input, upgrades)]
-  if (hostInstallation && canUseHelmRollback(input)) {
+  // Standalone and Docker have no runbook context, and no Helm release to roll back.
+  if (runbookContext && canUseHelmRollback(input)) {
     blocks.push(
       ...buildFileUndoBlocks(input, fileUndo),
-      ...buildHelmRollbackCommands(hostInstallation),
+      ...buildHelmRollbackCommands(runbookContext),
       ...buildVersionChoiceBlocks(upgrades),
     )
   } else {
@@ -147,6 +148,8 @@ function buildFileUndoBlocks(
   { undoSentence, reversePatchBlocks }: FileUndoInstructions,
 ): readonly RunbookBlock[] {
   if (reversePatchBlocks) return reversePatchBlocks
+  // Patches cannot be reversed by a command if the user had to make one of the changes by hand. A sentence
+  // then asks the user to undo the edits.
   const hasWrapperChart = input.installer.wrapper !== undefined
   const hasGitPatches = input.patchesByUpgradeId !== undefined
   const hasEditedFiles = hasWrapperChart || hasGitPatches
@@ -158,19 +161,19 @@ function buildFileUndoBlocks(
  * failed as well. If the upgrade removed an object, the first rollback fails, but leaves a revision from
  * which the second works. Measured with Helm 4.1.4.
  */
-function buildHelmRollbackCommands(installation: RunbookContext): readonly RunbookBlock[] {
+function buildHelmRollbackCommands(runbookContext: RunbookContext): readonly RunbookBlock[] {
   return [
     // The status does not identify the last good revision: Helm does not wait for the pods, so it calls a
     // broken one "deployed" as well.
     runbookBlock.command(
-      buildReleaseHelmCommand(installation, 'history'),
+      buildReleaseHelmCommand(runbookContext, 'history'),
       t`Note the REVISION right before the upgrade that failed, and no earlier one.`,
     ),
     runbookBlock.titledCommand(
       t`Roll back to that revision`,
       [
         declarePlaceholderVariable('REVISION', 'NUMBER'),
-        buildReleaseHelmCommand(installation, 'rollback', wordWithShellVariables('$REVISION')),
+        buildReleaseHelmCommand(runbookContext, 'rollback', wordWithShellVariables('$REVISION')),
       ],
       t`If Helm reports "original object … not found", run the same rollback again.`,
     ),

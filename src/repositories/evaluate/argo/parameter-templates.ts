@@ -43,14 +43,16 @@ export function createParameterRenderer(applicationSet: TracedMap): ParameterRen
     ? createGoTemplateRenderer(readMissingKeyOption(applicationSet))
     : replacePlainParameters
   const findParameter = usesGoTemplates ? findNestedParameter : findFlatParameter
+  // Editing the line of a parameter that the templates use twice would change both values. So such a
+  // parameter loses its location, and the rendered values point to the lines of their templates.
   const useCountsByName = countParameterUses(applicationSet)
-  const prepareParameters = memoizePerObject((parameters: TracedMap) =>
+  const withoutSharedLocations = memoizePerObject((parameters: TracedMap) =>
     clearSharedLocations(parameters, useCountsByName),
   )
 
   const renderScalar = (scalar: TracedScalar, generatorParameters: TracedMap): TracedScalar => {
     if (typeof scalar.value !== 'string' || !scalar.value.includes(openingBraces)) return scalar
-    const parameters = prepareParameters(generatorParameters)
+    const parameters = withoutSharedLocations(generatorParameters)
     // If the string consists of one parameter, the user changes it by editing the line of that parameter.
     const { name } = singleParameterPattern.exec(scalar.value)?.groups ?? {}
     const singleParameter = name === undefined ? undefined : findParameter(parameters, name)
@@ -78,9 +80,11 @@ function findFlatParameter(parameters: TracedMap, name: string): TracedValue | u
   return parameters.entries.get(name)
 }
 
-/** Returns undefined if the parameter has no line to edit, as after `clearSharedLocations`. */
+/** Returns undefined if the parameter is missing, or has no line that the user can edit. */
 function getEditableLocation(parameter: TracedValue | undefined): FileLine | undefined {
-  return parameter?.location === noFileLine ? undefined : parameter?.location
+  if (!parameter) return undefined
+  const hasEditableLine = parameter.location !== noFileLine
+  return hasEditableLine ? parameter.location : undefined
 }
 
 /** Reads how a Go template treats a missing key. The last option wins. */
@@ -134,7 +138,8 @@ function clearSharedLocations(
     }
     const entries = new Map<string, TracedValue>()
     for (const [key, child] of node.entries) {
-      const childName = name ? `${name}.${key}` : key
+      const isTopLevel = name === ''
+      const childName = isTopLevel ? key : `${name}.${key}`
       entries.set(key, copyNode(child, { name: childName, isParentShared: isShared }))
     }
     return { ...node, location, entries }

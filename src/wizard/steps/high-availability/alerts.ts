@@ -99,8 +99,8 @@ export const prometheusAlertsSetUp: SetUp = {
   updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
   // The wizard saves the rules when the switch is turned off, and restores them when it is turned on again.
   // The restored rules get the current backup period.
-  mergeManifestChange: (savedManifest, _, currentManifest) => {
-    const currentSettings = parseAlertSettings(currentManifest)
+  mergeManifestChange: (savedManifest, _manifestBeforeChange, manifestAfterChange) => {
+    const currentSettings = parseAlertSettings(manifestAfterChange)
     return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
   },
   listHostChecks: listAlertChecks,
@@ -138,14 +138,15 @@ function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[]
  */
 function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
   const oldSettings = findAlertSettings(oldValues)
-  const ruleLabels = findAlertSettings(newValues)?.labels ?? ''
+  const ruleLabels = findAlertSettings(newValues)?.labels
   const isUneditedMonitor = (manifest: string): boolean =>
     oldSettings !== null && manifest === buildEtcdSizeServiceMonitor(oldSettings.labels)
 
   const manifestsText = getDottedValue(newValues, manifestsPath)
   const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
-    if (areValidAlertLabels(ruleLabels) && isUneditedMonitor(manifest))
-      return buildEtcdSizeServiceMonitor(ruleLabels)
+    const hasValidRuleLabels = ruleLabels !== undefined && areValidAlertLabels(ruleLabels)
+    if (hasValidRuleLabels && isUneditedMonitor(manifest)) return buildEtcdSizeServiceMonitor(ruleLabels)
+    // Only the rules contain a backup period, so this leaves a size monitor as it is.
     return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
   })
   return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
